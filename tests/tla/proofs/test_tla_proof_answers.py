@@ -84,7 +84,11 @@ def test_a_depth_is_no_proof_and_assignments_are_simultaneous(prove):
 @slow
 @pytest.mark.parametrize(
     ("module", "config"),
-    [(LOCK, ""), (TICKETS, "CONSTRAINT Small"), (ALGORITHM, "")],
+    [
+        (LOCK, ""),
+        pytest.param(TICKETS, "CONSTRAINT Small", marks=pytest.mark.long),
+        (ALGORITHM, ""),
+    ],
     ids=["lock", "tickets", "algorithm"],
 )
 def test_written_lemmas_can_be_checked_and_are_reused(prove, module, config):

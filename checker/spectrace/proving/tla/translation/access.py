@@ -11,7 +11,8 @@ from __future__ import annotations
 import re
 from abc import ABC, abstractmethod
 from collections import defaultdict
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 
 from spectrace.proving.tla.translation import code, forms
 from spectrace.proving.tla.translation import types as t
@@ -38,6 +39,7 @@ class Accessor(ABC):
         self.leaves: dict[Term, str] = {}
         self._checked_by: dict[str, set[str]] = defaultdict(set)
         """For a condition, expressions that have an error unless it holds."""
+        self._facts: frozenset[str] = frozenset([code.TRUE])
 
     @abstractmethod
     def formula(self, term: Term) -> str: ...
@@ -65,9 +67,26 @@ class Accessor(ABC):
         """The term as a value of its own type. Raises NoValue."""
         return self.value(term, self.type_of(term))
 
+    @contextmanager
+    def assuming(self, *conditions: object) -> Iterator[None]:
+        """For text that is evaluated only where some conditions hold. Loops are skipped."""
+        outer = self._facts
+        self._facts = outer.union(*(code.split("and", x) for x in conditions if isinstance(x, str)))
+        try:
+            yield
+        finally:
+            self._facts = outer
+
+    def formula_after(self, conditions: Iterable[object], term: Term) -> str:
+        with self.assuming(*conditions):
+            return self.formula(term)
+
+    def is_known(self, condition: str) -> bool:
+        return self._facts.issuperset(code.split("and", condition))
+
     def is_checked(self, condition: str, text: str) -> bool:
         """Does evaluating the text certainly fail unless the condition holds?"""
-        if condition == code.TRUE:
+        if self.is_known(condition):
             return True
         patterns = (rf"(?<![\w.]){re.escape(part)}(?!\w)" for part in self._checked_by[condition])
         return not LAZY_WORD.search(text) and any(re.search(x, text) for x in patterns)
@@ -96,8 +115,8 @@ class Accessor(ABC):
                 return self.leaf(name + "'" * (term.kind is Kind.NEXT), self.type_of(term))
             case Kind.IF:
                 condition = self.formula(operands[0])
-                if condition in (code.TRUE, code.FALSE):
-                    return self.resolve(operands[1 if condition == code.TRUE else 2])
+                if self.is_known(condition) or self.is_known(code.negate(condition)):
+                    return self.resolve(operands[1 if self.is_known(condition) else 2])
                 return conditional(self.leaf(condition), *operands[1:])
             case Kind.APPLY | Kind.DOMAIN | Kind.EXCEPT:
                 return self._resolve_access(term)
@@ -130,7 +149,7 @@ class Accessor(ABC):
             if text and not (t.is_record(case) and " in " in test):
                 self._checked_by[test].add(text)
             branches.append((self.leaf(test), self.leaf(text, case.type)))
-        return _chain(branches, is_complete=len(branches) == len(type))
+        return self.resolve(_chain(branches, is_complete=len(branches) == len(type)))
 
     def _resolve_access(self, term: Term) -> Term:
         first, *rest = term.operands

@@ -66,8 +66,8 @@ def split(sign: str, text: str) -> tuple[str, ...]:
 
 
 def negate(condition: str) -> str:
-    if condition in (TRUE, FALSE):
-        return truth(condition == FALSE)
+    if condition in (TRUE, FALSE, ERROR):
+        return condition if condition == ERROR else truth(condition == FALSE)
     if isinstance(condition, Operation) and condition.sign == "not":
         return condition.operands[0]
     if isinstance(condition, Operation) and condition.sign in OPPOSITES:

@@ -35,10 +35,11 @@ class Writer(SetWriter):
         for index, term in enumerate(resolved):
             if term.kind is Kind.IF:
                 condition = self.leaves[term.operands[0]]
-                then, otherwise = (
-                    self._decide(write, *resolved[:index], branch, *resolved[index + 1 :])
-                    for branch in term.operands[1:]
-                )
+                decide = partial(self._decide, write, *resolved[:index])
+                with self.assuming(condition):
+                    then = decide(term.operands[1], *resolved[index + 1 :])
+                with self.assuming(code.negate(condition)):
+                    otherwise = decide(term.operands[2], *resolved[index + 1 :])
                 if otherwise == ERROR and (then == ERROR or self.is_checked(condition, then)):
                     return then
                 return code.choose_formula(condition, then, otherwise)
@@ -73,12 +74,17 @@ class Writer(SetWriter):
                 return code.truth(term.data)
             case Kind.NOT:
                 return code.negate(self.formula(operands[0]))
-            case Kind.AND | Kind.OR:
-                return (all_of if term.kind is Kind.AND else any_of)(map(self.formula, operands))
+            case Kind.AND:
+                return all_of(x for x in self.write_steps(operands) if isinstance(x, str))
+            case Kind.OR:
+                negations = self.write_steps(map(forms.negation, operands))
+                return any_of(code.negate(x) for x in negations if isinstance(x, str))
             case Kind.IMPLIES:
                 premise = self.formula(operands[0])
                 return (
-                    TRUE if premise == FALSE else code.implies(premise, self.formula(operands[1]))
+                    TRUE
+                    if premise == FALSE
+                    else code.implies(premise, self.formula_after([premise], operands[1]))
                 )
             case Kind.EQUIVALENT:
                 return code.infix("==", *map(self.formula, operands))
@@ -350,6 +356,6 @@ class Writer(SetWriter):
         assert isinstance(case, t.Function)
         tests = [self.fits(domain(term), t.set_of(case.key)), self._all_items(term, fit(case.item))]
         if t.ABSENT not in case.item:
-            keys = self.leaf(self.declared.type(case.key), t.set_of(case.key))
-            tests.append(self._is_subset(keys, domain(term)))
+            all_keys = self.leaf(self.declared.type(case.key), t.set_of(case.key))
+            tests.append(self._is_subset(all_keys, domain(term)))
         return all_of(tests)

@@ -7,7 +7,7 @@ each kind of message. Only that for votes remains, and n replaces its first fiel
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from itertools import product
 from math import prod
 from typing import NamedTuple
@@ -107,7 +107,16 @@ class SetWriter(ValueWriter):
         is_stored = term in self.leaves and not any(map(self._is_small_product, item))
         if t.is_finite(item) and not is_stored:
             return [x.where(is_in(x.element, term)) for x in self._list_patterns(item, stem)]
-        return [self._loop(stem, item, self._write_domain(term, item), is_type=False)]
+        steps, element = self._loop(stem, item, self._write_domain(term, item), is_type=False)
+        if not all(map(t.is_record, item)):
+            return [Generator(steps, element)]
+        variants = {
+            x: self.declared.project(self.leaves[element], x, item) for x in t.list_cases(item)
+        }
+        return [
+            Generator((*steps, self.leaf(test)), self.leaf(text, case.type))
+            for case, (test, text) in variants.items()
+        ]
 
     def _write_domain(self, term: Term, item: Type) -> str:
         if term in self.leaves:
@@ -161,9 +170,9 @@ class SetWriter(ValueWriter):
     def _quantify(self, kind: Kind, steps: tuple[Loop | Term, ...], body: Term) -> str:
         is_universal = kind is Kind.FORALL
         steps, body = self._eliminate_loops(steps, body, is_universal)
-        written = self._write_steps(steps)
+        written = self.write_steps(steps)
         neutral = code.truth(is_universal)
-        text = neutral if code.FALSE in written else self.formula(body)
+        text = neutral if code.FALSE in written else self.formula_after(written, body)
         for step in reversed(written):
             if not isinstance(step, Loop):
                 text = code.implies(step, text) if is_universal else code.all_of([step, text])
@@ -172,8 +181,15 @@ class SetWriter(ValueWriter):
                 text = f"({kind.name.lower()} {step.name}{domain}. {text})"
         return text
 
-    def _write_steps(self, steps: tuple[Loop | Term, ...]) -> list[Loop | str]:
-        return [step if isinstance(step, Loop) else self.formula(step) for step in steps]
+    def write_steps(self, steps: Iterable[Loop | Term]) -> list[Loop | str]:
+        """Each test may rely on those before it. A false one is the last."""
+        written: list[Loop | str] = []
+        for step in steps:
+            if code.FALSE not in written:
+                written.append(
+                    step if isinstance(step, Loop) else self.formula_after(written, step)
+                )
+        return written
 
     def _eliminate_loops(
         self, steps: tuple[Loop | Term, ...], body: Term, is_universal: bool
@@ -223,22 +239,24 @@ class SetWriter(ValueWriter):
         return term.kind is Kind.CUP or all(self.types.includes(item, x) for x in elements)
 
     def _comprehend(self, generator: Generator, item: Type) -> str:
+        written = self.write_steps(generator.steps)
         try:
-            element = self.value(generator.element, item)
+            with self.assuming(*written):
+                element = self.value(generator.element, item)
         except NoValue:
             is_empty = code.negate(self._quantify(Kind.EXISTS, generator.steps, TRUE))
             return self.require(is_empty, "{}")
-        before, loops = self._write_loops(generator)
+        before, loops = self._write_loops(written)
         if before == code.FALSE:
             return "{}"
         text = f"{{{element}{loops}}}"
         return text if before == code.TRUE else code.choose(before, text, "{}")
 
-    def _write_loops(self, generator: Generator) -> tuple[str, str]:
+    def _write_loops(self, steps: list[Loop | str]) -> tuple[str, str]:
         """The test before the first loop, and the rest as ` for x in S if P …`."""
         text = ""
         test = code.TRUE
-        for step in reversed(self._write_steps(generator.steps)):
+        for step in reversed(steps):
             if not isinstance(step, Loop):
                 test = code.all_of([step, test])
             elif test != code.FALSE:

@@ -95,7 +95,7 @@ def _can_filter(writer: Writer, item: t.Type, whole: t.Type, stored: t.Type) -> 
 
 def write_path(writer: Writer, path: Path, variables: int) -> Iterator[tuple[str, list[str]]]:
     """The parameters and statements of one action for each form of the elements that it chooses."""
-    for steps, chosen in _expand_choices(writer, list(path.steps), {}):
+    for steps, chosen in _expand_choices(writer, [], path.steps, {}):
         parameters = []
         body = []
         for step in steps:
@@ -112,25 +112,29 @@ def write_path(writer: Writer, path: Path, variables: int) -> Iterator[tuple[str
         try:
             if len(values) < variables:
                 raise NoValue
-            body += _write_assignments(writer, values)
+            with writer.assuming(*steps):
+                body += _write_assignments(writer, values)
         except NoValue:
             body += [f"require {code.ERROR}", f"require {code.FALSE}"]
         yield f"({', '.join(parameters)})" if parameters else "", body or ["pass"]
 
 
 def _expand_choices(
-    writer: Writer, pending: Sequence[Choice | Loop | Term], chosen: dict[Term, Term]
+    writer: Writer,
+    done: list[Loop | str],
+    pending: Sequence[Choice | Loop | Term],
+    chosen: dict[Term, Term],
 ) -> Iterator[tuple[list[Loop | str], dict[Term, Term]]]:
-    done: list[Loop | str] = []
     for index, step in enumerate(pending):
         if isinstance(step, Choice):
             collection = substitute(step.collection, chosen)
             for first, element in writer.generate(collection, step.name.data.text):
                 rest = [*first, *pending[index + 1 :]]
-                for steps, names in _expand_choices(writer, rest, chosen | {step.name: element}):
-                    yield done + steps, names
+                yield from _expand_choices(writer, done[:], rest, chosen | {step.name: element})
             return
-        done.append(step if isinstance(step, Loop) else writer.formula(substitute(step, chosen)))
+        done.append(
+            step if isinstance(step, Loop) else writer.formula_after(done, substitute(step, chosen))
+        )
         if done[-1] == code.FALSE:
             return
     yield done, chosen

@@ -71,6 +71,8 @@ class ValueWriter(Accessor):
     def _choose(self, condition: str, then: Callable[[], str], otherwise: Callable[[], str]) -> str:
         if condition in (code.TRUE, code.FALSE):
             return then() if condition == code.TRUE else otherwise()
+        then = self.assuming(condition)(then)
+        otherwise = self.assuming(code.negate(condition))(otherwise)
         try:
             first = then()
         except NoValue:
