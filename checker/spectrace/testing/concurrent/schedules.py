@@ -49,8 +49,9 @@ class Schedule:
         self._streak = 0
         self.taken: dict[Point, int] = {}
         """The exceptions that were made, which are enough to repeat the schedule."""
-        self.options: list[tuple[Point, Sequence[int], bool]] = []
-        """Each point with a choice: the other threads, and would choosing one be a preemption?"""
+        self.options: list[tuple[Point, Sequence[int], bool, int]] = []
+        """Each point with a choice: the other threads, whether choosing one would be a preemption,
+        and the number of events before it."""
         self.switches = 0
         """How often another thread has run while one was in the middle of its work."""
         self.preemptions = 0
@@ -94,7 +95,7 @@ class Schedule:
         if chosen != usual:
             self.taken[point] = chosen
         possible.remove(chosen)
-        self.options.append((point, possible, can_go_on and is_inside))
+        self.options.append((point, possible, can_go_on and is_inside, len(self.events)))
         self._streak = self._streak + 1 if chosen == current else 0
         self.switches += is_inside and chosen != current
         self.preemptions += can_go_on and is_inside and chosen != current

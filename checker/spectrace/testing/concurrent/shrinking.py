@@ -36,7 +36,14 @@ class ScheduleShrinker:
     def shrink(self) -> None:
         while any(self._try(*candidate) for candidate in self._list_smaller()):
             pass
+        has_requests = any(event.kind == "request" for event in self.best.schedule.events)
+        if has_requests and self._accept(self._list_single_switches()):
+            return
+        self._remove_switches()
         self._accept(self._list_by_preemptions())
+        self._remove_switches()
+
+    def _remove_switches(self) -> None:
         while any(self._try_without(point) for point in self.best.schedule.taken):
             pass
 
@@ -51,7 +58,9 @@ class ScheduleShrinker:
         return False
 
     def _search(self, scenario: Scenario, forced: Mapping[Point, int]) -> bool:
-        others = self._searcher.play_random(scenario, self._rng, RANDOM_SCHEDULES)
+        overlaps = len({thread for thread, _ in scenario.calls[scenario.prefix :]}) > 1
+        count = RANDOM_SCHEDULES if overlaps else RANDOM_SCHEDULES // 4
+        others = self._searcher.play_random(scenario, self._rng, count)
         return self._accept(chain([self._searcher.repeat(scenario, forced)], others))
 
     def _try(self, scenario: Scenario, forced: Mapping[Point, int]) -> bool:
@@ -90,6 +99,20 @@ class ScheduleShrinker:
         run = self._searcher.repeat(self.best.scenario, forced)
         return run.schedule.preemptions <= schedule.preemptions and self._accept([run])
 
+    def _list_single_switches(self) -> Iterator[Run]:
+        """The schedules that switch once, before a statement.
+
+        A framework's threads and loops offer too many other choices for a systematic search.
+        """
+        plain = self._searcher.repeat(self.best.scenario, {})
+        yield plain
+        latest = {events: (point, others) for point, others, _, events in plain.schedule.options}
+        for position, event in enumerate(plain.schedule.events):
+            if position in latest and event.kind == "step" and event.origin:
+                point, others = latest[position]
+                for other in others:
+                    yield self._searcher.repeat(plain.scenario, {point: other})
+
     def _list_by_preemptions(self) -> Iterator[Run]:
         """The schedules with fewer preemptions than the best one, those with the fewest first."""
         numbers = count()
@@ -100,7 +123,7 @@ class ScheduleShrinker:
             preemptions, _, _, forced = heapq.heappop(queue)
             run = self._searcher.repeat(self.best.scenario, forced)
             yield run
-            for point, others, is_preemption in reversed(run.schedule.options):
+            for point, others, is_preemption, _ in reversed(run.schedule.options):
                 if point in forced:
                     break
                 for other in others:
