@@ -55,6 +55,7 @@ nav:
           - how-to/drive.md
           - how-to/drive-async.md
           - how-to/drive-threads.md
+          - how-to/drive-web.md
           - how-to/validate.md
           - how-to/watch.md
           - how-to/extract.md

@@ -112,9 +112,12 @@ class Scenarios:
                 last_change = last_change if node is before else position
         if len(calls) < prefix + 2:  # the walk has reached an end
             prefix = rng.randrange(max(len(calls) - 1, 1))
-        scenario = Scenario(start, rng.getrandbits(32), tuple(calls), prefix)
-        if 0 <= last_change < prefix and scenario.seed % 8:
-            return None  # once the last seat is sold, few races are left
+        seed = rng.getrandbits(32)
+        if 0 <= last_change < prefix:  # once the last seat is sold, few races are left
+            seed, remainder = divmod(seed, 8)
+            if remainder:
+                return None
+        scenario = Scenario(start, seed, tuple(calls), prefix)
         while 1 < len({thread for thread, _ in scenario.calls[prefix:]}) <= self._threads:
             if self.explore(scenario, [first]).is_valid:
                 observes = next(self._observes_start) or not self.may_skip_observe
