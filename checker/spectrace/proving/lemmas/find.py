@@ -37,7 +37,6 @@ from spectrace.proving.lemmas.patterns import (
     with_stand_in,
 )
 from spectrace.proving.lemmas.polarity import keep_encodable
-from spectrace.proving.lemmas.report import MAX_GAPS
 from spectrace.proving.lemmas.search import ClauseSearch, Violated
 from spectrace.proving.lemmas.sizes import SizeChooser
 from spectrace.proving.lemmas.vocabulary import Vocabulary
@@ -60,6 +59,7 @@ SALVAGE_SHARE = 0.05  # of the time, kept for sorting out the lemmas after a fai
 PATIENT_SHARE = 0.5  # of the remaining time, for a proof with long time-outs
 MAX_EXACT_SIZE = 8  # for the proof of an instance with larger sizes, smaller ones are searched
 MAX_EXPLORED = 10_000  # states in a search for a violation, if numbers or collections can grow
+MAX_ANNOUNCED = 2  # of the things that no lemma can express, before the search
 INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again for their proof
 INTERRUPTED = "interrupted"
 OUT_OF_TIME = "time limit reached"
@@ -138,7 +138,7 @@ def prove_with_search(
             return first.finish(end), FoundLemmas(failure=INTERRUPTED)
 
     if progress and (gaps := describe_gaps(instance.model, (), unbounded)):
-        note = f"searching for lemmas, which cannot express {'; '.join(gaps[:MAX_GAPS])}"
+        note = f"searching for lemmas, which cannot express {'; '.join(gaps[:MAX_ANNOUNCED])}"
         progress(Progress(0, 0, 0, 0, time.perf_counter() - now, 0, note=note))
     remaining = end - time.perf_counter()
     finder = Finder(instance, settings, unbounded, remaining - min(EXPLAIN_SECONDS, remaining / 3))

@@ -99,7 +99,7 @@ class Vocabulary:
             ]
         )
         total = [with_guard(pattern) for pattern in patterns if self.can_quantify(pattern)]
-        return sorted(total, key=lambda a: a.cost)[:MAX_ATOMS]
+        return sorted(total, key=_rank)[:MAX_ATOMS]
 
     # terms
 
@@ -336,7 +336,7 @@ class Vocabulary:
             for keyword, address_type in (("to", message.to), ("from", message.sender)):
                 if address_type is not None:
                     atoms = list(self._with_address(atoms, keyword, address_type))
-            atoms.sort(key=lambda atom: atom.cost)
+            atoms.sort(key=_rank)
             for atom in atoms[:MAX_PATTERNS]:
                 yield replace(atom, cost=atom.cost + 1)
 
@@ -431,6 +431,11 @@ def _does_arithmetic(model: Model) -> bool:
                 targets.add(step.var if isinstance(step, ir.Assign) else "")
     ballots = {name for name, var in model.vars.items() if var.cell in sent}
     return len(targets) > 1 or not targets <= ballots
+
+
+def _rank(pattern: Pattern) -> tuple[int, bool]:
+    """A collection may have too many values to be a slot, so it displaces no atom of equal cost."""
+    return pattern.cost, _has_collection(pattern)
 
 
 def _has_collection(pattern: Pattern) -> bool:
