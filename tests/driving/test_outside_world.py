@@ -99,6 +99,7 @@ def test_loops_and_pools_mix(drive, check_race, add):
     assert check_race(Add=add).lanes == drive(100, Add=add).lanes
 
 
+@pytest.mark.slow
 def test_a_loop_from_before_the_run_is_scheduled_and_released(check_race):
     def run(coroutine):
         return asyncio.run_coroutine_threadsafe(coroutine, loop).result(60)
@@ -117,6 +118,7 @@ def test_a_loop_from_before_the_run_is_scheduled_and_released(check_race):
         thread.join()
 
 
+@pytest.mark.slow
 def test_workers_from_before_the_run_are_scheduled_and_released(check_race):
     with ThreadPoolExecutor(2) as pool:
         list(pool.map(threading.Barrier(2).wait, [60, 60]))
@@ -198,6 +200,7 @@ def test_an_error_of_a_task_that_nobody_awaits_fails(drive):
 @pytest.mark.parametrize(
     ("begin", "verdict"), [("select 1", "inconclusive"), ("begin immediate", "accept")]
 )
+@pytest.mark.slow
 def test_blocking_statements_of_an_async_action_also_overlap(drive, tmp_path, begin, verdict):
     async def add(self):
         with closing(sqlite3.connect(tmp_path / "db")) as db:
@@ -207,6 +210,7 @@ def test_blocking_statements_of_an_async_action_also_overlap(drive, tmp_path, be
     assert drive(48, Add=add).verdict == verdict
 
 
+@pytest.mark.slow
 def test_returning_waits_for_a_reader(drive, tmp_path):
     def run(sql):
         with closing(sqlite3.connect(tmp_path / "db", isolation_level=None)) as db:
@@ -264,6 +268,7 @@ def test_any_client_switches_at_its_round_trips(check_race, add, lock):
         assert "ECHO" in str(check_race(lambda _: lock, Add=add, address=server.server_address))
 
 
+@pytest.mark.slow
 def test_a_server_that_never_answers_is_a_limit(drive):
     with socket.create_server(("127.0.0.1", 0)) as server:
         result = drive(Add=add_through_socket, address=server.getsockname(), step_timeout=0.5)
@@ -332,7 +337,16 @@ def test_files_and_their_locks_switch(check_race, tmp_path, guard, buffering):
 
 def test_a_lock_of_multiprocessing_is_scheduled(check_race):
     lock = multiprocessing.get_context("fork").Lock()
-    check_race(lambda self: lock)
+
+    @contextmanager
+    def guard(self):
+        with lock:
+            pass
+        lock.acquire()
+        yield
+        lock.release()
+
+    check_race(guard)
 
 
 def test_logging_imports_and_resources_are_no_switch(drive, tmp_path, monkeypatch):
@@ -349,6 +363,7 @@ def test_logging_imports_and_resources_are_no_switch(drive, tmp_path, monkeypatc
         drive(add=add)
 
 
+@pytest.mark.slow
 def test_child_processes_that_may_overlap_are_a_limit(drive):
     def add(self):
         subprocess.run(["sleep", "0.01"], timeout=30, check=True)
@@ -399,6 +414,7 @@ def test_earlier_schedules_let_no_token_expire(drive):
 
 
 @pytest.mark.parametrize("sleeps", [[4], [0.1] * 40])
+@pytest.mark.slow
 def test_a_call_may_sleep_long_while_another_one_polls(drive, sleeps):
     @contextmanager
     def guard(self):
@@ -410,6 +426,43 @@ def test_a_call_may_sleep_long_while_another_one_polls(drive, sleeps):
         LOCK.release()
 
     assert drive(4, guard=guard).verdict == "accept"
+
+
+def wait_for_timer(self):
+    done = threading.Event()
+    threading.Timer(3, done.set).start()
+    done.wait()
+    self.n += 1
+
+
+async def wait_for_callback(self):
+    done = asyncio.Event()
+    asyncio.get_running_loop().call_later(3, done.set)
+    await done.wait()
+    self.n += 1
+
+
+async def block_the_loop(self):
+    await asyncio.sleep(0.1)
+    wait_for_timer(self)
+
+
+@pytest.mark.parametrize("add", [wait_for_timer, wait_for_callback, block_the_loop])
+def test_a_call_may_wait_for_a_timer(drive, add):
+    assert drive(Add=add).verdict == "accept"
+
+
+def test_a_heartbeat_hides_no_lost_wake_up(drive):
+    def beat():
+        while True:
+            time.sleep(1)
+
+    def add(self):
+        threading.Event().wait(5)
+        self.n += 1
+
+    result = drive(add=add, setup=lambda self: threading.Thread(target=beat).start())
+    assert "stays waiting" in result.failure.text
 
 
 PROGRAM = """
@@ -450,7 +503,6 @@ def test_coverage_changes_nothing_and_a_stubborn_thread_is_left_asleep(tmp_path)
     def run(*words):
         return subprocess.check_output([sys.executable, *words], cwd=tmp_path, text=True)
 
-    pytest.importorskip("coverage")
     (tmp_path / "counter.spec").write_text(SPEC)
     (tmp_path / "program.py").write_text(PROGRAM)
     plain = run("program.py")

@@ -146,7 +146,7 @@ class AsyncRun(ThreadRun):
         self._awaiting[task.number] = call
         # The task that makes a call may have been ready before or after the others.
         loop._ready.rotate((self.scenario.seed >> (1 + position % 16)) % 2)
-        task.wait(lambda: call.done() and not call.cancelled() and call.result(), is_relaying=True)
+        task.wait(lambda: call.done() and not call.cancelled() and call.result())
 
     async def _await_call(self, position: int, name: str) -> bool:
         """False if the call has not ended."""
@@ -167,7 +167,7 @@ class AsyncRun(ThreadRun):
             raise
         except BaseException as raised:
             error = raised
-        if isinstance(error, Interrupted):
+        if isinstance(error, Stuck | Interrupted):
             self._interruption = self._interruption or error
         if self._is_judged or isinstance(error, Stuck | Interrupted):
             return False

@@ -19,6 +19,8 @@ from contextlib import ExitStack, suppress
 from functools import cache, partial
 from importlib import import_module
 from multiprocessing.process import BaseProcess
+from multiprocessing.synchronize import SemLock
+from operator import attrgetter
 from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext
@@ -157,6 +159,10 @@ def _release_semaphore(task: Task, original: Callable[..., Any], *args: Any) -> 
     task.switch_after(partial(original, *args))
 
 
+def _keep_method(name: str, lock: Any, method: object) -> None:
+    vars(lock)[name] = method
+
+
 # child processes
 
 
@@ -237,7 +243,12 @@ def _patch() -> ExitStack:
         (BaseProcess, "start", _start_child),
         (BaseProcess, "join", _await_child),
     ]
-    return wrapping_all(wrappers)
+    stack = wrapping_all(wrappers)
+    for name in ("acquire", "release"):  # a lock keeps them bound, which bypasses the patches
+        method = property(attrgetter(f"_semlock.{name}"), partial(_keep_method, name))
+        setattr(SemLock, name, method)
+        stack.callback(delattr, SemLock, name)
+    return stack
 
 
 FILES = SharedContext(_patch)

@@ -10,6 +10,7 @@ from __future__ import annotations
 import asyncio
 import inspect
 import os
+import re
 import selectors
 import stat
 import threading
@@ -36,6 +37,7 @@ from spectrace.testing.concurrent.tasks import MAIN, MAX_STOPS, Scheduler, Stuck
 TICK = 1e-7  # between two timers, so that equal delays end in the order in which they began
 BUSY_TURNS = 50  # after which a loop that never rests looks for answers
 SLEEP_CALLBACK = "_set_result_unless_cancelled"
+TIMEOUT_CALLBACK = re.compile(r"(?i)timed?_?out|cancel|exception|_release_waiter")
 ONE_WORKER = (
     "blocking statements cannot overlap on the event loop that the calls share, so races between "
     "workers were not tested; give each call its own loop, as a `TestClient` without `with` does"
@@ -111,19 +113,24 @@ class Loops:
     def _add_alarm(self, task: Task, loop: Any, timer: Any, ring: Callable[[], None]) -> Any:
         scheduler = task.scheduler
         due, delay = self.timers.get(id(timer), (timer.when() - self.epoch, scheduler.patience))
-        sleeps = [
-            x for x in loop._scheduled if getattr(x._callback, "__name__", "") == SLEEP_CALLBACK
-        ]
+        sleeps = [each for each in loop._scheduled if _is_delay(each)]
         is_short = delay < scheduler.patience and task.can_switch()
         return scheduler.add_event(
             task,
             ring,
             ready=bool,
             due=due,
+            is_deadline=CALL in timer._context and not (is_short or timer in sleeps),
             is_sleeping=bool(sleeps) and (scheduler.has_calls or not scheduler.is_settling),
             is_impatient=(is_short or timer in sleeps) and scheduler.has_calls,
             serves_call=any(CALL in each._context for each in sleeps),
         )
+
+
+def _is_delay(timer: Any) -> bool:
+    """Rather than a timeout, which only the name of its callback can tell."""
+    name = getattr(timer._callback, "__qualname__", type(timer._callback).__name__)
+    return name == SLEEP_CALLBACK or not (timer.cancelled() or TIMEOUT_CALLBACK.search(name))
 
 
 def _expect_answers(task: Task, loop: Any) -> str | None:

@@ -308,6 +308,11 @@ class Scheduler:
     def _find_outside(self) -> str | None:
         return next((task.outside for task in self.tasks.values() if task.outside), None)
 
+    def _must_persist(self) -> bool:
+        """The main thread cannot resume a wait in `setup`, or in a callback of its loop."""
+        is_in_callback = self.main.is_inside and not self.main.is_relaying
+        return self.is_persistent or is_in_callback or not self.is_settling
+
     def _wait_for_any(self, first: Task | None, timed: list[Task]) -> Task | None:
         """No thread can run. Time is skipped, unless something outside may end a wait first."""
         self._ready = []
@@ -315,7 +320,7 @@ class Scheduler:
             return self._pass_time(timed, is_awaited=self.is_ending and self.has_calls)
         seconds = self._watchdog.seconds or DEFAULT_TIMEOUT
         if outside := self._find_outside():
-            is_needed = self.is_persistent or not self.is_settling
+            is_needed = self._must_persist()
             end = self._progress_at + (seconds if is_needed else OUTSIDE_SECONDS)
             first = first if first and _get_due(first) <= end else None
             end = _get_due(first) if first else end
@@ -329,7 +334,7 @@ class Scheduler:
             return woken
         self._has_grace = False
         woken = self._pass_time(timed, is_awaited=True)
-        if not woken and self.is_persistent and self.findings.has_server_timeout:
+        if not woken and self._must_persist() and self.findings.has_server_timeout:
             return self._poll(seconds)
         return woken
 
@@ -346,17 +351,21 @@ class Scheduler:
 
     def _pass_time(self, timed: list[Task], is_awaited: bool) -> Task | None:
         """The first thread whose wait ends by itself."""
-        is_persistent = is_awaited and (self.is_persistent or not self.is_settling)
+        is_persistent = is_awaited and self._must_persist()
         most = MAX_PERSISTENT_SLEEPS if is_persistent else MAX_SLEEPS
         for task in timed:
             is_soon = _get_due(task) <= self._progress_at + self.patience
             matters = is_soon or is_persistent or (task.serves_call and is_awaited)
-            wakes = task.is_sleeping and task.sleeps < most and matters
+            is_delay = task.is_sleeping or isinstance(task.thread, threading.Timer)
+            wakes = is_delay and task.sleeps < most and matters
             is_in_setup = task.thread is self.main.thread and not self.is_settling
             if wakes or (is_soon and is_awaited) or is_in_setup:
                 # A thread that polls through a very long sleep of another one oversleeps.
                 rested = (each for each in timed if each.sleeps < SPIN_POINTS or each is task)
                 first = min(rested, key=_get_due)
+                expires = any(x.is_deadline and _get_due(x) <= _get_due(first) for x in timed)
+                if expires and not (is_soon or task.serves_call or is_in_setup):
+                    continue
                 first.sleeps += 1
                 return first
         return None

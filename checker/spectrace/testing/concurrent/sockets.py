@@ -34,8 +34,8 @@ ANSWER_SECONDS = 0.1  # after which a request is taken to wait
 HTTP_SECONDS = 1.0
 HTTP = re.compile(rb"([A-Z]+ \S+) HTTP/\d|\x17\x03\x03")  # an event loop sends only TLS records
 SQL = re.compile(
-    rb"(?i)(?:select|insert|update|delete|with|begin|start|commit|rollback|set|lock|unlock)"
-    rb"\b[\s -~]*"
+    rb"(?i)(?:select|insert|update|delete|with|begin|start|commit|rollback|set|lock|unlock"
+    rb"|replace|merge|call|savepoint|release|create|alter|drop|truncate)\b[\s -~]*"
 )
 COMMAND = re.compile(rb"(?i)(?!auth|pass|login)[a-z][ -~]{0,80}(?=\r?\n|\Z)")
 KEEPS_LOCKS = re.compile(r"(?i)(select|insert|update|delete|begin|start)(?!.*(unlock|release))")

@@ -69,6 +69,8 @@ class Task:
     outside: str | None = None
     """What may end its wait in real time, such as a server."""
     is_sleeping: bool = False
+    is_deadline: bool = False
+    """Is `due` a call's timeout beyond the patience? To let it pass would hide a lost wake-up."""
     is_impatient: bool = False
     """May its wait time out while other threads can still run?"""
     is_relaying: bool = False
@@ -151,6 +153,7 @@ class Task:
         self.serves_call = CALL.get(None) is not None
         self.due = None if timeout is None else self.scheduler.now + max(timeout, MIN_DELAY)
         is_short = timeout is not None and timeout < self.scheduler.patience
+        self.is_deadline = self.serves_call and not (self.is_sleeping or is_short)
         self.is_impatient = self.is_sleeping or (is_short and self.can_switch())
         try:
             self.scheduler.hand_over(self)

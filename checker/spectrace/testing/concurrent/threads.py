@@ -224,7 +224,8 @@ class ThreadRun(Run):
         try:
             self._settle_and_judge()
         except Mismatch:
-            if not self.waiting or self.is_hanging or scheduler.errors or scheduler.is_spinning:
+            is_final = self.is_hanging or self._interruption or scheduler.is_spinning
+            if is_final or scheduler.errors or not self.waiting:
                 raise
             scheduler.is_persistent = True
             self._settle_and_judge()

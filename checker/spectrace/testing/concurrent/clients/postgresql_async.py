@@ -229,6 +229,7 @@ def patch(module: Any) -> Iterator[None]:
         wrappers.append((protocol, "close", run_at_once))
         wrappers.append((module.connect_utils, "_connect_addr", run_at_once))
         require_members(module.Connection, "_addr", "_params", "_config", "_loop")
+        require_members(module.protocol.protocol.PreparedStatementState, "mark_unprepared")
         require_members(protocol, "_get_timeout")
     else:
         client = _AsyncPsycopg(sys.modules["psycopg"])

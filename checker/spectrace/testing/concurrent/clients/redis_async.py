@@ -16,6 +16,7 @@ from spectrace.testing.concurrent.clients.redis_server import (
     find_timeout,
     unpack,
 )
+from spectrace.testing.concurrent.patching import require_members
 from spectrace.testing.concurrent.round_trips import (
     POLL_SECONDS,
     Job,
@@ -30,6 +31,7 @@ SILENT = ("connect", "connect_check_health", "disconnect", "can_read", "can_read
 @contextmanager
 def patch(module: Any) -> Iterator[None]:
     owner = getattr(module, "AbstractConnection", module.Connection)
+    require_members(module.Connection(), "_reader", "_writer", "_parser")
     client = _Client()
     with ExitStack() as stack:
         stack.enter_context(wrapping(owner, "send_packed_command", client.send))

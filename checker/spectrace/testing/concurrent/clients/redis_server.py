@@ -12,6 +12,7 @@ from contextlib import ExitStack, closing, contextmanager
 from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
+from spectrace.testing.concurrent.patching import require_members
 from spectrace.testing.concurrent.tasks import is_controlled, switch, uncontrolled, wait_until
 
 POLL_SECONDS = 0.001  # how often the server is asked; no result depends on it
@@ -32,6 +33,7 @@ Command = list[bytes]
 @contextmanager
 def patch(module: Any) -> Iterator[None]:
     owner = getattr(module, "AbstractConnection", module.Connection)
+    require_members(owner, "_connect")
     with closing(_Client()) as client, wrapping(owner, "send_packed_command", client.send):
         yield
 
