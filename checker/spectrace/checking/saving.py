@@ -35,7 +35,6 @@ def open_folders(
     Each is None if it is not wanted. Raises UsageError, CheckpointError.
     """
     from spectrace.engines.native.searching.checkpoint import SearchFolder
-    from spectrace.engines.native.searching.temporary import is_temporary, make_temporary_folder
 
     save = options.save
     resume = options.resume
@@ -59,6 +58,8 @@ def open_folders(
         return None, None
     must_match = {SPEC_HASH: hash_text(text)}
     if saved_in is not None:
+        from spectrace.engines.native.searching.temporary import is_temporary
+
         is_spilled = save is None and is_temporary(Path(saved_in))
         folder = SearchFolder(
             Path(saved_in),
@@ -75,6 +76,8 @@ def open_folders(
         parent = options.disk_parent
 
         def make_folder() -> SearchFolder:
+            from spectrace.engines.native.searching.temporary import make_temporary_folder
+
             folder = make_temporary_folder(name, describe(), must_match, __version__, parent)
             return replace(folder, resumable=not options.reduce)
 

@@ -13,8 +13,6 @@ from spectrace.system.cores import list_cgroups
 
 if sys.platform == "win32":
     from spectrace.system import windows
-else:
-    import resource
 
 UNLIMITED = 1 << 62  # cgroup v1 reports "no limit" as a number above this
 IGNORES_FILE_PAGES = ContextVar("ignores_file_pages", default=False)  # while a search is paged
@@ -34,6 +32,8 @@ def memory_in_use() -> int:
     with suppress(OSError, ValueError, IndexError):
         total, mapped = measure_resident()
         return total - mapped if IGNORES_FILE_PAGES.get() else total
+    import resource
+
     unit = 1 if sys.platform == "darwin" else 1024
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * unit
 
@@ -47,6 +47,8 @@ def address_space_left() -> int:
     """The bytes that this process may still reserve under `ulimit -v`; UNLIMITED without that."""
     if sys.platform == "win32":
         return UNLIMITED
+    import resource  # a small check does not need it
+
     limit = resource.getrlimit(resource.RLIMIT_AS)[0]
     if limit == resource.RLIM_INFINITY:
         return UNLIMITED
