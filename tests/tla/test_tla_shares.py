@@ -151,6 +151,21 @@ def test_a_saved_search_resumes_on_any_number_of_machines(tmp_path):
 
 
 @pytest.mark.slow
+def test_the_audit_finds_the_orbits_of_a_symmetry_without_a_view(tmp_path):
+    module = module_text(r"""
+CONSTANT Node
+VARIABLE round
+Init == round = [n \in Node |-> 0]
+Next == \E n \in Node : round[n] < 3 /\ round' = [round EXCEPT ![n] = @ + 1]
+Renamings == Permutations(Node)
+""")
+    config = BARE + "CONSTANT Node = {a, b, c} SYMMETRY Renamings"
+    result = check(tmp_path, module, config, ray="local", threads=2, audit=True)
+    assert (result.verdict, result.distinct_states) == ("holds", 20)
+    assert result.audit.complete
+
+
+@pytest.mark.slow
 def test_what_needs_one_machine_does_not_hold(tmp_path):
     text = "VARIABLE x\nInit == x = 0\nNext == x < 9 /\\ x' = x + 1\nLive == <>(x = 99)\n"
     text += "Sets == TLCSet(1, x)\nA == x # 6\nB == x # 8\n"

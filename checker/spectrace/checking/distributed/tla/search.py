@@ -15,6 +15,7 @@ from spectrace.checking.distributed.tla.levels import Counts, SharedRecords
 from spectrace.checking.distributed.tla.share import SHARE_SHIFT, find_owners
 from spectrace.checking.distributed.worker import StatesLost
 from spectrace.engines.native.kernels import fields as k
+from spectrace.engines.native.kernels.heap import heap_fields as h
 from spectrace.engines.native.searching.external import LimitReached
 from spectrace.engines.native.searching.records import Records
 from spectrace.engines.native.searching.worker import Cells, Rows
@@ -105,6 +106,7 @@ class SharedStates(TlaDiskSearch):
         """Takes note of the levels that the shares have added."""
         self.levels.states = self.coordinator.records
         self._ends[:] = np.cumsum(self.coordinator.level_sizes).tolist()
+        self._machine.heap.words[h.EXACT_ORDER] = 1  # or keys under a SYMMETRY would depend on ids
         self._start_afresh()
 
     def _find_numbers(self, rows: Rows) -> tuple[Cells, Cells]:
