@@ -4,6 +4,7 @@ import json
 import random
 import re
 from collections import Counter
+from unittest.mock import Mock
 
 import pytest
 
@@ -169,6 +170,17 @@ def test_a_strictly_serializable_store_has_each_level(level, values, tmp_path, m
     events = simulate_registers(random.Random(2), 400, values)
     path = write_events(tmp_path / "h.ndjson", events)
     assert spectrace.linearizable(path, isolation=level).verdict == "accept"
+
+
+def test_the_long_strict_search_is_the_last_resort(tmp_path, monkeypatch):
+    search = Mock(wraps=check._is_strictly_serializable)
+    monkeypatch.setattr(check, "_is_strictly_serializable", search)
+    monkeypatch.setattr(check, "FIRST_CONFIGURATIONS", 0)
+    monkeypatch.setattr(check, "MAX_TRIED_TRANSACTIONS", 0)
+    path = write_events(tmp_path / "h.ndjson", simulate_registers(random.Random(2), 60, 2))
+    for level, limit in [("read-committed", 0), ("serializable", check.MAX_CONFIGURATIONS)]:
+        assert spectrace.linearizable(path, isolation=level).verdict == "accept"
+        assert search.call_args.args[-1] == limit
 
 
 @pytest.mark.slow

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator
-from functools import cache
+from functools import cache, partial
 from itertools import pairwise, product
 
 from spectrace.conformance.isolation.anomalies import (
@@ -28,6 +28,7 @@ from spectrace.conformance.objects.store import StoreObject, components
 MAX_TRIED_TRANSACTIONS = 500_000
 FEW_TRANSACTIONS = 8  # with more, real time is asked first who read whom
 MAX_CONFIGURATIONS = 2_000_000  # of the search for a strict serialization, as by default
+FIRST_CONFIGURATIONS = 50  # for each transaction, before the sources of reads are tried
 
 Readers = dict[Writer, list[Transaction]]
 
@@ -40,18 +41,26 @@ def find_anomaly(
         keys = find_versions(transactions, initial)
     except Anomaly as direct:
         return direct
-    is_strict = cache(lambda: _is_strictly_serializable(transactions, initial))
+    is_strict_within = partial(_is_strictly_serializable, transactions, initial)
+    is_strict = cache(lambda: is_strict_within(MAX_CONFIGURATIONS))
     mildest: list[tuple[_History, Anomaly]] = []
     is_ambiguous = any(len(read.sources) > 1 for key in keys for read in key.reads)
-    if is_ambiguous and len(transactions) > FEW_TRANSACTIONS and is_strict():
+    # Where many transactions overlap, the strict search is by far the harder one.
+    first_limit = min(MAX_CONFIGURATIONS, FIRST_CONFIGURATIONS * len(transactions))
+    if is_ambiguous and len(transactions) > FEW_TRANSACTIONS and is_strict_within(first_limit):
         return None
-    for readers in _choose_sources(keys, len(transactions)):
-        history = _History(transactions, keys, readers, deadline, is_strict)
-        anomaly = history.check(level)
-        if anomaly is None:
+    try:
+        for readers in _choose_sources(keys, len(transactions)):
+            history = _History(transactions, keys, readers, deadline, is_strict)
+            anomaly = history.check(level)
+            if anomaly is None:
+                return None
+            mildest.append((history, anomaly))
+            mildest = [max(mildest, key=lambda pair: LEVELS.index(pair[1].level))]
+    except TooManyOrders:
+        if is_strict():
             return None
-        mildest.append((history, anomaly))
-        mildest = [max(mildest, key=lambda pair: LEVELS.index(pair[1].level))]
+        raise
     history, anomaly = mildest[0]
     if is_ambiguous:
         return anomaly
@@ -60,14 +69,16 @@ def find_anomaly(
     return next(filter(None, weaker), anomaly)
 
 
-def _is_strictly_serializable(transactions: list[Transaction], initial: InitialValues) -> bool:
+def _is_strictly_serializable(
+    transactions: list[Transaction], initial: InitialValues, limit: int
+) -> bool:
     """That implies every level. False also stands for unknown."""
     if initial.anything:
         return False
     operations = [t.operation for t in transactions if t.status != "fail"]
     store = StoreObject(operations, initial)
     groups = components(store, list(filter(store.matters, operations)))
-    return all(Subhistory(store, g).search(MAX_CONFIGURATIONS).verdict == "accept" for g in groups)
+    return all(Subhistory(store, g).search(limit).verdict == "accept" for g in groups)
 
 
 def _choose_sources(keys: list[KeyVersions], transaction_count: int) -> Iterator[list[Readers]]:
