@@ -19,6 +19,7 @@ from spectrace.spec.typed.values import Id
 from spectrace_impl.runtime.cluster import spawn_node
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.folder import ClusterConfig, prepare_folder
+from spectrace_impl.runtime.node.clients import ClientHandler
 from spectrace_impl.runtime.node.disk import Disk
 from spectrace_impl.runtime.node.host import Host
 from spectrace_impl.runtime.plan import make_plan
@@ -53,7 +54,7 @@ def test_other_values_have_no_commands(data):
     assert decode_commands(Id("Value", int.from_bytes(data, "big"))) == []
 
 
-def serve_at_once(commands, folder, disk_error=None):
+def serve_at_once(commands, folder, disk_error=None, unanswered=0):
     """Gives commands to a real leader. Returns it, its answers and its record."""
     plan = make_plan(load("raft"), None, 1)
     (address,) = plan.addresses.values()
@@ -69,7 +70,7 @@ def serve_at_once(commands, folder, disk_error=None):
         disk.commit = Mock(side_effect=disk_error or disk.commit)
         for c in commands:
             host.clients.request(c, Mock(is_closing=lambda: False, write=frames.append))
-        while len(frames) < len(commands) and not running.done():
+        while len(frames) < len(commands) - unanswered and not running.done():
             await asyncio.sleep(0.01)
         host.finished.set()
         await running
@@ -99,6 +100,25 @@ def test_a_command_that_is_too_long_is_refused_alone(tmp_path):
     long = Command("long@0", 7, "put", ("k", "v" * 2000))
     _, answers, _ = serve_at_once([*PUTS[:2], long, *PUTS[2:4]], tmp_path)
     assert [answer[:2] for answer in answers] == [[7, False]] + [[1, True]] * 4
+
+
+def test_a_late_request_does_not_get_the_answer_of_its_successor(tmp_path):
+    late = Command("s@0", 1, "get", ("k",))
+    commands = [Command("s@0", 2, "put", ("k", "v")), late, PUTS[0]]
+    _, answers, _ = serve_at_once(commands, tmp_path, unanswered=1)
+    assert answers == [[2, True, True], [1, True, True]]
+
+
+def test_a_steady_stream_of_requests_does_not_put_off_the_batch():
+    clients = ClientHandler(Mock(), None, Mock(), Mock(), guard=Mock())
+
+    async def stream():
+        for command in PUTS:
+            clients.request(command, Mock())
+            await asyncio.sleep(0)
+        assert clients.guard.called
+
+    asyncio.run(stream())
 
 
 def test_nothing_is_answered_before_the_sync(tmp_path):

@@ -61,6 +61,7 @@ def invalid_connections() -> list[bytes]:
         hello + encode_frame([1, msgspec.msgpack.encode(["x.1.1", "Prepare", ["text", None], {}])]),
         hello + encode_frame([-1, b"\xc1"]),
         me + encode_frame([1, 2, 3]),
+        me + encode_frame(["s@0", True, "get", "k"]),  # it would void its whole batch
         me + b"\x00\x00\x10\x00" + b"\x91" * 4096,
     ]
 

@@ -83,9 +83,10 @@ class ClientHandler:
 
     def _enqueue(self, replica: Replica, call: Call) -> None:
         self.queue.append(call)
+        completes_batch = self.awaited == {call[0].session}
         self.awaited.discard(call[0].session)
         if self.timer:
-            if self.awaited:
+            if not completes_batch:
                 return
             self.timer.cancel()
         delay = min(MAX_LINGER, LINGER * len(self.awaited))

@@ -112,7 +112,7 @@ class NodeServer:
     ) -> None:
         while True:
             match await read_frame(reader, MAX_SHORT_FRAME):
-                case [str() as session, int() as number, str() as op, *args]:
+                case [str() as session, number, str() as op, *args] if type(number) is int:
                     self.request(Command(session, number, op, tuple(args)), writer)
                 case other:
                     raise BadFrame(f"{str(other)[:60]} is not a request")

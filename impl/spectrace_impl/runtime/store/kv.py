@@ -248,5 +248,6 @@ class Replica:
             for c in decode_commands(v):
                 result = self.machine.apply(c)
                 answer = self.waiting.pop((c.session, c.number), None)
-                if answer:
+                # After a later command of its session, the result is that of the later one.
+                if answer and c.number >= self.machine.last(c.session)[0]:
                     answer(result)
