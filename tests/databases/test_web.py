@@ -64,6 +64,7 @@ def test_each_race_is_shown_also_with_coverage_and_xdist(tmp_path, postgresql) -
             steps = [x for x in result["lanes"] if x["thread"] == thread]
             of_view = {x["text"].split()[0] for x in steps if " in book" in (x["source"] or "")}
             assert {"SELECT", "UPDATE"} <= of_view, name
+            assert sum(x["text"].startswith("UPDATE") for x in steps) == 1, name
             assert any(re.fullmatch("POST /.*/book", x["text"]) for x in steps), name
         assert not re.search("acquire|background", result["text"]), name
     for framework, block in zip(("fastapi", "django", "flask"), read_blocks(GUIDE, "text")):

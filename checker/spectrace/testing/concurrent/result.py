@@ -106,13 +106,18 @@ def _make_entry(thread: str, event: Event) -> LaneEntry:
         return LaneEntry(thread, "step", event.text)
     text = f"waits: {event.text}" if event.kind == "wait" else event.text
     if event.place is None:
-        frames = [f"{os.path.basename(file)}:{line} in {name}" for file, line, name in event.origin]
+        frames = [f"{_name_file(file)}:{line} in {name}" for file, line, name in event.origin]
         if len(frames) > 4:
             frames[2:-1] = ["…"]
         return LaneEntry(thread, event.kind, text, " → ".join(frames) or None)
     file, line = event.place
     source = f"{os.path.basename(file)}:{line}  {linecache.getline(file, line).strip()}"
     return LaneEntry(thread, event.kind, f"{source}  ({text})" if text else source)
+
+
+def _name_file(file: str) -> str:
+    folder, name = os.path.split(file)
+    return f"{os.path.basename(folder)}/{name}" if name == "__init__.py" else name
 
 
 def _shorten_sql(text: str) -> str:

@@ -46,14 +46,15 @@ def _use_session(original: Any, session: Any, bind: Any, *args: Any, **kwargs: A
 
 def _execute(original: Callable[..., Any], connection: Any, /, *args: Any, **kwargs: Any) -> Any:
     statement, values = args[2:4]
-    switch_unless_patched(_name_library(connection), statement, values)
+    _switch(connection, statement, values)
     return original(connection, *args, **kwargs)
 
 
 def _end(statement: str, original: Callable[..., Any], connection: Any, /, *args: Any) -> Any:
-    switch_unless_patched(_name_library(connection), statement)
+    _switch(connection, statement)
     return original(connection, *args)
 
 
-def _name_library(connection: Any) -> str:
-    return getattr(connection.dialect.dbapi, "__name__", "")  # async dialects have an object there
+def _switch(connection: Any, statement: object, values: object = None) -> None:
+    if not connection.dialect.is_async:  # an async library switches where it awaits the answer
+        switch_unless_patched(getattr(connection.dialect.dbapi, "__name__", ""), statement, values)
