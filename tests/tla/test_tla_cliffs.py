@@ -17,8 +17,8 @@ from spectrace.checking.tla import assumptions
 from spectrace.checking.tla.violations import NotCompilable, list_violations
 from spectrace.engines.native.tla import slowness
 from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.tools.tlc import messages, session
 from spectrace.tools.tlc import search as tlc_search
-from spectrace.tools.tlc import session
 
 
 @pytest.fixture
@@ -61,6 +61,50 @@ def test_what_runs_in_python_is_named(step: str, write) -> None:
     assert SLOW_STEPS[step] in str(spectrace.tlc([path]))
 
 
+@pytest.mark.usefixtures("always_advises")
+@pytest.mark.parametrize("call", ["ToJson(<<x>>)", "JavaTime"])
+def test_what_is_simulated_in_python_is_named(call: str, write) -> None:
+    path = write(f"Next == x' = x + Len(ToString({call}))")
+    named = f"`{call.partition('(')[0]}` at Test.tla:5"
+    assert named in " ".join(str(spectrace.simulate(path, traces=2)).split())
+    assert named in str(spectrace.tlc(["-simulate", "num=2", path]))
+
+
+def test_slow_passes_after_the_search_are_named(write, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(messages, "SLOW_SECONDS", -1)
+    path = write("Next == x < 3 /\\ x' = Print(x, x + 1)\nInv == x # 1", "INVARIANT Inv")
+    output = str(spectrace.tlc(["-continue", "-dump", "dot", "graph", path]))
+    assert "for -continue with `Print` at Test.tla:5" in output
+    assert "for -dump dot" in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("first", "config"), [(0, ""), (0, "PROPERTY Live"), (400_000, ""), (400_000, "VIEW View")]
+)
+def test_strings_count_as_memory(first: int, config: str, write) -> None:
+    """If the first one comes late, the search is on disk by then."""
+    text = f'x > {first} => Len("{"a" * 20}" \\o ToString(x)) > 0'
+    step = f"x < 900000 /\\ ({text}) /\\ x' \\in {{2 * x + 1, 2 * x + 2}}"
+    path = write(f"Next == {step}\nView == -x\nLive == <>(x = 0)", config)
+    result = spectrace.check(path, engine="compiled", max_memory=12 << 20, threads=1, disk="disk")
+    assert (result.verdict, result.stopped_by) == ("unknown", "memory")
+    assert result.distinct_states > first
+    assert "stay in memory" in result.advice
+
+
+def test_big_numbers_count_as_memory_in_a_simulation(write) -> None:
+    path = write("Next == x' = 2^30 + RandomElement(1..10^9)")
+    walks = spectrace.simulate(path, traces=10**5, max_memory=8 << 20, threads=1)
+    assert walks.result.stopped_by == "memory"
+    assert "stay in memory" in str(walks)
+
+
+def test_a_chosen_interval_is_shown_by_its_bounds(write) -> None:
+    path = write("Next == x = 0 /\\ x' = 1 /\\ PrintT(IF x = 0 THEN x..9999 ELSE {})")
+    assert spectrace.check(path, engine="compiled").printed == ["0..9999"]
+
+
 def test_output_is_that_of_the_reference(write, monkeypatch: pytest.MonkeyPatch) -> None:
     shown = r'<<[a |-> {x, -2147483647}], ("a b" :> "é\"\n") @@ (ToString(x) :> (x = 1))>>'
     path = write(rf"Next == x < 9 /\ x' = Print({shown}, x + 1) /\ PrintT(<<x, Nat, x..9999>>)")
@@ -95,6 +139,22 @@ def test_statistics_end_a_compiled_search(stop: str, write) -> None:
     assert 3000 <= result.distinct_states < 3100
 
 
+@pytest.mark.parametrize(
+    "condition",
+    [
+        'TLCGet("diameter") = 1001',
+        '(TLCGet("distinct") % 1000) > 998',
+        'TLCGet("stats").generated \\in {1002}',
+        'TLCGet("queue") > 0',
+    ],
+)
+def test_an_exit_is_neither_missed_nor_invented(condition: str, write) -> None:
+    body = f'Next == x < 1100 /\\ x\' = x + 1\nStop == TLCSet("exit", {condition})'
+    path = write(body, "CONSTRAINT Stop")
+    expected, actual = (spectrace.check(path, engine=name) for name in ("python", "compiled"))
+    assert (actual.verdict, actual.distinct_states) == (expected.verdict, expected.distinct_states)
+
+
 @pytest.mark.parametrize("last", [5, 99])
 @pytest.mark.parametrize("claim", ["[](x = 3 => [](x >= 3))", "<>(x = 20)"])
 def test_an_exit_beside_a_temporal_property(claim: str, last: int, write) -> None:
@@ -117,6 +177,7 @@ def test_compiled_assumptions(write, monkeypatch: pytest.MonkeyPatch) -> None:
         check(r"1 \div (a * b - 72) < 2")
     monkeypatch.delattr("spectrace.models.loading.tla._check_assumption")
     assert check("a * b # 71").printed == ["1"]
+    assert not spectrace.simulate("Test.tla", traces=1).wrong
 
 
 @pytest.mark.parametrize("seeds", [pytest.param(32, marks=pytest.mark.slow), long(400)])

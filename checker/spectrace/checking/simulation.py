@@ -109,6 +109,7 @@ def simulate(
         swarm=swarm,
         threads=_choose_threads(threads, swarm or loader.has_parallel_walks),
         until_saturated=swarm and traces is None and limits.time_limit is None,
+        may_compile=engine == "native",
     )
     if swarm and engine == "python":
         raise UsageError("a swarm needs the native engine")
@@ -118,13 +119,11 @@ def simulate(
     validate_weights(model.name, model.actions, options.weights)
     if options.until_saturated:
         end = time.perf_counter() + SWARM_SECONDS
-    return walk_model(model, options, engine == "native", end)
+    return walk_model(model, options, end)
 
 
-def walk_model(
-    model: CheckedModel[C], options: WalkOptions, is_native: bool, end: float | None
-) -> Simulation:
-    walked = model.walk_natively(options, end) if is_native else None
+def walk_model(model: CheckedModel[C], options: WalkOptions, end: float | None) -> Simulation:
+    walked = model.walk_natively(options, end) if options.may_compile else None
     conclusion, traces = walked or model.walk_with_reference(options, end)
     result = model.report(conclusion, SearchOptions(options.limits, deadlock=options.deadlock))
     result.exhaustive = False

@@ -154,6 +154,8 @@ class Simulation(CommandResult):
                 details.append(result.message)
         if self.report.caveat and not self.wrong:
             details.insert(0, self.report.caveat)
+        if result.advice:
+            details.append(result.advice)
         if not self.report.checks_deadlock:
             details.append("deadlocks were not checked")
         if verbose:

@@ -48,6 +48,7 @@ class WalkOptions:
     """For TLA+: or "simulate" or "generate", to choose steps as TLC does with that flag."""
     keeps_walks: bool = True
     """Will all walks be read? Those of the reference interpreter take memory."""
+    may_compile: bool = True
 
     def make_hunt(self, pace: Pace) -> Hunt:
         """Prepares a swarm by machine code."""

@@ -147,6 +147,14 @@ class Inspector:
         effects = (term for term in self.walk_terms() if term.kind is Kind.EFFECT)
         return not any(map(reads_history, effects))
 
+    def name_effect(self, endings: str | tuple[str, ...] = "") -> str | None:
+        """The name and the place of an operator with an effect whose key has such an ending."""
+        for term in self.walk_terms():
+            if term.kind is Kind.EFFECT and term.data.endswith(endings):
+                place = f" at {term.location.place}" if term.location else ""
+                return f"`{term.data.partition('!')[2]}`{place}"
+        return None
+
     def writes_files(self) -> bool:
         return any(_writes_file(term) for term in self.walk_terms() if term.kind is Kind.EFFECT)
 

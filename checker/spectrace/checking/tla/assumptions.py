@@ -8,6 +8,7 @@ from dataclasses import replace
 from spectrace.base.deadline import MemoryLimitExceeded
 from spectrace.base.limits import Limits
 from spectrace.base.meter import Meter, WorkLimitExceeded
+from spectrace.models.loading.tla import OpenModel
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Action, Formula, Model
@@ -16,7 +17,12 @@ from spectrace.tla.semantics.terms import FALSE, TRUE, Kind, Variable, make, wal
 TRIAL_WORK = 50_000  # units of the reference evaluator: about what compiling costs
 
 
-def confirm_assumption(evaluator: Evaluator, limits: Limits, assumption: Formula) -> bool:
+def check_assumptions(opened: OpenModel, limits: Limits, may_compile: bool) -> None:
+    """Raises AssumptionFails."""
+    opened.check_assumptions(lambda each: may_compile and _confirm(opened.evaluator, limits, each))
+
+
+def _confirm(evaluator: Evaluator, limits: Limits, assumption: Formula) -> bool:
     """Is it true? If not, this has had no effect, and the reference evaluator must decide."""
     effects = {term.data for term in walk([assumption.term]) if term.kind is Kind.EFFECT}
     if not effects <= {"TLC!Print", "TLC!PrintT", "TLCExt!AssertEq"}:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -17,7 +16,7 @@ from spectrace.base.source import decode_text
 from spectrace.base.spec_files import find_configs, load_bytes
 from spectrace.checking.interface import ModelLoader, ModelTest
 from spectrace.checking.options import SearchOptions
-from spectrace.checking.tla.assumptions import confirm_assumption
+from spectrace.checking.tla.assumptions import check_assumptions
 from spectrace.checking.tla.model import TlaModel
 from spectrace.checking.walk_options import WalkOptions
 from spectrace.models.loading.tla import OpenModel
@@ -53,16 +52,13 @@ class TlaLoader(ModelLoader):
         watched = {text: opened.parse(text) for text in options.watch}
         if options.resume is not None and opened.model.may_read_data:
             _adapt_to_released(opened, Path(options.resume))
-        if options.engine == "python":
-            opened.check_assumptions()
-        else:
-            opened.check_assumptions(partial(confirm_assumption, opened.evaluator, options.limits))
+        check_assumptions(opened, options.limits, may_compile=options.engine != "python")
         return TlaModel(opened, watched)
 
     def load_for_walks(self, options: WalkOptions) -> TlaModel:
         opened = self.open_model(symmetry=False, deadlock=options.deadlock, seed=options.seed)
         opened.evaluator.statistics.mode = "simulate"
-        opened.check_assumptions()
+        check_assumptions(opened, options.limits, options.may_compile)
         if options.swarm:  # its steps are too many, and are repeated
             silence(opened.evaluator)
         return TlaModel(opened, {})

@@ -14,6 +14,7 @@ from spectrace.checking.tla.audit import audit_model
 from spectrace.checking.tla.conclusion import TlaConclusion
 from spectrace.checking.tla.liveness import check_liveness
 from spectrace.engines.native.searching.checkpoint import SearchFolder
+from spectrace.engines.native.tla.heap import TOO_MANY_ATOMS
 from spectrace.engines.native.tla.run import NotCompilable as NotCompilable
 from spectrace.engines.native.tla.run import TlaExploration, TlaOutcome
 from spectrace.engines.native.tla.slowness import describe_slowness
@@ -62,7 +63,10 @@ class NativeModelSearch:
             )
             is_full = conclusion.result.stopped_by == "memory"
             self.needs_paging = is_full or exploration.disk_obstacle is not None
-            if is_full and outcome.resumable:
+            if is_full and exploration.machine.heap.has_too_many_atoms:  # files cannot help
+                self.needs_paging = False
+                conclusion.result.advice = TOO_MANY_ATOMS
+            elif is_full and outcome.resumable:
                 self.overflowed = exploration.disk_folder
             self._confirm(exploration, outcome, conclusion)
             if options.profile:

@@ -15,7 +15,7 @@ from spectrace.checking.tla.sampling import Replay
 from spectrace.checking.walk_options import NO_START, TOO_WIDE, UNLISTED_START, WalkOptions
 from spectrace.engines.native.kernels.walks import tla_fields as fields
 from spectrace.engines.native.swarm.walker import scale_weights
-from spectrace.engines.native.tla.heap import NotCompilable, Unrepresentable
+from spectrace.engines.native.tla.heap import TOO_MANY_ATOMS, NotCompilable, Unrepresentable
 from spectrace.engines.native.tla.machine import limit_threads
 from spectrace.engines.native.tla.simulator import MAX_INITIAL, Simulator, TooWide
 from spectrace.engines.native.tla.slowness import describe_slowness
@@ -89,7 +89,8 @@ class PlainWalks:
                 banks = [dict(walker.bank) for walker in simulator.walkers]
                 context.registers, *context.other_registers = banks
                 seconds = time.process_time() - started
-                self.result.advice = describe_slowness(simulator.machine, seconds)
+                slowness = describe_slowness(simulator.machine, seconds)
+                self.result.advice = self.result.advice or slowness
                 if not is_start_correct:
                     self._replay.follow(None, simulator.listing)
                 if simulator.failure:
@@ -169,6 +170,10 @@ class PlainWalks:
         self._evaluator.statistics.distinct_initial = simulator.initial_count
         has_start = draws_start or simulator.initial_count > 0
         while has_start and simulator.finished != options.traces and not simulator.has_exited:
+            if options.limits.max_memory and simulator.machine.heap.has_too_many_atoms:
+                self.result.stopped_by = "memory"
+                self.result.advice = TOO_MANY_ATOMS
+                return
             simulator.run_round(options.traces)
             if simulator.failure:
                 return

@@ -125,7 +125,9 @@ class ModelSwarm:
             self._space = TlaSpace(self.model, self.evaluator, self.memory, self.hunt.pace.threads)
 
     def _is_crowded(self) -> bool:
-        return self._space.is_full or self._space.machine.used_bytes > self.memory // 2
+        machine = self._space.machine
+        freeable = machine.used_bytes - machine.heap.atom_bytes
+        return self._space.is_full or freeable > self.memory // 2
 
     def _search(self) -> FailingPath | None:
         hunt = self.hunt

@@ -54,27 +54,34 @@ Walked = tuple[TlaConclusion, Sequence[Trace]]
 
 
 def walk_natively(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked | None:
-    """None if the model needs the reference evaluator. Raises AuditError."""
+    """Falls back on the reference, and says why. None if it allows no swarm. Raises AuditError."""
+    from spectrace.engines.native.tla import slowness
     from spectrace.engines.native.tla.heap import NotCompilable
 
     context = inspector.evaluator.context
     registers = dict(context.registers)
     try:
         return (_walk_as_swarm if options.swarm else _walk_plainly)(inspector, options, end)
-    except NotCompilable:
-        context.registers, context.other_registers = registers, []
-        context.statistics.traces = context.statistics.generated = 0
-        return None
+    except NotCompilable as error:
+        obstacle = str(error)
     except ReplayError as error:
         raise Disagreement(f"a random walk has found a counterexample, but {error}") from None
+    context.registers, context.other_registers = registers, []
+    context.statistics.traces = context.statistics.generated = 0
+    started = time.process_time()
+    conclusion, traces = walk_with_reference(inspector, options, end)
+    if time.process_time() - started > slowness.MIN_SECONDS:
+        conclusion.result.advice = f"simulated without machine code, which is slower: {obstacle}"
+    return conclusion, traces
 
 
-def _walk_plainly(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked | None:
+def _walk_plainly(inspector: Inspector, options: WalkOptions, end: float | None) -> Walked:
     from spectrace.checking.tla.native_walks import PlainWalks
+    from spectrace.engines.native.tla.heap import NotCompilable
 
     volatile = VOLATILE_EFFECTS if inspector.writes_files() else VOLATILE_EFFECTS[:1]
-    if any(x.kind is Kind.EFFECT and x.data.endswith(volatile) for x in inspector.walk_terms()):
-        return None
+    if effect := inspector.name_effect(volatile):
+        raise NotCompilable(f"{effect} may have another value when a walk is repeated")
     machine = TlaMachine(inspector.evaluator)
     liveness = _prepare_liveness(inspector, options, end)
     walks = PlainWalks(inspector, options, end, liveness)

@@ -65,7 +65,13 @@ def write_dump(dump: Dump, report: TlaReport, settings: Settings, writer: Messag
     else:
         numbers = _number_states(report, limit) if lists_cut else {}
         parts = _Graph(repetition, dump.options, printer, numbers).list_parts(limit)
-    with dump.path.open("w", encoding="utf-8", errors="replace") as stream:
+    work = "-dump" if dump.options is None else "-dump dot, which lists every step"
+    if lists_cut:
+        work += ", and uses no machine code with `constrained`"
+    with (
+        writer.warn_if_slow(work),
+        dump.path.open("w", encoding="utf-8", errors="replace") as stream,
+    ):
         stream.writelines(parts)
     if limit.count is not None:
         writer.write_warning(f"{dump.path} has only the first states: its time was up.", True)

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
 from enum import IntEnum
 from typing import NamedTuple
+
+SLOW_SECONDS = 3.0  # of CPU time, for a pass after the search
 
 
 class Code(IntEnum):
@@ -111,6 +114,14 @@ class MessageWriter:
     def write_warning(self, text: str, is_urgent: bool = False) -> None:
         if self._warnings or is_urgent:
             self.write(Code.GENERAL, text, Severity.WARNING)
+
+    @contextmanager
+    def warn_if_slow(self, work: str) -> Iterator[None]:
+        """Encloses work that Python does."""
+        started = time.process_time()
+        yield
+        if (seconds := time.process_time() - started) > SLOW_SECONDS:
+            self.write_warning(f"{seconds:.0f} s went to Python, for {work}")
 
 
 def format_now() -> str:

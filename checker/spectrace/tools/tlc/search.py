@@ -162,8 +162,8 @@ class Search:
 
     def _list_violations(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
         """Also returns the limit that has stopped that search."""
-        terms = Inspector(evaluator.model, evaluator).walk_terms()
-        if not (self.options.depth_first or any(term.has_effects for term in terms)):
+        effect = Inspector(evaluator.model, evaluator).name_effect()
+        if not (self.options.depth_first or effect):
             with CpuMeter(TRIAL_SECONDS, evaluator.statistics).running():
                 failures, stopped_by = self._list_with_reference(evaluator)
             if stopped_by != "work":
@@ -173,7 +173,8 @@ class Search:
             limits = shorten_limits(self.session.limits, self.session.end)
             with suppress(NotCompilable):
                 return list_violations(evaluator, replace(limits, max_states=LISTED_STATES))
-        return self._list_with_reference(evaluator)
+        with self.writer.warn_if_slow(f"-continue with {effect}" if effect else "-continue"):
+            return self._list_with_reference(evaluator)
 
     def _list_with_reference(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
         failures: list[Failure] = []

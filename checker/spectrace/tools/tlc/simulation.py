@@ -67,7 +67,7 @@ class Walks:
         with loading_within(session.limits, session.end):
             model = session.load_for_walks(self.options)
         session.held = []
-        simulation = walk_model(model, self.options, True, session.end)
+        simulation = walk_model(model, self.options, session.end)
         session.result = simulation.result
         return self._conclude(simulation)
 

@@ -23,6 +23,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from itertools import pairwise
 from random import Random
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -51,7 +52,7 @@ from spectrace.engines.native.searching.running import (
 )
 from spectrace.engines.native.searching.search import MemorySearch
 from spectrace.engines.native.searching.worker import Cells, Kernel, Rows
-from spectrace.engines.native.tla.heap import Context
+from spectrace.engines.native.tla.heap import Context, Heap
 from spectrace.engines.native.tla.levels import SerialLevels
 from spectrace.engines.native.tla.machine import Machine
 from spectrace.engines.native.tla.serialiser import SERIAL
@@ -96,6 +97,15 @@ Work = Callable[[Partition, int, int], Batch]
 
 class SortedSearch(DiskSearch):
     """A level of sorted ids has no first error, so the counts end before a level with one."""
+
+    def __init__(self, heap: Heap, *settings: Any) -> None:
+        super().__init__(*settings)
+        self._heap = heap
+
+    def _explore(self, part: Partition, n: int) -> None:
+        if self._heap.has_too_many_atoms:
+            raise LimitReached("memory")
+        super()._explore(part, n)
 
     def _expand(self, level: int) -> None:
         counters = self._sum_counters()
@@ -317,6 +327,8 @@ class TlaDiskSearch(SpilledSearch):
             raise LimitReached("states")
         if k.FAULTS in self._events:  # the counts end here, though other threads have gone on
             raise LimitReached("event")
+        if self._machine.heap.has_too_many_atoms:
+            raise LimitReached("memory")
         return True
 
     @property

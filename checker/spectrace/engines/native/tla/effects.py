@@ -18,6 +18,7 @@ MAX_READS_PER_UPDATE = 1 << 14
 
 
 def _ask_reference(code: Emitter, term: Term) -> Operand:
+    """Leaves the whole term to the reference evaluator."""
     return code.recall(code.units.get(Mode.REFERENCE, term))
 
 
@@ -27,12 +28,12 @@ def apply_by_reference(code: Emitter, term: Term, *operands: Operand) -> Operand
     call = with_operands(term, names)
     code.units.origins[call] = term
     with code.bind(dict(zip(names, operands, strict=True))):
-        return code.recall(code.units.get(Mode.REFERENCE, call))
+        return _ask_reference(code, call)
 
 
 def _shows_form(code: Emitter, term: Term) -> bool:
     """May its text have a set that is not listed, such as `1..100`? An id does not tell."""
-    if term.kind in (Kind.TUPLE, Kind.RECORD):
+    if term.kind in (Kind.TUPLE, Kind.RECORD, Kind.IF):
         return any(_shows_form(code, part) for part in term.operands)
     return code.analysis.is_lazy(term) or operator_of(term) == INTERVAL
 

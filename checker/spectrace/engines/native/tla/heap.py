@@ -45,6 +45,7 @@ MIN_HEAP_BYTES = 1 << 20
 PAGED_HEADROOM = 1 / 64  # of the disk: the least that a paged heap can grow within a kernel
 SLACK_BYTES = 1 << 20  # kernels read a little beyond the last object
 ATOM_BYTES = 128  # of address space for each atom, on average
+ATOM_SHARE = 1 / 2  # of the memory, for strings and big numbers: they never move to disk
 ATOM_ADDRESS_SHARE = 64  # under `ulimit -v`, a table of atoms gets one part in this many
 STACK_BYTES = 1 << 26  # from here on no unit starts; a running one may need several times as much
 STACK_SLACK_BYTES = 32 * h.MAX_ITEMS
@@ -52,6 +53,7 @@ CONTEXT_BYTES = h.MEMOS + STACK_BYTES + STACK_SLACK_BYTES  # its address space w
 MAX_FRAME_BYTES = 1 << 21
 THRIFTY_MEMO_BYTES = 1 << 19
 MAX_CONVERTED = 1 << 17  # entries in each cache of conversions
+TOO_MANY_ATOMS = "strings and numbers from 2^30 on stay in memory, and have filled half of it"
 
 
 class NotCompilable(Error):
@@ -100,7 +102,8 @@ class AtomTable:
         words = self._memory.view(np.int64, capacity + h.ATOM_ROOTS)
         self._entries = words[:capacity][::-1]
         self._fields = words[capacity:].data
-        self._fields[h.ATOM_TOP] = self.address + 8 * (h.ATOM_ROOTS + (1 << h.ROOT_BITS))
+        self._first_entry = self.address + 8 * (h.ATOM_ROOTS + (1 << h.ROOT_BITS))
+        self._fields[h.ATOM_TOP] = self._first_entry
         self._fields[h.ATOM_END] = self._memory.address + capacity * ATOM_BYTES
         self._fields[h.ATOM_CAPACITY] = capacity
         signature = ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 2, ctypes.c_char_p, ctypes.c_int64)
@@ -110,6 +113,10 @@ class AtomTable:
     @property
     def count(self) -> int:
         return self._fields[h.ATOM_COUNT]
+
+    @property
+    def used_bytes(self) -> int:
+        return self._fields[h.ATOM_TOP] - self._first_entry + 8 * self.count
 
     def add(self, words: bytes) -> int:
         """Its rank. In a full table that is too great for an id, but still orders it."""
@@ -229,6 +236,8 @@ class Heap:
         self._objects.grow(h.FIRST_OBJECT)
         self._big_numbers = AtomTable()
         self._texts = _share_texts(order)
+        unpaged = min(memory, pager.memory) if (pager := PAGER.get()) else memory
+        self._max_atom_bytes = max(MIN_HEAP_BYTES, ATOM_SHARE * unpaged)
         self.address = self._objects.address
         self.bytes = self._objects.view(np.uint8, limit)
         self.words = self._objects.view(np.int64, h.FIRST_OBJECT // 8).data
@@ -264,6 +273,15 @@ class Heap:
     def used_bytes(self) -> int:
         # While the shards move, two tables are in use.
         return self.words[h.TOP] + sum(8 << bits for bits in set(self._shard_bits.tolist()))
+
+    @property
+    def atom_bytes(self) -> int:
+        """The memory of strings and big numbers, which `truncate` does not free."""
+        return self._texts.used_bytes + self._big_numbers.used_bytes
+
+    @property
+    def has_too_many_atoms(self) -> bool:
+        return self.atom_bytes > self._max_atom_bytes
 
     def make_room(self, more: int = 0) -> None:
         """Keeps the files of a paged heap ahead of it, since the kernels cannot extend them."""

@@ -344,7 +344,7 @@ class Machine:
         """The memory of the heap and the memos."""
         contexts = list(self.fallback.contexts.values())
         own_bytes = sum(context.words[h.MEMO_BYTES] for context in contexts)
-        return self.heap.used_bytes + self._shared_bytes + own_bytes
+        return self.heap.used_bytes + self.heap.atom_bytes + self._shared_bytes + own_bytes
 
     def _take_context(self) -> Context:
         try:

@@ -44,6 +44,11 @@ _IDENTITIES = frozenset({"TLC!TLCEval", "TLCExt!TLCNoOp", "TLCExt!TLCCache"})
 _ACTION_FORMS = frozenset({Kind.AND, Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.EQUAL, Kind.IN})
 _MIRRORED = {"Naturals!>": "Naturals!<", "Naturals!>=": "Naturals!<="}
 _BOOLEAN_FORMS = frozenset({*_ACTION_FORMS, *_MIRRORED.values(), Kind.NOT, Kind.SUBSETEQ})
+# An estimate skips values: it passes a threshold, but may never equal a given number.
+_THRESHOLD_FORMS = frozenset(
+    {Kind.AND, Kind.OR, Kind.NOT, Kind.IMPLIES, Kind.IF}
+    | {f"Naturals!{name}" for name in ("<", "<=", ">", ">=", "+", "-", "*", r"\div")}
+)
 
 
 class Rewriter:
@@ -92,7 +97,7 @@ class Rewriter:
         is_read = key.kind is Kind.STRING and (is_field or _has_register(term, GET, key))
         if is_read and key.data in self.estimated:
             return make(Kind.EFFECT, key, data=GET_RECENT, location=term.location)
-        if term.kind is Kind.EFFECT or not term.has_effects:
+        if operator_of(term) not in _THRESHOLD_FORMS or not term.has_effects:
             return term
         return with_operands(term, map(self._estimate_statistics, term.operands))
 

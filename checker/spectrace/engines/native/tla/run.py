@@ -214,7 +214,7 @@ class TlaExploration(SearchRunner):
 
     def _prepare_spill(self, search: MemorySearch) -> bool:
         self._peak_bytes = search.used_bytes + self.machine.used_bytes
-        return not self.disk_obstacle
+        return not (self.disk_obstacle or self.machine.heap.has_too_many_atoms)
 
     def _open_disk_search(
         self,
@@ -240,7 +240,8 @@ class TlaExploration(SearchRunner):
         needs_order = kernel.compared or self.machine.has_effects
         if saved[0] == SORTED if saved else is_small and not needs_order:
             sorted_levels = DiskLevels(folder, kernel.words, self._hash_layout(), data)
-            return SortedSearch(kernel, limits, threads, self._memory // 2, sorted_levels, *start)
+            memory = self._memory // 2
+            return SortedSearch(heap, kernel, limits, threads, memory, sorted_levels, *start)
         levels = SerialLevels(folder, self._hash_layout(), self._memory, data)
         settings = limits, threads, self._memory, levels, *start
         self._serialised = TlaDiskSearch(self.machine, kernel, *settings)

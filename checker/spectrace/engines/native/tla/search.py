@@ -51,7 +51,7 @@ class TlaMemorySearch(MemorySearch):
         statistics = self._context.statistics
         statistics.distinct = part.count
         statistics.generated = (self._machine.initial_generated or 0) + int(part.p[k.TRANSITIONS])
-        statistics.queue = part.count - part.source
+        statistics.queue = max(0, part.count - part.source - 1)  # the source has left it
         statistics.diameter = part.depth + bool(part.count)
         if self._context.exit_requested:
             part.put(LAST=part.depth)
@@ -75,7 +75,8 @@ class TlaMemorySearch(MemorySearch):
             if time.perf_counter() > self._exit_time:
                 return "exit"
         machine.heap.make_room()
-        if machine.heap.words[h.FULL] or self.used_bytes + machine.used_bytes > self.memory:
+        is_full = machine.heap.words[h.FULL] or machine.heap.has_too_many_atoms
+        if is_full or self.used_bytes + machine.used_bytes > self.memory:
             return super()._halt_reason() or "memory"
         return super()._halt_reason()
 
