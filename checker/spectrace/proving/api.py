@@ -138,6 +138,8 @@ def prove(
         warnings=warnings,
     )
     options = validate_options(options)
+    if tla and find_lemmas:
+        progress = None  # its notes would have the names of the translation
     prover = partial(_prove_and_audit, budget=budget, faults=faults, progress=progress)
     result: Inductive | Bounded | EprReport | TlaProof
     with interrupting_solvers(), using_z3(options.end):

@@ -17,6 +17,7 @@ from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.proving.options import ProveArguments
 from spectrace.proving.tla.api import open_request, translate
 from spectrace.proving.tla.audit import RealFailure, audit_translation
+from spectrace.proving.tla.printing import Unprintable, print_lemma
 from spectrace.proving.tla.translation.forms import Untranslatable
 from spectrace.tla.semantics.errors import EvaluationError
 
@@ -82,3 +83,38 @@ def test_what_is_proved_holds_at_several_sizes(tmp_path, chunk):
                 assert not result.data()["internal_errors"]
                 verdicts.append(result.verdict)
     assert "holds" in verdicts
+
+
+@with_deep_stack
+def compare_printed(path: Path) -> int:
+    """Prints the translated claims as lemmas. Returns how many values agree with the originals."""
+    attempt = translate(
+        open_request(TlaOptions(path), CLAIMS, ProveArguments(path, unbounded=True))
+    )
+    opened = attempt.request.opened
+    evaluator = opened.evaluator
+    states = list(evaluator.initial_states())
+    with suppress(EvaluationError):
+        states += [step.state for step in evaluator.successors(states[0])]
+    lines = attempt.translation.text.split("\n")
+    agreed = 0
+    for claim in CLAIMS:
+        with suppress(Unprintable, EvaluationError):
+            texts = [
+                print_lemma(attempt.bridge, x) for x in lines if x.startswith(f"invariant {claim}")
+            ]
+            original, *clauses = map(opened.parse, [claim, *texts])
+            for state in states if clauses else ():
+                holds = all(evaluator.holds(clause, state) for clause in clauses)
+                assert holds == evaluator.holds(original, state), texts
+                agreed += 1
+    return agreed
+
+
+@pytest.mark.parametrize("chunk", CHUNKS)
+def test_a_formula_that_is_printed_back_keeps_its_meaning(tmp_path, chunk):
+    agreed = 0
+    for seed in range(30 * chunk, 30 * chunk + 30):
+        with suppress(Untranslatable):
+            agreed += compare_printed(Drawer(seed).write(tmp_path, len(CLAIMS)))
+    assert agreed > 300

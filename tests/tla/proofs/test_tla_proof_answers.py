@@ -6,6 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
+from exports import tlc
 
 import spectrace
 from spectrace.base.errors import UnsupportedError, UsageError
@@ -85,11 +86,10 @@ def test_a_depth_is_no_proof_and_assignments_are_simultaneous(prove):
 @pytest.mark.parametrize(
     ("module", "config"),
     [
-        (LOCK, ""),
         pytest.param(TICKETS, "CONSTRAINT Small", marks=pytest.mark.long),
         (ALGORITHM, ""),
     ],
-    ids=["lock", "tickets", "algorithm"],
+    ids=["tickets", "algorithm"],
 )
 def test_written_lemmas_can_be_checked_and_are_reused(prove, module, config):
     found = prove(module, f"{CLIENTS} {config}", find_lemmas=True, write=True)
@@ -115,3 +115,9 @@ def test_a_refusal_has_its_line_and_says_what_works(prove):
         prove(module, "CONSTANT N = 3")
     assert "without --unbounded" in refusal.value.hint
     assert prove(module, "CONSTANT N = 3", unbounded=False).verdict == "holds"
+
+
+@slow
+def test_tlc_checks_the_written_lemmas(prove):
+    prove(LOCK, CLIENTS, find_lemmas=True, write=True)
+    assert "No error has been found" in tlc.printed(Path("M_lemmas.tla").resolve())

@@ -62,6 +62,17 @@ def test_intersecting_sets_need_not_be_majorities(prove, claim):
     assert prove(module, PAIRS, timeout=0.3).verdict == "unknown"
 
 
+@slow
+def test_the_configured_family_is_searched_too(prove):
+    module = CREWS + r"Safe == \A c \in Crew : c \cap duty # {}"
+    assert prove(module, f"{NODES} Crew = {{{{a}}, {{b}}}}", timeout=0.3).verdict == "violated"
+
+
+def test_a_random_constant_is_not_one_draw(prove):
+    with pytest.raises(UnsupportedError, match="RandomElement"):
+        prove(state("x # 77", "Drawn", "Drawn == RandomElement(1..100)"))
+
+
 def test_a_number_is_natural_only_if_the_module_says_so(prove):
     result = prove(state("x <= N", constants="CONSTANT N"), "CONSTANT N = 3")
     assert (result.verdict, result.missing_assumptions) == ("unknown", [r"N \in Nat"])
@@ -160,7 +171,7 @@ def test_a_type_does_not_make_a_value_defined(prove, value, claim):
         ("<<7, 7>>", r"[i \in 1..2 |-> 7]"),
         ("[a |-> 1]", r'[k \in {"a"} |-> 1]'),
         ("<<>>", r"[n \in {m \in Node : FALSE} |-> 1]"),
-        ("{Append(<<1>>, 2)}", r"{1} \X {2}"),
+        ("Append(<<1>>, 2)", "<<1, 2>>"),
     ],
 )
 def test_functions_of_different_forms_can_be_equal(prove, value, other):

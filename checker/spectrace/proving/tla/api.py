@@ -21,7 +21,7 @@ from spectrace.proving.tla import lemma_module
 from spectrace.proving.tla.assumptions import list_guesses, read_intersection, with_intersections
 from spectrace.proving.tla.audit import RealFailure, audit_translation
 from spectrace.proving.tla.constants import Constants, list_left_out
-from spectrace.proving.tla.instances import Bridge, confirm
+from spectrace.proving.tla.instances import Bridge, Counterexample, TlaInstance, confirm
 from spectrace.proving.tla.printing import Unprintable, print_lemma
 from spectrace.proving.tla.result import TlaProof, make_report
 from spectrace.proving.tla.theorem import quote, state_theorem
@@ -124,6 +124,11 @@ class Attempt:
         )
         result = TlaProof(configured, self.theorem, translated, restore)
         result.warnings = [*options.warnings, *request.opened.model.warnings]
+        for name in sorted(self.constants.named) if options.unbounded else ():
+            result.warnings.append(
+                f"{name} is not arbitrary, since the spec or a fixed constant names an element of "
+                f"it; for a constant C, state `ASSUME C \\in {name}` or the like"
+            )
         result.lemma_file = str(lemma_module.find_path(request.module)) if request.lemmas else None
         self._replay(result)
         return result
@@ -180,6 +185,11 @@ class Attempt:
             if is_proved and next(self.request.opened.evaluator.initial_states(), None) is None:
                 result.doubt = "the configuration has no initial state, so nothing is proved"
         is_claim = translated.verdict is Verdict.HOLDS or isinstance(translated, Bounded)
+        if not (is_claim or result.counterexample) and self.constants.families:
+            configured = TlaInstance(self.bridge, {})  # the prover has only tried majorities
+            if (found := configured.search()) and not found.error:
+                result.counterexample = make_report(Counterexample(configured, found))
+                result.cti = None
         if budget and is_claim and not result.counterexample:
             try:
                 end = self.request.options.end

@@ -64,10 +64,15 @@ class Constants:
             and find_symbols([symbolic.expression(entry.value.text)])
         ]
         """Those that the configuration defines in terms of others."""
-        self._domains = self._find_domains() if unbounded else {}
-        kept = {*fixed, *self.defined}
-        while named := self._open_all_but(kept):
-            kept |= named
+        symbols = {name: symbol(name) for name in self.values if name not in self.defined}
+        clauses = _list_clauses(self.load(symbols).model) if unbounded else []
+        self._domains = {name: x.operands[1] for name, x in _find_memberships(clauses).items()}
+        equations = [x.term.operands for x in clauses if x.term.kind is Kind.EQUAL]
+        given = [forms.symbol_name(left) for left, right in equations if not find_symbols([right])]
+        self.named: set[str] = set()
+        """The sets that are fixed because an element is named."""
+        while named := self._open_all_but({*fixed, *given, *self.defined, *self.named}):
+            self.named |= named
 
     def _evaluate(self, term: Term) -> Value:
         with suppress(EvaluationError, WorkLimitExceeded), Meter(VALUE_UNITS).running():
@@ -110,12 +115,6 @@ class Constants:
                 if is_infinite(self.module.reconfigure(others).expression(name)):
                     names.add(name)
         return [x for x in entries if x.name.text in names - self.values.keys()]
-
-    def _find_domains(self) -> dict[str, Term]:
-        """For each constant C, the S of an assumption `C \\in S` or `C \\subseteq S`."""
-        symbols = {name: symbol(name) for name in self.values if name not in self.defined}
-        clauses = _list_clauses(self.load(symbols).model)
-        return {name: term.operands[1] for name, term in _find_memberships(clauses).items()}
 
     def _open_all_but(self, kept: Collection[str]) -> set[str]:
         """Classifies the other constants. Returns the sorts whose elements are then named."""

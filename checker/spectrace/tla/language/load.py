@@ -197,7 +197,9 @@ class _ShadowingResolver(Resolver):
 class LoadedSpec:
     """A model, and the means to make further terms in the scope of its root module."""
 
-    def __init__(self, root: syntax.Module, config: Config, loader: ModuleLoader) -> None:
+    def __init__(
+        self, root: syntax.Module, config: Config, loader: ModuleLoader, folds: bool = True
+    ) -> None:
         self._root = root
         self._config = config
         self._loader = loader
@@ -214,7 +216,8 @@ class LoadedSpec:
         declarations = Model(root.name, tuple(loader.sources), self._variables, self._strings)
         self._data_hashes = declarations.data_hashes
         folder = ConstantFolder(declarations, self._finish)
-        self._expander = Expander(values, collect_overrides(config, root, loader), folder.fold)
+        fold = folder.fold if folds else lambda body: body
+        self._expander = Expander(values, collect_overrides(config, root, loader), fold)
         self._view = StateView.of_step(self._variables)
         self._closer = FunctionCloser()
         self.model = self._build_model()
@@ -235,15 +238,19 @@ class LoadedSpec:
 
     @with_deep_stack
     def reconfigure(self, assignments: list[Assignment], extension: str = "") -> LoadedSpec:
-        """The same files with other constants. Raises SpecErrors and UsageError.
+        """The same files with other constants. Random definitions are not replaced by one draw.
 
-        extension: a module that extends the root module, and takes its place."""
+        extension: a module that extends the root module, and takes its place.
+
+        Raises SpecErrors and UsageError."""
         root = self._find_module(extension) if extension else self._root
         is_same = all(root.symbols.get(x) is symbol for x, symbol in self._root.exports.items())
         if extension and not (is_same and len(root.declarations) == len(self._root.declarations)):
             name = self._root.name
             raise UsageError(f"{extension} must extend {name}, and declare no constant or variable")
-        other = LoadedSpec(root, replace(self._config, assignments=assignments), self._loader)
+        other = LoadedSpec(
+            root, replace(self._config, assignments=assignments), self._loader, folds=False
+        )
         other.model = replace(other.model, algorithms=self.model.algorithms)
         return other
 

@@ -89,7 +89,8 @@ class Accessor(ABC):
         if self.is_known(condition):
             return True
         patterns = (rf"(?<![\w.]){re.escape(part)}(?!\w)" for part in self._checked_by[condition])
-        return not LAZY_WORD.search(text) and any(re.search(x, text) for x in patterns)
+        rests = (re.sub(pattern, "", text) for pattern in patterns)
+        return any(rest != text and not LAZY_WORD.search(rest) for rest in rests)
 
     def _guard(self, condition: str, text: str, value: Term) -> Term:
         """A value that is read by a text, which fails unless a condition holds."""

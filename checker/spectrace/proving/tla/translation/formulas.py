@@ -59,6 +59,8 @@ class Writer(SetWriter):
             return TRUE
         if term.kind in PRODUCTS:
             return all_of(self.equal(part, part) for part in term.operands)
+        if operator(term) == "%" and self.compare(number(0), "<", term.operands[1]) == TRUE:
+            return self.member(term.operands[0], forms.call("Int"))
         if term.kind is Kind.FUNCTION:
             term = make(Kind.MAP, *term.operands, data=term.data)
         type = self.type_of(term)

@@ -96,8 +96,6 @@ class Rewriter:
         operands = term.operands
         if name in DEFINITIONS or (name in SUMS and _is_addition(operands[0])):
             return self._expand(term, (DEFINITIONS | SUMS)[name])
-        if name == "+" and operands[1] is number(0):
-            return operands[0]
         match term.kind:
             case Kind.APPLY if operands[0].kind is Kind.LAMBDA:
                 names = operands[0].data

@@ -108,6 +108,8 @@ class SetWriter(ValueWriter):
         if t.is_finite(item) and not is_stored:
             return [x.where(is_in(x.element, term)) for x in self._list_patterns(item, stem)]
         steps, element = self._loop(stem, item, self._write_domain(term, item), is_type=False)
+        if operator(term) == "..":  # the test is redundant, but saves one at each index
+            return [Generator(steps, element).where(is_in(element, term))]
         if not all(map(t.is_record, item)):
             return [Generator(steps, element)]
         variants = {
@@ -176,10 +178,15 @@ class SetWriter(ValueWriter):
         for step in reversed(written):
             if not isinstance(step, Loop):
                 text = code.implies(step, text) if is_universal else code.all_of([step, text])
+            elif text in (code.TRUE, code.FALSE) and self._is_over_type(step):
+                continue  # no type is empty
             elif text != neutral:
                 domain = f": {step.domain}" if step.is_type else f" in {step.domain}"
                 text = f"({kind.name.lower()} {step.name}{domain}. {text})"
         return text
+
+    def _is_over_type(self, loop: Loop) -> bool:
+        return loop.is_type and loop.domain == self.declared.type(self.type_of(loop.leaf))
 
     def write_steps(self, steps: Iterable[Loop | Term]) -> list[Loop | str]:
         """Each test may rely on those before it. A false one is the last."""
@@ -207,7 +214,7 @@ class SetWriter(ValueWriter):
             if not (loop and is_outer_name) or any(loop.name in text for text in texts):
                 continue
             type = self.type_of(name)
-            if self.declared.type(type) != loop.domain or any(
+            if not self._is_over_type(loop) or any(
                 other.name == self.leaves[value] for other in loops.values()
             ):
                 continue

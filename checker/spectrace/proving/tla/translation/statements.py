@@ -9,6 +9,7 @@ from functools import partial, reduce
 from spectrace.proving.tla.translation import code, forms
 from spectrace.proving.tla.translation import types as t
 from spectrace.proving.tla.translation.access import NoValue
+from spectrace.proving.tla.translation.declarations import Variant
 from spectrace.proving.tla.translation.forms import Untranslatable
 from spectrace.proving.tla.translation.formulas import Writer
 from spectrace.proving.tla.translation.paths import Choice, Path, is_assignment, split_paths
@@ -175,6 +176,13 @@ def _assign(writer: Writer, old: Term, place: str, type: t.Type, new: Term) -> l
             return [
                 f"{place} {'+' if new.kind is Kind.CUP else '-'}= {writer.value(operand, type)}"
             ]
+        if case and t.is_record(case) and new.kind is Kind.EXCEPT and operand.kind is Kind.STRING:
+            for stored in Variant(type).fields:
+                if stored.key == operand.data:
+                    cell = f"{place}.{writer.declared.field(stored)}"
+                    return _assign(
+                        writer, forms.apply(old, operand), cell, stored.type, new.operands[2]
+                    )
         if isinstance(case, t.Function | t.Seq) and new.kind is Kind.EXCEPT:
             is_key = writer.member(operand, forms.domain(old))
             if is_key == code.FALSE:
