@@ -295,7 +295,7 @@ def test_the_audit_reads_from_disk(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     module = tmp_path / "Test.tla"
     module.write_text(MESSAGES)
     module.with_suffix(".cfg").write_text(REDUCED)
-    monkeypatch.setattr("spectrace.checking.tla.native.TlaExploration", Cramped)
+    monkeypatch.setattr(run, "TlaExploration", Cramped)
     monkeypatch.setattr(Cramped, "heap_bytes", 1 << 20)
     result = spectrace.check(module, disk=tmp_path / "disk", profile=True)
     assert result.exit == 0 and result.audit.rechecked and not result.audit.stopped_by
