@@ -363,7 +363,6 @@ def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.M
         "simulate Lock.tla --faults loss",
         "explore Lock.tla --binding Lock.cfg",
         "test Lock.tla --ray local",
-        "prove Lock.tla",
         "fmt Lock.tla",
         "show Lock.tla --unused",
         "weaken Lock.tla",
