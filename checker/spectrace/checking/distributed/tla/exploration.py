@@ -114,7 +114,10 @@ class DistributedTlaExploration(TlaExploration):
     def _run_on_cluster(self, states: SharedStates, folder: SearchFolder | None) -> SearchOutcome:
         coordinator = states.coordinator
         if folder:
-            more = {"counts": coordinator.counts, "dictionary": coordinator.dictionary}
+            more: dict[str, Any] = {
+                "counts": coordinator.counts,
+                "dictionary": coordinator.dictionary,
+            }
             coordinator.record = partial(
                 write_checkpoint, self.cluster, folder, self._hash_layout(), **more
             )
