@@ -465,7 +465,8 @@ def test_an_async_wait_for_another_program_is_a_limit(
 
     with psycopg.connect(postgresql) as other:
         other.execute("SELECT pg_advisory_xact_lock(1)")
-        assert "waits for another program" in drive(Blocked, step_timeout=1).reason
+        result = drive(Blocked, step_timeout=1)
+        assert result.verdict == "inconclusive" and "another program" in result.reason, str(result)
         assert not admin.execute("SELECT 1 FROM pg_locks WHERE NOT granted").fetchall()
 
 

@@ -34,6 +34,8 @@ class Watchdog:
         self.call = 0
         # the number of the last call that ran out of time
         self.late_call = -1
+        # where that call was; the code may swallow or replace the exception
+        self.late_stack = traceback.StackSummary()
         self._limit = seconds or 0.0
         self._slowest = 0.0
         self._stopped = threading.Event()
@@ -77,6 +79,8 @@ class Watchdog:
         assert watched.ident is not None
         if _is_debugged(watched.ident):
             return
+        if call != self.late_call:
+            self.late_stack = traceback.extract_stack(sys._current_frames().get(watched.ident))
         self.late_call = call
         if watched is threading.main_thread():
             wake_main_thread()

@@ -168,7 +168,7 @@ class AsyncRun(ThreadRun):
         except BaseException as raised:
             error = raised
         if isinstance(error, Stuck | Interrupted):
-            self._interruption = self._interruption or error
+            self._has_lost_call = True
         if self._is_judged or isinstance(error, Stuck | Interrupted):
             return False
         self._finish(position, result, error)

@@ -109,11 +109,12 @@ class Findings:
     def _note_native_call(self, frame: FrameType, event: str, function: Any) -> None:
         if not self.is_profiling:
             sys.setprofile(None)
-        name = None
         if event == "c_call":
             name = _find_extension(function.__module__ or type(function.__self__).__module__)
         elif event == "call" and find_package(frame.f_code.co_filename) in CYTHON_CLIENTS:
             name = find_package(frame.f_code.co_filename)
+        else:
+            return
         if name and local.task and not local.task.is_in_client and CALL.get(None):
             self.extensions.add(name)
             if name in NATIVE_CLIENTS | CYTHON_CLIENTS and not _is_below_orm(frame):

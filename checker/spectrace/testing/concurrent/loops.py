@@ -87,7 +87,7 @@ class Loops:
         outside = None
         if timeout != 0 or task.points % BUSY_TURNS == 0:
             outside = _expect_answers(task, loop)
-        is_due = timeout == 0
+        is_due, has_sockets = timeout == 0, len(loop._selector.get_map()) > 1
 
         def ring() -> None:
             nonlocal is_due
@@ -95,8 +95,9 @@ class Loops:
             self.epoch = max(self.epoch, timer.when() - scheduler.now + TICK)
 
         def is_ready() -> object:
-            is_posted = loop._ready and loop in task.scheduler.loops.shared
-            return is_due or is_posted or _list_events(task.scheduler, loop, poll)
+            if is_due or (loop._ready and loop in task.scheduler.loops.shared):
+                return True
+            return (loop._ready or has_sockets) and _list_events(task.scheduler, loop, poll)
 
         timer: Any = loop._scheduled[0] if loop._scheduled else None
         alarm = timer and self._add_alarm(task, loop, timer, ring)

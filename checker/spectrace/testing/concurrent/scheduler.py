@@ -316,6 +316,8 @@ class Scheduler:
     def _wait_for_any(self, first: Task | None, timed: list[Task]) -> Task | None:
         """No thread can run. Time is skipped, unless something outside may end a wait first."""
         self._ready = []
+        if self.loops.futures and (woken := self._poll(0)):  # some conditions look closer then
+            return woken
         if self.is_ending or (self.is_settling and not self.has_calls):
             return self._pass_time(timed, is_awaited=self.is_ending and self.has_calls)
         seconds = self._watchdog.seconds or DEFAULT_TIMEOUT

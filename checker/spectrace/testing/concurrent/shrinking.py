@@ -42,6 +42,8 @@ class ScheduleShrinker:
         self._remove_switches()
         self._accept(self._list_by_preemptions())
         self._remove_switches()
+        if self.best.schedule.switches > self.best.schedule.preemptions == 1 and not has_requests:
+            self._accept(run for run in self._list_single_switches() if run.schedule.switches == 1)
 
     def _remove_switches(self) -> None:
         while any(self._try_without(point) for point in self.best.schedule.taken):

@@ -80,7 +80,7 @@ class ThreadRun(Run):
         self._callers: list[Task] = []
         self._awaiting: dict[int, Any] = {}  # for each caller, the asyncio task of its call
         self._run_loop: Callable[[], object] | None = None
-        self._interruption: BaseException | None = None
+        self._has_lost_call = False  # it has blocked the loop, and was ended by force
         self._is_judged = False
         futures = self._scheduler.loops.futures
         scope.has_cancelled = partial(_has_cancelled, futures)
@@ -161,19 +161,22 @@ class ThreadRun(Run):
                 self._watchdog.call = 0
                 if sys.gettrace() is not tracer:
                     sys.settrace(tracer)
-        except Interrupted as interruption:
-            cause = self._interruption or interruption
-            raise self._describe_hang(cause, time.thread_time() - began) from None
+                if scheduler.late_call != self._watchdog.late_call:
+                    raise Interrupted  # whatever the code has made of the first one
+        except Interrupted:
+            raise self._describe_hang(time.thread_time() - began) from None
 
-    def _describe_hang(self, interruption: BaseException, cpu_seconds: float) -> Malfunction:
+    def _describe_hang(self, cpu_seconds: float) -> Malfunction:
         scheduler = self._scheduler
         self.is_hanging = True
         frames = scheduler.running.format_stack()
         if scheduler.running is scheduler.main:
-            frames = traceback.extract_tb(interruption.__traceback__)
+            frames = self._watchdog.late_stack
             if cpu_seconds < MIN_BUSY_SHARE * (self._watchdog.seconds or 0):
                 scheduler.unanswered = "native code"
-        if any(frame.name in ("can_go_on", "run_until", "_await_child") for frame in frames):
+        if any(
+            frame.name in ("can_go_on", "_abort", "run_until", "_await_child") for frame in frames
+        ):
             scheduler.unanswered = "another program"
         others = [task for task in scheduler.list_threads() if task is not scheduler.running]
         if any(task.is_inside and (task.ready is None or task.due) for task in others):
@@ -224,7 +227,7 @@ class ThreadRun(Run):
         try:
             self._settle_and_judge()
         except Mismatch:
-            is_final = self.is_hanging or self._interruption or scheduler.is_spinning
+            is_final = self.is_hanging or self._has_lost_call or scheduler.is_spinning
             if is_final or scheduler.errors or not self.waiting:
                 raise
             scheduler.is_persistent = True

@@ -23,10 +23,10 @@ from functools import partial
 from typing import Any
 from weakref import WeakKeyDictionary, WeakSet
 
-from spectrace.testing.concurrent.findings import Findings
 from spectrace.testing.concurrent.statements import describe
 from spectrace.testing.concurrent.tasks import (
     FIRST_BACKGROUND,
+    Scheduler,
     Task,
     local,
     switch,
@@ -156,11 +156,12 @@ def _has_answer(connections: Iterable[Any], milliseconds: int = 0) -> bool:
 class Server(ABC):
     """Finds out which statements wait for each other."""
 
-    _findings: Findings
+    _scheduler: Scheduler
 
     def __init__(self) -> None:
         self.pending: dict[int, Any] = {}
         """What waits for an answer, by the pid of its backend."""
+        self._blocked_at: dict[int, int] = {}  # by pid, the number of events at the last reading
         self._opened = ExitStack()
         self._monitor: Callable[[str], Any] | None = None
 
@@ -170,8 +171,9 @@ class Server(ABC):
 
     def add_pending(self, pid: int, statement: Any) -> None:
         self.pending[pid] = statement
+        self._blocked_at.clear()
         if local.task:
-            self._findings = local.task.scheduler.findings
+            self._scheduler = local.task.scheduler
 
     def _has_answer(self, pending: Iterable[Any], milliseconds: int = 0) -> bool:
         return _has_answer(pending, milliseconds)
@@ -180,8 +182,17 @@ class Server(ABC):
         self._opened.close()
 
     def can_go_on(self, pid: int) -> bool:
+        """Event loops make many choices between two statements, at which nothing has changed."""
+        scheduler = self._scheduler
+        events = len(scheduler.schedule.events)
+        if self._blocked_at.get(pid) == events and not scheduler.is_idle:
+            return False
+        self._blocked_at.pop(pid, None)
         waits = self._settle()
-        return pid not in waits or pid in self._find_victims(waits)
+        is_blocked = pid in waits and pid not in self._find_victims(waits)
+        if is_blocked and scheduler.loops.futures:
+            self._blocked_at[pid] = events
+        return not is_blocked
 
     def is_deadlocked(self, pid: int) -> bool:
         return pid in self._find_victims(self._settle())
@@ -206,7 +217,7 @@ class Server(ABC):
         answered = {pid for pid, each in self.pending.items() if self._has_answer([each])}
         if len(answered) == len(self.pending):
             return {}
-        ours = self._findings.backends
+        ours = self._scheduler.findings.backends
         waits = {}
         for pid, (blockers, is_working) in self._ask(ASK_ACTIVITY).items():
             holders = ours.intersection(blockers)
@@ -236,7 +247,7 @@ class Server(ABC):
         with uncontrolled():
             monitor = self._monitor or self._open_monitor(self._opened)
             for (name,) in () if self._monitor else monitor(ASK_TIMEOUTS):
-                self._findings.note_statement(name)
+                self._scheduler.findings.note_statement(name)
             self._monitor = None  # it is of no further use if the watchdog interrupts the query
             rows = monitor(text)
             self._monitor = monitor
