@@ -133,8 +133,12 @@ def commands():
 def logs():
     expect(0, "validate two_phase_commit", TRACES / "two_phase_commit/accepted/run.ndjson.gz")
     expect(0, "linearizable", TRACES / "register/etcd.ndjson")
+    shutil.copy(TRACES / "two_phase_commit/binding.toml", ".")
     for line, log in [
-        ("validate two_phase_commit -", "two_phase_commit/rejected/early_commit.ndjson"),
+        (
+            "validate two_phase_commit - -b binding.toml",
+            "two_phase_commit/rejected/early_commit.ndjson",
+        ),
         ("linearizable -", "register/stale_read.ndjson"),
     ]:
         data = (TRACES / log).read_bytes().replace(b"\n", b"\r\n")
