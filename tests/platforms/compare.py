@@ -171,7 +171,9 @@ def explorer():
         try:
             with contextlib.closing(HTTPConnection(url.netloc)) as connection:
                 connection.request("GET", f"/?{url.query}")
-                statuses.append(connection.getresponse().status)
+                response = connection.getresponse()
+                response.read()
+                statuses.append(response.status)
         finally:
             press_ctrl_c()
 
