@@ -80,7 +80,7 @@ def _negate(formula: Printed) -> Printed:
 
 
 def print_lemma(bridge: Bridge, declaration: str) -> str:
-    """The formula of `lemma Name: …`. Raises Unprintable."""
+    """The formula of `lemma Name: …`. Raises Unprintable and SpecErrors."""
     formula = declaration.partition(":")[2].strip()
     return _Printer(bridge).print(parse_expression(Source("<lemma>", formula))).text
 
@@ -203,9 +203,20 @@ class _Printer:
                 return Printed(f"{{{head} : {test.text}}}", subsets.type)
             case Term() if self.types.bounds.read(meaning):
                 return Printed(self._print_size(symbol_name(meaning)), INT)
+            case Term() if not symbol_name(meaning) and meaning.data.index < 0:
+                return Printed(self._name_frozen(meaning), self.types.type_of(meaning))
             case Term() if (text := symbol_name(meaning) or str(meaning)) in self.taken:
                 return Printed(text, self.types.type_of(meaning))
         raise Unprintable
+
+    def _name_frozen(self, variable: Term) -> str:
+        """A constant has a name, and so has a CHOOSE that is a whole definition."""
+        location = variable.data.location
+        if location is None:
+            return str(variable)
+        if self.constants.module.expression(location.definition).location is not location:
+            raise Unprintable
+        return str(location.definition)
 
     def _print_type(self, type: Type) -> Printed:
         """The set of its values."""
@@ -293,12 +304,12 @@ class _Printer:
         return result
 
     def _print_position(self, index: s.Expr) -> str:
-        match index:
-            case s.Number(value=value):
-                return str(value + 1)
-            case s.Binary(op="-", right=s.Number(value=1)):
-                return self.print(index.left).within("+")
-        return f"{self.print(index).within('+')} + 1"
+        if isinstance(index, s.Number):
+            return str(index.value + 1)
+        offset = self.print(index)
+        if offset.sign == "-" and offset.text.endswith(" - 1"):
+            return offset.text.removesuffix(" - 1")
+        return f"{offset.within('+')} + 1"
 
     def _print_index(self, whole: Printed, index: s.Expr) -> Printed:
         case = t.only_case(whole.type)
@@ -331,7 +342,13 @@ class _Printer:
             if domain.text == "Int":
                 domain = next(self._find_sources(name, e.body, e.kind == "exists"), domain)
             separator = f" : {sign} " if is_dependent else ", "
-            text += (separator if text else f"{sign} ") + self._bind(name, domain)
+            text += separator if text else f"{sign} "
+            match binder.domain:
+                case s.Call(name=s.Ident(name="indices"), args=[sequence]):
+                    text += self._bind(name, Printed(f"DOMAIN {self.print(sequence).within()}"))
+                    self.bound[name] = Printed(f"{self.bound[name].text} - 1", INT, "-")
+                case _:
+                    text += self._bind(name, domain)
         body = self.print(e.body)
         self.bound = outer
         return Printed(f"{text} : {body.text}", BOOL, sign)
