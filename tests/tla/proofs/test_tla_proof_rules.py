@@ -123,6 +123,39 @@ def test_an_override_of_nat_is_dropped_and_others_are_stated(prove):
     assert (result.theorem.overrides, result.theorem.ignored) == (["Limit = 2"], ["Round = {0, 1}"])
 
 
+def test_an_override_that_adds_elements_stays(prove):
+    module = state(r"x \notin Ids", constants=r"Ids == Nat \ {0}")
+    assert prove(module, "CONSTANT Ids = {0, 1}").verdict == "violated"
+
+
+@slow
+@pytest.mark.parametrize(
+    ("value", "claim", "verdict"),
+    [
+        ("50", r"\E n \in Nat : n > x", "unknown"),
+        ("[a |-> {50}]", r"\E n \in Nat : n \in x.a", "unknown"),
+        ("3", r"\E n \in Nat : n = 9 * x", "unknown"),
+        ("0", r"\A n \in Nat : \E m \in Nat : m > n", "unknown"),
+        (r"50 /\ \A n \in Nat : n < x", "FALSE", "unknown"),
+        ("{-5}", r"\E n \in Nat : n \in x", "violated"),
+        ("0", r"\A n \in Nat : n + 1 # x + 2", "violated"),
+    ],
+)
+def test_a_counterexample_must_not_depend_on_where_nat_ends(prove, value, claim, verdict):
+    assert prove(state(claim, value)).verdict == verdict
+
+
+@slow
+def test_a_guessed_range_does_not_decide_the_test_of_selectseq(prove):
+    value = "SelectSeq(<<N * N>>, LAMBDA v : v > 3)"
+    module = state(r"x \in Seq(0..3)", value, r"CONSTANT N ASSUME N \in Nat")
+    assert prove(module, "CONSTANT N = 1", audit=False).verdict == "violated"
+
+
+def test_a_function_on_the_positions_of_a_tuple_is_a_sequence(prove):
+    assert prove(state("x[2] = 2", r"[i \in DOMAIN <<7, 8>> |-> i]")).verdict == "holds"
+
+
 def test_a_set_with_a_named_element_stays_fixed(prove):
     module = state(r"x \notin Node", "Root", "CONSTANTS Node, Root")
     result = prove(module, f"{NODES} Root = a")

@@ -25,6 +25,7 @@ from spectrace.proving.tla.instances import Bridge, Counterexample, TlaInstance,
 from spectrace.proving.tla.printing import Unprintable, print_lemma
 from spectrace.proving.tla.result import TlaProof, make_report
 from spectrace.proving.tla.theorem import quote, state_theorem
+from spectrace.proving.tla.translation.bounds import TOP
 from spectrace.proving.tla.translation.forms import Untranslatable
 from spectrace.proving.tla.translation.spec import Translation
 from spectrace.report.tla.check import TlaReport
@@ -169,6 +170,11 @@ class Attempt:
                 return (
                     f"{text}, in which the CHOOSE at {choose.location.place} may take any candidate"
                 )
+        if TOP in translation.sizes:
+            return (
+                f"{text}, which may violate an ASSUME, or depend on where the numbers end; "
+                "give an `\\E` over `Nat` in a property a range, such as `0..x`"
+            )
         return f"{text}, which may violate an ASSUME"
 
     def complete(self, result: TlaProof, budget: Budget | None) -> None:

@@ -27,7 +27,7 @@ from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Formula, Model
 from spectrace.tla.semantics.operands import expand
 from spectrace.tla.semantics.terms import Kind, Term, conjuncts, make, number, walk
-from spectrace.tla.semantics.values import ModelValue, Value
+from spectrace.tla.semantics.values import ModelValue, Value, boolean
 
 INFINITE_SETS = ("Nat", "Int", "Seq")
 TYPE_INVARIANT = re.compile(r"Type_?(OK|Ok|Inv|Invariant|Correct)$")
@@ -112,7 +112,9 @@ class Constants:
         for name in {entry.name.text for entry in entries} - names - self.values.keys():
             others = [x for x in entries if x.name.text not in (name, *INFINITE_SETS)]
             with suppress(SpecErrors):
-                if is_infinite(self.module.reconfigure(others).expression(name)):
+                whole = self.module.reconfigure(others).expression(name)
+                is_part = make(Kind.SUBSETEQ, self.module.expression(name), whole)
+                if is_infinite(whole) and self._evaluate(is_part) is not boolean(False):
                     names.add(name)
         return [x for x in entries if x.name.text in names - self.values.keys()]
 

@@ -12,7 +12,7 @@ from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.proving.tla.constants import Constants
 from spectrace.proving.tla.translation import forms
 from spectrace.proving.tla.translation.bounds import TOP
-from spectrace.proving.tla.translation.infinite import limit_numbers
+from spectrace.proving.tla.translation.infinite import limit_numbers, list_quantifiers
 from spectrace.proving.tla.translation.spec import Translation
 from spectrace.spec.instantiate.binder import Binder
 from spectrace.spec.typed import ir
@@ -22,12 +22,14 @@ from spectrace.tla.replay import Behaviour, Failure, Inspector, silence
 from spectrace.tla.semantics.errors import EvaluationError, SetTooLarge, UnsupportedOperator
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Formula, Model
-from spectrace.tla.semantics.terms import Kind, Term, number
-from spectrace.tla.semantics.values import ModelValue, State, Value
+from spectrace.tla.semantics.operands import expand
+from spectrace.tla.semantics.terms import Kind, Term, number, walk
+from spectrace.tla.semantics.values import Function, ModelValue, State, Value
 
 TypedState = Mapping[str, Any]
 UNITS_PER_STEP = 100  # the evaluator only counts the elements that it lists
 SEARCH_UNITS = 200_000  # of work, for a search that confirms what cannot be replayed
+WITHOUT_ARITHMETIC = ("", "..", "Nat", "Int", *forms.COMPARISONS)
 
 
 @dataclass
@@ -208,4 +210,55 @@ def confirm(
     failure = tla.replay(list(map(decoder.state, trace)), is_from_start) if trace else None
     if failure is None and is_from_start:
         failure = tla.search()
+    if failure and is_from_start and TOP in symbols and _may_depend_on_top(bridge, tla, failure):
+        return None
     return Counterexample(tla, failure) if failure else None
+
+
+def _may_depend_on_top(bridge: Bridge, tla: TlaInstance, failure: Failure) -> bool:
+    """`\\E n \\in Nat : x = 2 * n` is false of a large x only because the numbers end.
+
+    But a formula that only compares numbers cannot tell those apart that are far above all its
+    values. So it is replayed with some of them."""
+    model = bridge.constants.select_claims(tla.module)
+    assert model.init
+    assert failure.behaviour
+    name = failure.formula and failure.formula.name
+    claims = [x for x in (*model.invariants, *model.action_properties) if x.name == name]
+    facts = [model.init, *(x.term for x in model.actions), *(x.term for x in model.assumptions)]
+    states = failure.behaviour.states
+    top = 0
+    with suppress(WorkLimitExceeded), Meter(SEARCH_UNITS).running():
+        for term, truth in [*((x, True) for x in facts), *((x.term, False) for x in claims)]:
+            for quantifier in (x for x in list_quantifiers(term, truth) if x.is_universal):
+                constants = _list_constants(tla.evaluator, term)
+                if quantifier.alternates or None in constants:
+                    return True
+                names = sum(part.kind is Kind.BOUND for part in walk([quantifier.term]))
+                greatest = max(map(_find_magnitude, chain(constants, *states)))
+                top = max(top, 2 * greatest + names)
+        if top <= tla.symbols[TOP]:
+            return False
+        wider = TlaInstance(bridge, {**tla.symbols, TOP: top})
+        again = wider.replay(states) if wider.satisfies_assumptions() else None
+        return again is None or (again.formula and again.formula.name) != name
+    return True
+
+
+def _list_constants(evaluator: Evaluator, term: Term) -> list[Value]:
+    """The values of its largest constant parts, and None for a part that may compute a number."""
+    if not term.free and term.kind is not Kind.LAMBDA and not list_quantifiers(term, True):
+        with suppress(EvaluationError):
+            return [expand(evaluator.evaluate(term))]
+    if term.kind is Kind.CALL or forms.operator(term) not in WITHOUT_ARITHMETIC:
+        return [None]
+    return [value for part in term.operands for value in _list_constants(evaluator, part)]
+
+
+def _find_magnitude(value: Value) -> int:
+    """The greatest absolute value of a number in it, or size of a collection."""
+    if isinstance(value, Function):
+        value = tuple(value.items())
+    if isinstance(value, tuple | frozenset):
+        return max([len(value), *map(_find_magnitude, value)])
+    return abs(value) if type(value) is int else 0

@@ -12,6 +12,7 @@ Tests such as `x \\in Nat` keep their meaning. Any other use of an infinite set 
 from __future__ import annotations
 
 from functools import cache
+from typing import NamedTuple
 
 from spectrace.proving.tla.translation import forms
 from spectrace.proving.tla.translation.forms import QUANTIFIERS, Untranslatable, operator
@@ -65,20 +66,36 @@ def check_nesting(formula: Term, truth: bool) -> None:
     """Raises Untranslatable unless `limit_numbers` is sound.
 
     truth: the value of the formula in a counterexample."""
+    for quantifier in list_quantifiers(formula, truth):
+        if quantifier.alternates and not quantifier.is_universal:
+            reason = "quantifiers over infinitely many numbers alternate here"
+            raise Untranslatable(reason, quantifier.term.location)
+
+
+class Quantifier(NamedTuple):
+    """A quantifier over an infinite set. A false `\\E` is universal, like a true `\\A`."""
+
+    term: Term
+    is_universal: bool
+    alternates: bool
+    """Is the next such quantifier around it of the other kind?"""
+
+
+def list_quantifiers(formula: Term, truth: bool) -> list[Quantifier]:
+    found = []
 
     @cache
-    def visit(term: Term, truth: bool, is_in_forall: bool) -> None:
+    def visit(term: Term, truth: bool, outer: bool | None) -> None:
         if term.kind in QUANTIFIERS and is_infinite(term.operands[0]):
-            if (term.kind is Kind.FORALL) == truth:
-                is_in_forall = True
-            elif is_in_forall:
-                reason = "quantifiers over infinitely many numbers alternate here"
-                raise Untranslatable(reason, term.location)
+            is_universal = (term.kind is Kind.FORALL) == truth
+            found.append(Quantifier(term, is_universal, outer not in (None, is_universal)))
+            outer = is_universal
         for position, operand in enumerate(term.operands):
             for value in _list_polarities(term, position, truth):
-                visit(operand, value, is_in_forall)
+                visit(operand, value, outer)
 
-    visit(formula, truth, False)
+    visit(formula, truth, None)
+    return found
 
 
 def _list_polarities(term: Term, position: int, truth: bool) -> list[bool]:

@@ -150,23 +150,37 @@ class ValueWriter(Accessor):
         name = self.new_name("i")
         if term.kind is not Kind.BUILTIN:
             positions = self.resolve(domain(term))
-            is_range = operator(positions) == ".."
-            last = positions.operands[1] if is_range else call("Len", term)
+            if operator(positions) == "..":
+                last = positions.operands[1]
+            elif term.kind is Kind.FUNCTION and not self.types.is_whole(term.operands[0]):
+                keys = term.operands[0]  # `Len(term)` would build this sequence again
+                is_domain = keys.kind is Kind.DOMAIN
+                last = call("Len", *keys.operands) if is_domain else call("Cardinality", keys)
+            else:
+                last = call("Len", term)
             index = self.leaf(name, INT)
             body = forms.body_at(term, index) if term.kind is Kind.FUNCTION else apply(term, index)
             return f"[{self.value(body, item)} for {name} in 1..{self.value(last, INT)}]"
+        if operator(term) == "SelectSeq":
+            return self._select_items(term, name, item)
         first = code.enclose(self.value(operands[0], t.seq_of(item)))
         match operator(term):
             case "\\o":
                 return code.infix("+", first, self.value(operands[1], t.seq_of(item)))
             case "Tail":
                 return f"{first}[1:]"
-            case "SubSeq":
-                part = f"{first}[{self.position(operands[1])}:{self.value(operands[2], INT)}]"
-                return code.choose(self.formula(call("<=", *operands[1:])), part, "[]")
-        test = operands[1]  # of SelectSeq
-        is_kept = substitute(test.operands[0], {test.data[0]: self.leaf(name, item)})
-        return f"[{name} for {name} in {first} if {self.formula(is_kept)}]"
+        part = f"{first}[{self.position(operands[1])}:{self.value(operands[2], INT)}]"  # SubSeq
+        return code.choose(self.formula(call("<=", *operands[1:])), part, "[]")
+
+    def _select_items(self, term: Term, name: str, item: Type) -> str:
+        """The test sees the items in their own type: only those that pass must fit the new one."""
+        sequence, test = term.operands
+        own = self.types.items_of(self.type_of(sequence)) or item
+        source = code.enclose(self.value(sequence, t.seq_of(own)))
+        element = self.leaf(name, own)
+        is_kept = self.formula(substitute(test.operands[0], {test.data[0]: element}))
+        kept = name if own == item else self.value(element, item)
+        return f"[{kept} for {name} in {source} if {is_kept}]"
 
     def _build_map(self, term: Term, case: t.Function) -> str:
         self.declared.type(case.type)  # refuses infinitely many keys
