@@ -1,7 +1,7 @@
 """Constants that the search shares with its kernels.
 
-An array of 64-bit words, called `p` in the kernels, describes the stored states and the buffers of
-one thread. The first constants here are the indices of its fields.
+An array of 64-bit words, called `search` in the kernels, describes the stored states and the
+buffers of one thread. The first constants here are the indices of its fields.
 """
 
 from itertools import count

@@ -10,7 +10,7 @@ import struct
 from collections.abc import Callable
 from functools import reduce, wraps
 from hashlib import shake_128
-from typing import Any
+from typing import Any, Concatenate, ParamSpec
 
 from llvmlite import ir
 from numba import int64, types, uint64, void
@@ -18,13 +18,14 @@ from numba.extending import intrinsic
 
 from .fields import PARENTS_AT_ONCE
 
+P = ParamSpec("P")
 I1, I8, I32, I64, I128 = (ir.IntType(bits) for bits in (1, 8, 32, 64, 128))
 BLOCK_WORDS = 12  # most words that are compared or hashed without a loop
 # the same on every machine
 _NH_KEY = list(struct.unpack("<24i", shake_128(b"spectrace").digest(8 * BLOCK_WORDS)))
 
 
-def instruction(signature: Any) -> Callable[[Callable[..., Any]], Any]:
+def instruction(signature: Any) -> Callable[[Callable[Concatenate[Any, P], Any]], Callable[P, Any]]:
     """Declares a Numba intrinsic, by a function that emits its code.
 
     The function takes llvmlite's builder, and then the arguments with which kernels call it.
@@ -295,8 +296,7 @@ def match_tag_or_vacant(builder: Any, group: Any, hashed: Any) -> Any:
     return to_mask(builder, builder.or_(matches, _compare_tags(builder, tags, I64(0))))
 
 
-@intrinsic
-def call_at(_context: Any, function: Any, *words: Any) -> Any:
+def _call_at(_context: Any, function: Any, *words: Any) -> Any:
     """Calls the C function at an address. The result is meaningless if the function is void."""
 
     def generate(context: Any, builder: Any, signature: Any, args: Any) -> Any:
@@ -311,3 +311,6 @@ def call_at(_context: Any, function: Any, *words: Any) -> Any:
 
     packed_type = types.StarArgTuple.from_types(words)  # type: ignore[no-untyped-call]
     return int64(int64, packed_type), generate
+
+
+call_at: Callable[..., Any] = intrinsic(_call_at)

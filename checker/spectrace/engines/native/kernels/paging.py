@@ -4,106 +4,120 @@ In Python, Ctrl-C or a time limit could raise in the middle of it. Like NumPy's 
 relies on the GIL. Invariant: outside its extents the file has holes, which read as zero.
 """
 
-from numba import njit
-
-from . import paging_fields as f
+from . import paging_fields as fields
 from .instructions import call_at, load, store
 from .kernel_code import kernel
-from .table import CALLED
+from .table import called
 
 INT_MASK = 0xFFFFFFFF  # the defined bits of the result of a C function that returns an int
 
 
-@njit(**CALLED)
-def owns_file(p):
+@called
+def owns_file(allocator):
     """A forked process shares the file, and must leave it alone."""
-    return call_at(load(p, f.GETPID), 0) & INT_MASK == load(p, f.PROCESS)
+    return call_at(load(allocator, fields.GETPID), 0) & INT_MASK == load(allocator, fields.PROCESS)
 
 
-@njit(**CALLED)
-def end_of_extents(p):
-    return p + 8 * f.EXTENTS + 16 * load(p, f.COUNT)
+@called
+def end_of_extents(allocator):
+    return allocator + 8 * fields.EXTENTS + 16 * load(allocator, fields.COUNT)
 
 
-@njit(**CALLED)
-def find_extent(p, address):
+@called
+def find_extent(allocator, address):
     """The address of the entry of an array; 0 if it is not in the file."""
-    if load(p, f.START) <= address < load(p, f.END):
-        for entry in range(p + 8 * f.EXTENTS, end_of_extents(p), 16):
+    if load(allocator, fields.START) <= address < load(allocator, fields.END):
+        for entry in range(allocator + 8 * fields.EXTENTS, end_of_extents(allocator), 16):
             if load(entry, 0) == address:
                 return entry
     return 0
 
 
-@njit(**CALLED)
-def add_extent(p, wanted):
+@called
+def add_extent(allocator, wanted):
     """Takes the first gap that is large enough. Returns its address, or 0."""
-    size = wanted + f.ALIGNMENT & -f.ALIGNMENT
-    start = load(p, f.START)
-    entry = p + 8 * f.EXTENTS
-    while entry < end_of_extents(p) and load(entry, 0) - start < size:
+    size = wanted + fields.ALIGNMENT & -fields.ALIGNMENT
+    start = load(allocator, fields.START)
+    entry = allocator + 8 * fields.EXTENTS
+    while entry < end_of_extents(allocator) and load(entry, 0) - start < size:
         start = load(entry, 1)
         entry += 16
-    offset = start - load(p, f.START)
+    offset = start - load(allocator, fields.START)
     if (
-        not 0 < size <= min(load(p, f.ROOM), load(p, f.END) - start)
-        or call_at(load(p, f.FALLOCATE), load(p, f.FILE), 0, offset, size) & INT_MASK
+        not 0 < size <= min(load(allocator, fields.ROOM), load(allocator, fields.END) - start)
+        or call_at(load(allocator, fields.FALLOCATE), load(allocator, fields.FILE), 0, offset, size)
+        & INT_MASK
     ):
-        store(p, f.IS_FULL, 1)
+        store(allocator, fields.IS_FULL, 1)
         return 0
-    call_at(load(p, f.MEMMOVE), entry + 16, entry, end_of_extents(p) - entry)
+    call_at(load(allocator, fields.MEMMOVE), entry + 16, entry, end_of_extents(allocator) - entry)
     store(entry, 0, start)
     store(entry, 1, start + size)
-    store(p, f.COUNT, load(p, f.COUNT) + 1)
-    store(p, f.ROOM, load(p, f.ROOM) - size)
+    store(allocator, fields.COUNT, load(allocator, fields.COUNT) + 1)
+    store(allocator, fields.ROOM, load(allocator, fields.ROOM) - size)
     return start
 
 
-@njit(**CALLED)
-def remove_extent(p, entry):
+@called
+def remove_extent(allocator, entry):
     start = load(entry, 0)
     size = load(entry, 1) - start
-    if owns_file(p) and not call_at(load(p, f.MADVISE), start, size, f.MADV_REMOVE) & INT_MASK:
-        store(p, f.COUNT, load(p, f.COUNT) - 1)
-        store(p, f.ROOM, load(p, f.ROOM) + size)
-        call_at(load(p, f.MEMMOVE), entry, entry + 16, end_of_extents(p) - entry)
+    if (
+        owns_file(allocator)
+        and not call_at(load(allocator, fields.MADVISE), start, size, fields.MADV_REMOVE) & INT_MASK
+    ):
+        store(allocator, fields.COUNT, load(allocator, fields.COUNT) - 1)
+        store(allocator, fields.ROOM, load(allocator, fields.ROOM) + size)
+        call_at(
+            load(allocator, fields.MEMMOVE), entry, entry + 16, end_of_extents(allocator) - entry
+        )
 
 
-@njit(**CALLED)
-def belongs_in_file(p, size):
-    return size >= load(p, f.MIN_BYTES) and load(p, f.COUNT) < f.MAX_COUNT and owns_file(p)
+@called
+def belongs_in_file(allocator, size):
+    return (
+        size >= load(allocator, fields.MIN_BYTES)
+        and load(allocator, fields.COUNT) < fields.MAX_COUNT
+        and owns_file(allocator)
+    )
 
 
 @kernel("int64(int64, int64)")
-def allocate(p, size):
-    return add_extent(p, size) if belongs_in_file(p, size) else call_at(load(p, f.MALLOC), size)
+def allocate(allocator, size):
+    return (
+        add_extent(allocator, size)
+        if belongs_in_file(allocator, size)
+        else call_at(load(allocator, fields.MALLOC), size)
+    )
 
 
 @kernel("int64(int64, int64, int64)")
-def allocate_zeroed(p, count, size):
-    if belongs_in_file(p, count * size):
-        return add_extent(p, count * size)
-    return call_at(load(p, f.CALLOC), count, size)
+def allocate_zeroed(allocator, count, size):
+    if belongs_in_file(allocator, count * size):
+        return add_extent(allocator, count * size)
+    return call_at(load(allocator, fields.CALLOC), count, size)
 
 
 @kernel("int64(int64, int64, int64)")
-def reallocate(p, address, size):
+def reallocate(allocator, address, size):
     """This is rare, so the array just leaves the file."""
-    entry = find_extent(p, address)
+    entry = find_extent(allocator, address)
     if not entry:
-        return call_at(load(p, f.REALLOC), address, size)
-    moved = call_at(load(p, f.MALLOC), size)
+        return call_at(load(allocator, fields.REALLOC), address, size)
+    moved = call_at(load(allocator, fields.MALLOC), size)
     if moved:
-        call_at(load(p, f.MEMMOVE), moved, address, min(size, load(entry, 1) - address))
-        remove_extent(p, entry)
+        call_at(
+            load(allocator, fields.MEMMOVE), moved, address, min(size, load(entry, 1) - address)
+        )
+        remove_extent(allocator, entry)
     return moved
 
 
 @kernel("int64(int64, int64, int64)")
-def deallocate(p, address, _size):
-    entry = find_extent(p, address)
+def deallocate(allocator, address, _size):
+    entry = find_extent(allocator, address)
     if entry:
-        remove_extent(p, entry)
+        remove_extent(allocator, entry)
     else:
-        call_at(load(p, f.FREE), address)
+        call_at(load(allocator, fields.FREE), address)
     return 0

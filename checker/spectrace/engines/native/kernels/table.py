@@ -7,6 +7,9 @@ so a table can be doubled in place, in one pass, without reading the arena. Inva
 in the arena once, and the table finds it. Rows are equal if their words are, not only their tags.
 """
 
+from collections.abc import Callable
+from typing import Any, TypeVar, cast
+
 import numpy as np
 from numba import njit
 
@@ -36,14 +39,24 @@ TAG_BIT = np.uint64(1 << 32)
 EMPTY = np.uint64(0)
 
 # Numba's options for functions that kernels call
-CALLED = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
-INLINED = {"forceinline": True, **CALLED}
+CALLED: Any = {"no_cpython_wrapper": True, "no_cfunc_wrapper": True, "error_model": "numpy"}
+Function = TypeVar("Function", bound=Callable[..., Any])
+
+
+def called(function: Function) -> Function:
+    """Declares a function for kernels to call. Unlike `njit`, it lets mypy check the calls."""
+    return cast(Function, njit(**CALLED)(function))
+
+
+def inlined(function: Function) -> Function:
+    """Like `called`, but the code is copied into each caller."""
+    return cast(Function, njit(forceinline=True, **CALLED)(function))
 
 
 # rows
 
 
-@njit(**INLINED)
+@inlined
 def mix_bits(word):
     """A bijection on 64-bit words in which each input bit affects all output bits."""
     word = (word ^ (word >> HALF)) * MULTIPLIER
@@ -51,7 +64,7 @@ def mix_bits(word):
     return word ^ (word >> HALF)
 
 
-@njit(**INLINED)
+@inlined
 def hash_row(row, words):
     """The hash of a row; its upper half, the tag, is never 0."""
     hashed = SEED
@@ -72,7 +85,7 @@ def hash_row(row, words):
     return mix_bits(hashed) | TAG_BIT
 
 
-@njit(**INLINED)
+@inlined
 def differ(a, b, words):
     """0 if two rows are equal."""
     different = np.int64(0)
@@ -92,7 +105,7 @@ def differ(a, b, words):
     return different
 
 
-@njit(**INLINED)
+@inlined
 def copy(source, target, words):
     """Copies a row."""
     i = 0
@@ -106,7 +119,7 @@ def copy(source, target, words):
         put(target, i, get(source, i))
 
 
-@njit(**INLINED)
+@inlined
 def is_less(a, b, words):
     """Is row a lexicographically less than row b?"""
     for i in range(words):
@@ -115,13 +128,13 @@ def is_less(a, b, words):
     return False
 
 
-@njit(**INLINED)
+@inlined
 def home_group(hashed, bits):
     """The offset of the group where probing for a hash begins, in a table of 2**bits groups."""
     return np.int64(hashed >> np.uint64(64 - bits)) * GROUP_BYTES
 
 
-@njit(**CALLED)
+@called
 def add_entry(table, bits, entry):
     """Adds the entry of a new row. Returns how many groups it lies beyond its home group."""
     offset = home_group(entry, bits)
@@ -136,13 +149,13 @@ def add_entry(table, bits, entry):
     return distance
 
 
-@njit(**INLINED)
+@inlined
 def entry_count(group):
     """Entries in the group at this address."""
     return lowest_bit(match_vacant(group) | 1 << GROUP)
 
 
-@njit(**CALLED)
+@called
 def split_group(table, bits, group):
     """Moves the entries of an old group to two groups of the new table, which has 2**bits.
 
@@ -173,7 +186,7 @@ def split_group(table, bits, group):
 
 
 @kernel("int64(int64[::1], int64, int64)")
-def split_groups(p, first, last):
+def split_groups(search, first, last):
     """Does the work of `double_table` for the groups first..last-1. Returns as `split_group`.
 
     If the group before each bound is not full, no entry crosses a bound, in the old table or in the
@@ -181,21 +194,21 @@ def split_groups(p, first, last):
     """
     farthest = 0
     for group in range(first, last):
-        farthest = max(farthest, split_group(p[TABLE], p[BITS] + 1, group))
+        farthest = max(farthest, split_group(search[TABLE], search[BITS] + 1, group))
     return farthest
 
 
 @kernel("int64(int64[::1], int64, int64, int64)")
-def double_table(p, groups, spill, spill_words):
+def double_table(search, groups, spill, spill_words):
     """Doubles the table in place, from its end. Only the first `groups` have yet to move.
 
     An entry of group g moves to about 2g, which holds only moved entries. That fails only for
     g < 2 * MAX_PROBE, and for entries that wrapped around. These are first moved to `spill`, and
     inserted last. Returns 0, or the words that `spill` needs if it is too small.
     """
-    table = p[TABLE]
-    bits = p[BITS]
-    max_probe = p[MAX_PROBE]
+    table = search[TABLE]
+    bits = search[BITS]
+    max_probe = search[MAX_PROBE]
     farthest = 0
     spilled_groups = 2 * max_probe + 2 if 2 * max_probe + 2 < groups else groups
     if spilled_groups * GROUP > spill_words:
@@ -210,12 +223,12 @@ def double_table(p, groups, spill, spill_words):
         if get(spill, slot):
             distance = add_entry(table, bits + 1, get(spill, slot))
             farthest = distance if distance > farthest else farthest
-    p[BITS] = bits + 1
-    p[MAX_PROBE] = farthest
+    search[BITS] = bits + 1
+    search[MAX_PROBE] = farthest
     return 0
 
 
-@njit(**CALLED)
+@called
 def seek(table, bits, arena, words, compared, row, hashed):
     """The number of the row with this hash, or -1."""
     mask = (GROUP_BYTES << bits) - 1

@@ -1,4 +1,4 @@
-; made from d8c20e1018a799bd91e244ac4536030b5bb47cc574d3243273725136d65356e1
+; made from 64038cfee3d6126ddc369d9dce8f1702b2ebb75c9f70a8ae0edc7c3c1bd06982
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %2, -65536

@@ -7,17 +7,16 @@ the heap, since the states on disk name them by their ids.
 """
 
 import numpy as np
-from numba import njit
 
 from ..instructions import acquire, compare_and_swap, get32, load, put32, store
-from ..table import CALLED, INLINED
+from ..table import called, inlined
 from . import heap_fields as fields
 from .intrinsics import release
 from .store import first_difference, hash_items, push_items
 from .values import content_of, from_number, push_id, raise_doubt
 
 
-@njit(**INLINED)
+@inlined
 def add_atom(table, link, words, count):
     """Fills a link, unless another thread has been faster or the table is full."""
     while compare_and_swap(table, fields.ATOM_LOCK, 0, 1):
@@ -38,7 +37,7 @@ def add_atom(table, link, words, count):
     release(table, fields.ATOM_LOCK, 0)
 
 
-@njit(**CALLED)
+@called
 def find_rank(table, words, count):
     """The rank of some words, which are added if they are new; -1 if the table is full."""
     hashed = hash_items(words, count, np.int64(0))
@@ -56,7 +55,7 @@ def find_rank(table, words, count):
         hashed >>= 2
 
 
-@njit(**INLINED)
+@inlined
 def intern_atom(context, first, table_field, atom_class):
     """The id of the words on the stack, which it pops."""
     count = (load(context, fields.STACK) - first) >> 2
@@ -67,7 +66,7 @@ def intern_atom(context, first, table_field, atom_class):
     return rank << fields.RANK_SHIFT | atom_class if rank >= 0 else raise_doubt(context)
 
 
-@njit(**INLINED)
+@inlined
 def intern_number(context, number):
     if fields.MIN_NUMBER <= number <= fields.MAX_NUMBER:
         return from_number(number)
@@ -76,7 +75,7 @@ def intern_number(context, number):
     return intern_atom(context, first, fields.BIG_NUMBERS, fields.BIG_NUMBER)
 
 
-@njit(**INLINED)
+@inlined
 def intern_string(context, first):
     heap = load(context, fields.HEAP)
     if not load(heap, fields.HAS_MADE_STRINGS):  # a write would take the line from other cores
@@ -84,7 +83,7 @@ def intern_string(context, first):
     return intern_atom(context, first, fields.TEXTS, fields.STRING)
 
 
-@njit(**CALLED)
+@called
 def join_strings(context, left, right):
     first = load(context, fields.STACK)
     for string in (left, right):
@@ -96,7 +95,7 @@ def join_strings(context, left, right):
     return intern_string(context, first)
 
 
-@njit(**CALLED)
+@called
 def cut_string(context, string, low, high):
     """`SubSeq`, with plain numbers."""
     characters, count = content_of(context, fields.TEXTS, string)

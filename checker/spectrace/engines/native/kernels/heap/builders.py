@@ -1,31 +1,30 @@
 """The longer loops of operators.py, which build subsets and functions on the stack."""
 
 import numpy as np
-from numba import njit
 
 from ..instructions import get32, load, put32, store
-from ..table import CALLED, INLINED
-from . import heap_fields as h
+from ..table import called, inlined
+from . import heap_fields as fields
 from .store import find_position, intern, push_items
 from .values import domain_of, is_set, items_of, length_of, push_id, raise_doubt
 
 NO_DOMAIN = np.int64(0)
 
 
-@njit(**CALLED)
-def push_subsets(c, elements, size):
+@called
+def push_subsets(context, elements, size):
     """Pushes the subsets of one size in TLC's order.
 
     With the first element as the highest bit, their masks descend in that order.
     """
-    n = length_of(c, elements)
+    n = length_of(context, elements)
     absent = (1 << (n - size)) - 1
     while absent < 1 << n:
-        subset = load(c, h.STACK)
+        subset = load(context, fields.STACK)
         for position in range(n):
             if absent >> (n - 1 - position) & 1 == 0:
-                push_id(c, get32(items_of(c, elements), position))
-        push_id(c, intern(c, subset, NO_DOMAIN))
+                push_id(context, get32(items_of(context, elements), position))
+        push_id(context, intern(context, subset, NO_DOMAIN))
         if absent == 0:
             break
         lowest = absent & -absent  # the next mask with as many bits
@@ -33,62 +32,66 @@ def push_subsets(c, elements, size):
         absent = carried | ((absent ^ carried) >> 2) // lowest
 
 
-@njit(**CALLED)
-def enumerate_functions(c, first, domain):
+@called
+def enumerate_functions(context, first, domain):
     """All functions on a domain whose values are from the sets on the stack."""
-    n = (load(c, h.STACK) - first) >> 2
-    total = np.int64(1)
+    n = (load(context, fields.STACK) - first) >> 2
+    total: int = np.int64(1)
     for position in range(n):
         choices = get32(first, position)
         if not is_set(choices):
-            raise_doubt(c)
+            raise_doubt(context)
             break
-        total = min(total * length_of(c, choices), h.MAX_ITEMS + 1)
-    if total > h.MAX_ITEMS or load(c, h.STATUS):
-        store(c, h.STACK, first)
-        return raise_doubt(c)
-    functions = load(c, h.STACK)
+        total = min(total * length_of(context, choices), fields.MAX_ITEMS + 1)
+    if total > fields.MAX_ITEMS or load(context, fields.STATUS):
+        store(context, fields.STACK, first)
+        return raise_doubt(context)
+    functions = load(context, fields.STACK)
     for number in range(total):
-        values = load(c, h.STACK)
+        values = load(context, fields.STACK)
         rest = np.uint32(number)
         for position in range(n - 1, -1, -1):
             choices = get32(first, position)
-            size = np.uint32(length_of(c, choices))
-            put32(values, position, get32(items_of(c, choices), np.int64(rest % size)))
+            size = np.uint32(length_of(context, choices))
+            put32(values, position, get32(items_of(context, choices), np.int64(rest % size)))
             rest = np.uint32(rest // size)
-        store(c, h.STACK, values + 4 * n)
-        push_id(c, intern(c, values, domain))
-    result = intern(c, functions, NO_DOMAIN)
-    store(c, h.STACK, first)
+        store(context, fields.STACK, values + 4 * n)
+        push_id(context, intern(context, values, domain))
+    result = intern(context, functions, NO_DOMAIN)
+    store(context, fields.STACK, first)
     return result
 
 
-@njit(**INLINED)
-def push_extended(c, function, single, domain):
+@inlined
+def push_extended(context, function, single, domain):
     """Pushes the values of a function, and among them that of one new key."""
-    position = find_position(c, domain, get32(items_of(c, domain_of(c, single)), 0))
-    push_items(c, items_of(c, function), position)
-    push_id(c, get32(items_of(c, single), 0))
-    push_items(c, items_of(c, function) + 4 * position, length_of(c, function) - position)
+    position = find_position(
+        context, domain, get32(items_of(context, domain_of(context, single)), 0)
+    )
+    push_items(context, items_of(context, function), position)
+    push_id(context, get32(items_of(context, single), 0))
+    push_items(
+        context, items_of(context, function) + 4 * position, length_of(context, function) - position
+    )
 
 
-@njit(**INLINED)
-def push_merged(c, left, right, domain):
+@inlined
+def push_merged(context, left, right, domain):
     in_left = np.int64(0)
     in_right = np.int64(0)
-    for position in range(length_of(c, domain)):
-        key = get32(items_of(c, domain), position)
+    for position in range(length_of(context, domain)):
+        key = get32(items_of(context, domain), position)
         value = np.int64(0)
-        if has_key_at(c, right, in_right, key):
-            value = get32(items_of(c, right), in_right)
+        if has_key_at(context, right, in_right, key):
+            value = get32(items_of(context, right), in_right)
             in_right += 1
-        if has_key_at(c, left, in_left, key):
-            value = get32(items_of(c, left), in_left)
+        if has_key_at(context, left, in_left, key):
+            value = get32(items_of(context, left), in_left)
             in_left += 1
-        push_id(c, value)
+        push_id(context, value)
 
 
-@njit(**INLINED)
-def has_key_at(c, function, position, key):
-    keys = items_of(c, domain_of(c, function))
-    return position < length_of(c, function) and get32(keys, position) == key
+@inlined
+def has_key_at(context, function, position, key):
+    keys = items_of(context, domain_of(context, function))
+    return position < length_of(context, function) and get32(keys, position) == key

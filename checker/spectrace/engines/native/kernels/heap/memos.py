@@ -5,11 +5,10 @@ need not compute what another has, and its own tables can stay small.
 """
 
 import numpy as np
-from numba import njit
 
 from ..instructions import acquire, call_at, compare_and_swap, get32, load, put32, store
-from ..table import CALLED, INLINED
-from . import heap_fields as h
+from ..table import called, inlined
+from . import heap_fields as fields
 from .intrinsics import release
 from .values import hash_words, upper_id
 
@@ -32,10 +31,10 @@ SHARED_NANOSECONDS = 80  # about what a lookup in the shared memo costs
 MAX_CREDIT = 1 << 13
 # An entry of the shared memo is a stamp, and then four words as in a memo. The stamp is a sequence
 # lock: the number of the unit, a bit that is set during a write, and a count of the writes.
-WRITING = h.MAX_UNITS
+WRITING = fields.MAX_UNITS
 
 
-@njit(**INLINED)
+@inlined
 def lookup_nanoseconds(size):
     """About what it costs to read a table of this many bytes.
 
@@ -48,133 +47,139 @@ def lookup_nanoseconds(size):
     return 90 if size <= 1 << 19 else 180
 
 
-@njit(**INLINED)
-def read_clock(c):
-    heap = load(c, h.HEAP)
-    call_at(load(heap, h.CLOCK), load(heap, h.CLOCK_ID), c + 8 * h.SECONDS)
-    return load(c, h.SECONDS) * 1_000_000_000 + load(c, h.NANOSECONDS)
+@inlined
+def read_clock(context):
+    heap = load(context, fields.HEAP)
+    call_at(load(heap, fields.CLOCK), load(heap, fields.CLOCK_ID), context + 8 * fields.SECONDS)
+    return load(context, fields.SECONDS) * 1_000_000_000 + load(context, fields.NANOSECONDS)
 
 
-@njit(**INLINED)
-def grow_memo(c, record, entries, entry_bytes):
+@inlined
+def grow_memo(context, record, entries, entry_bytes):
     """Gives a memo an empty table, if there is room. The fingerprints follow the entries."""
-    heap = load(c, h.HEAP)
-    old = load(record, h.TABLE)
-    old_bytes = load(record, h.MASK) + entry_bytes
+    heap = load(context, fields.HEAP)
+    old = load(record, fields.TABLE)
+    old_bytes = load(record, fields.MASK) + entry_bytes
     size = entries * entry_bytes
     alignment = min(size, PAGE_BYTES)
-    start = load(c, h.MEMO_TOP) + alignment - 1 & -alignment
+    start = load(context, fields.MEMO_TOP) + alignment - 1 & -alignment
     end = start + size + 4 * entries // ENTRIES_PER_FINGERPRINT
-    if entries > MAX_ENTRIES or end > load(c, h.MEMO_END):
+    if entries > MAX_ENTRIES or end > load(context, fields.MEMO_END):
         return
-    store(c, h.MEMO_TOP, end)
-    store(c, h.MEMO_BYTES, load(c, h.MEMO_BYTES) + end - start)
-    store(record, h.TABLE, start)
-    store(record, h.MASK, size - entry_bytes)
+    store(context, fields.MEMO_TOP, end)
+    store(context, fields.MEMO_BYTES, load(context, fields.MEMO_BYTES) + end - start)
+    store(record, fields.TABLE, start)
+    store(record, fields.MASK, size - entry_bytes)
     if old_bytes >= PAGE_BYTES:
-        call_at(load(heap, h.RELEASE), c + old, old_bytes, load(heap, h.RELEASE_ADVICE))
-        store(c, h.MEMO_BYTES, load(c, h.MEMO_BYTES) - old_bytes)
+        call_at(
+            load(heap, fields.RELEASE), context + old, old_bytes, load(heap, fields.RELEASE_ADVICE)
+        )
+        store(context, fields.MEMO_BYTES, load(context, fields.MEMO_BYTES) - old_bytes)
 
 
-@njit(**INLINED)
-def is_over_budget(c):
-    return load(c, h.MEMO_BYTES) >= load(c, h.MEMO_BUDGET)
+@inlined
+def is_over_budget(context):
+    return load(context, fields.MEMO_BYTES) >= load(context, fields.MEMO_BUDGET)
 
 
-@njit(**INLINED)
-def needs_review(c, record, entry_bytes):
-    misses = load(record, h.MISSES)
-    if misses * entry_bytes <= MISSES_PER_ENTRY * load(record, h.MASK):
+@inlined
+def needs_review(context, record, entry_bytes):
+    misses = load(record, fields.MISSES)
+    if misses * entry_bytes <= MISSES_PER_ENTRY * load(record, fields.MASK):
         return False
-    return misses >= THRIFTY_MISSES or load(record, h.MASK) == 0 or not is_over_budget(c)
+    return misses >= THRIFTY_MISSES or load(record, fields.MASK) == 0 or not is_over_budget(context)
 
 
-@njit(**CALLED)
-def review_memo(c, record, entry_bytes):
+@called
+def review_memo(context, record, entry_bytes):
     """Lets a memo grow if that would save time, and rest if it costs more than it saves."""
-    size = load(record, h.MASK) + entry_bytes
+    size = load(record, fields.MASK) + entry_bytes
     entries = size // entry_bytes
-    misses = load(record, h.MISSES)
-    hits = load(record, h.HITS) - load(record, h.EARLIER_HITS)
-    duration = load(record, h.DURATION) * TIMING // max(misses, 1)
-    avoidable = min(load(record, h.REPEATED) * SAMPLING, misses)
+    misses = load(record, fields.MISSES)
+    hits = load(record, fields.HITS) - load(record, fields.EARLIER_HITS)
+    duration = load(record, fields.DURATION) * TIMING // max(misses, 1)
+    avoidable = min(load(record, fields.REPEATED) * SAMPLING, misses)
     slowed = misses + hits // HITS_PER_SLOWED_HIT
     gain = avoidable * duration
     loss = slowed * lookup_nanoseconds(GROWTH * size)
-    if is_over_budget(c):
+    if is_over_budget(context):
         is_too_small = gain >= THRIFT * loss
     else:
         is_too_small = gain >= loss or entries < MEASURED_ENTRIES
-    store(record, h.MISSES, 0)
-    store(record, h.REPEATED, 0)
-    store(record, h.DURATION, 0)
-    store(record, h.EARLIER_HITS, load(record, h.HITS))
-    if load(record, h.TABLE) == 0:
-        grow_memo(c, record, FIRST_ENTRIES, entry_bytes)
-    elif load(record, h.RESTING_MASK):
-        store(record, h.MASK, load(record, h.RESTING_MASK))
-        store(record, h.RESTING_MASK, 0)
+    store(record, fields.MISSES, 0)
+    store(record, fields.REPEATED, 0)
+    store(record, fields.DURATION, 0)
+    store(record, fields.EARLIER_HITS, load(record, fields.HITS))
+    if load(record, fields.TABLE) == 0:
+        grow_memo(context, record, FIRST_ENTRIES, entry_bytes)
+    elif load(record, fields.RESTING_MASK):
+        store(record, fields.MASK, load(record, fields.RESTING_MASK))
+        store(record, fields.RESTING_MASK, 0)
     elif is_too_small:
-        grow_memo(c, record, GROWTH * entries, entry_bytes)
+        grow_memo(context, record, GROWTH * entries, entry_bytes)
     elif hits * duration < (hits + misses) * lookup_nanoseconds(size):
-        store(record, h.RESTING_MASK, load(record, h.MASK))
-        store(record, h.MASK, 0)
-        store(record, h.MISSES, -REST_FACTOR * misses)
+        store(record, fields.RESTING_MASK, load(record, fields.MASK))
+        store(record, fields.MASK, 0)
+        store(record, fields.MISSES, -REST_FACTOR * misses)
 
 
-@njit(**INLINED)
-def sample_miss(c, record, entry_bytes, hashed):
+@inlined
+def sample_miss(context, record, entry_bytes, hashed):
     """Notes whether a key that has missed did so before."""
     if hashed >> 58 & SAMPLING - 1 == 0:
-        size = load(record, h.MASK) + entry_bytes
-        fingerprints = c + load(record, h.TABLE) + size
+        size = load(record, fields.MASK) + entry_bytes
+        fingerprints = context + load(record, fields.TABLE) + size
         slot = hashed >> 32 & size // (entry_bytes * ENTRIES_PER_FINGERPRINT) - 1
-        if get32(fingerprints, slot) == hashed & h.ID_MASK:
-            store(record, h.REPEATED, load(record, h.REPEATED) + 1)
+        if get32(fingerprints, slot) == hashed & fields.ID_MASK:
+            store(record, fields.REPEATED, load(record, fields.REPEATED) + 1)
         put32(fingerprints, slot, hashed)
 
 
-@njit(**INLINED)
+@inlined
 def note_duration(record, nanoseconds, has_run):
     duration = min(max(nanoseconds, 1), MAX_DURATION)
-    store(record, h.DURATION, load(record, h.DURATION) + duration)
+    store(record, fields.DURATION, load(record, fields.DURATION) + duration)
     if has_run:
-        store(record, h.COST, (3 * (load(record, h.COST) or duration) + duration) // 4)
+        store(record, fields.COST, (3 * (load(record, fields.COST) or duration) + duration) // 4)
 
 
 # the shared memo
 
 
-@njit(**INLINED)
-def choose_shared_entry(c, record, unit, hashed):
+@inlined
+def choose_shared_entry(context, record, unit, hashed):
     """The address of the entry for a key; 0 if it is not worth reading.
 
     A sample of the keys is always looked up, which shows when that begins to pay.
     """
-    entries = load(c, h.SHARED_ENTRIES)
-    if entries == 0 or (load(record, h.CREDIT) < 0 and hashed >> 52 & SAMPLING - 1):
+    entries = load(context, fields.SHARED_ENTRIES)
+    if entries == 0 or (load(record, fields.CREDIT) < 0 and hashed >> 52 & SAMPLING - 1):
         return np.int64(0)
-    slot = (hash_words(hashed, unit) & h.ID_MASK) * entries >> 32
-    return load(c, h.SHARED_MEMO) + h.SHARED_ENTRY_BYTES * slot
+    slot = (hash_words(hashed, unit) & fields.ID_MASK) * entries >> 32
+    return load(context, fields.SHARED_MEMO) + fields.SHARED_ENTRY_BYTES * slot
 
 
-@njit(**INLINED)
+@inlined
 def read_shared(entry, record, unit, key):
     """The value for a key; 0 if the entry has none."""
     stamp = acquire(entry, 0)
     last = acquire(entry, 4)
-    different = (stamp & 2 * WRITING - 1 ^ unit) | (last & h.ID_MASK ^ key[3])
+    different = (stamp & 2 * WRITING - 1 ^ unit) | (last & fields.ID_MASK ^ key[3])
     different |= acquire(entry, 1) ^ key[0]
     different |= acquire(entry, 2) ^ key[1]
     different |= acquire(entry, 3) ^ key[2]
     different |= acquire(entry, 0) ^ stamp
-    if load(record, h.COST):
-        saved = (0 if different else load(record, h.COST)) - SHARED_NANOSECONDS
-        store(record, h.CREDIT, min(max(load(record, h.CREDIT) + saved, -MAX_CREDIT), MAX_CREDIT))
+    if load(record, fields.COST):
+        saved = (0 if different else load(record, fields.COST)) - SHARED_NANOSECONDS
+        store(
+            record,
+            fields.CREDIT,
+            min(max(load(record, fields.CREDIT) + saved, -MAX_CREDIT), MAX_CREDIT),
+        )
     return np.int64(0) if different else upper_id(last)
 
 
-@njit(**INLINED)
+@inlined
 def write_shared(entry, unit, key, value):
     """Gives up if another thread is writing."""
     stamp = acquire(entry, 0) & ~WRITING

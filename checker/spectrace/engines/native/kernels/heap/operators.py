@@ -4,12 +4,11 @@
 """
 
 import numpy as np
-from numba import njit
 
 from ..instructions import acquire, call_at, get32, load, put32, store
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED
-from . import heap_fields as h
+from ..table import called, inlined
+from . import heap_fields as fields
 from .atoms import cut_string, intern_number, join_strings
 from .builders import NO_DOMAIN, enumerate_functions, push_extended, push_merged, push_subsets
 from .store import (
@@ -64,74 +63,83 @@ MAX_MASK_BITS = 61
 
 
 @kernel(BINARY)
-def search(c, elements, value):
-    return find_position(c, elements, value)
+def search(context, elements, value):
+    return find_position(context, elements, value)
 
 
 @kernel(BINARY)
-def check_pair(c, left, right):
+def check_pair(context, left, right):
     """Raises a doubt if two values cannot be compared. Returns 0."""
-    compare(c, left, right)
+    compare(context, left, right)
     return 0
 
 
 @kernel(BINARY)
-def check_absent(c, elements, value):
+def check_absent(context, elements, value):
     """The same for a set or function, and the elements of a nonempty set that does not have it."""
-    least = get32(items_of(c, elements), 0)
-    if least & 3 == 0 and length_of(c, value) < length_of(c, least):  # it has no other neighbour
-        compare(c, least, value)
+    least = get32(items_of(context, elements), 0)
+    if least & 3 == 0 and length_of(context, value) < length_of(
+        context, least
+    ):  # it has no other neighbour
+        compare(context, least, value)
     else:
-        check_comparable(c, elements, value)
-    write_cache(c, quick_entry(c, elements, value, h.ABSENT), elements, value, h.ABSENT, h.TRUE)
+        check_comparable(context, elements, value)
+    write_cache(
+        context,
+        quick_entry(context, elements, value, fields.ABSENT),
+        elements,
+        value,
+        fields.ABSENT,
+        fields.TRUE,
+    )
     return 0
 
 
 @kernel(TERNARY)
-def canonical(c, state, out, is_exact):
-    return canonicalise(c, state, out, is_exact)
+def canonical(context, state, out, is_exact):
+    return canonicalise(context, state, out, is_exact)
 
 
 @kernel(UNARY)
-def index_objects(c, end):
+def index_objects(context, end):
     """Enters the objects of a heap that was read from a file, up to the offset `end`.
 
     Returns 0 if they are malformed, or if the table is full.
     """
-    heap = load(c, h.HEAP)
-    offset = load(heap, h.TOP)
+    heap = load(context, fields.HEAP)
+    offset = load(heap, fields.TOP)
     while offset < end:
         address = heap + offset
         if get32(address, 0) == 0:  # padding
             offset += 8
             continue
         value = offset >> 1
-        n = length_of(c, value)
-        domain = domain_of(c, value) if is_function(value) else NO_DOMAIN
-        if offset + h.ITEMS + 4 * n > end or domain >= value or not is_set(domain):
+        n = length_of(context, value)
+        domain = domain_of(context, value) if is_function(value) else NO_DOMAIN
+        if offset + fields.ITEMS + 4 * n > end or domain >= value or not is_set(domain):
             return 0
-        if is_function(value) and length_of(c, domain) != n:
+        if is_function(value) and length_of(context, domain) != n:
             return 0
         for position in range(n):
-            part = get32(address + h.ITEMS, position)
+            part = get32(address + fields.ITEMS, position)
             if part & 3 == 0 and part >= value:
                 return 0
-        if not register_object(heap, value, hash_items(address + h.ITEMS, n, domain)):
-            store(heap, h.FULL, 1)
+        if not register_object(heap, value, hash_items(address + fields.ITEMS, n, domain)):
+            store(heap, fields.FULL, 1)
             return 0
-        offset += h.ITEMS + (4 * n + 7 & -8)
-    store(heap, h.TOP, end)
+        offset += fields.ITEMS + (4 * n + 7 & -8)
+    store(heap, fields.TOP, end)
     return 1
 
 
 @kernel("int64(int64)")
 def close_blocks(heap):
-    for shard in range(h.SHARDS):
-        call_at(load(heap, h.LOCK), shard_record(heap, shard) + h.MUTEX)
-    store(heap, h.EPOCH, load(heap, h.EPOCH) + 1)
-    top = acquire(heap, h.TOP)
-    for shard in range(h.SHARDS):
-        call_at(load(heap, h.UNLOCK), shard_record(heap, shard) + h.MUTEX)
+    for shard in range(fields.SHARDS):
+        call_at(load(heap, fields.LOCK), shard_record(heap, shard) + fields.MUTEX)
+    store(heap, fields.EPOCH, load(heap, fields.EPOCH) + 1)
+    top = acquire(heap, fields.TOP)
+    for shard in range(fields.SHARDS):
+        call_at(load(heap, fields.UNLOCK), shard_record(heap, shard) + fields.MUTEX)
     return top
 
 
@@ -139,177 +147,179 @@ def close_blocks(heap):
 
 
 @kernel(BINARY)
-def make_set(c, first, is_lenient):
-    return intern_set(c, first, is_lenient)
+def make_set(context, first, is_lenient):
+    return intern_set(context, first, is_lenient)
 
 
 @kernel(BINARY)
-def make_subset(c, first, whole):
+def make_subset(context, first, whole):
     """The set of some elements of `whole`, which are on the stack in their order."""
-    if is_set(whole) and load(c, h.STACK) - first == 4 * length_of(c, whole):
-        store(c, h.STACK, first)
+    if is_set(whole) and load(context, fields.STACK) - first == 4 * length_of(context, whole):
+        store(context, fields.STACK, first)
         return whole
-    return intern(c, first, NO_DOMAIN)
+    return intern(context, first, NO_DOMAIN)
 
 
-@njit(**CALLED)
-def make_interval(c, low, high):
-    entry = quick_entry(c, low, high, INTERVAL)
+@called
+def make_interval(context, low, high):
+    entry = quick_entry(context, low, high, INTERVAL)
     result = read_cache(entry, low, high, INTERVAL)
     if result:
         return result
-    if class_of(low) != h.NUMBER or class_of(high) != h.NUMBER:
-        return raise_doubt(c)
-    if any_number(c, high) - any_number(c, low) > h.MAX_ITEMS:
-        return raise_doubt(c)
-    first = load(c, h.STACK)
-    for number in range(any_number(c, low), any_number(c, high) + 1):
-        push_id(c, intern_number(c, number))
-    return write_cache(c, entry, low, high, INTERVAL, intern(c, first, NO_DOMAIN))
+    if class_of(low) != fields.NUMBER or class_of(high) != fields.NUMBER:
+        return raise_doubt(context)
+    if any_number(context, high) - any_number(context, low) > fields.MAX_ITEMS:
+        return raise_doubt(context)
+    first = load(context, fields.STACK)
+    for number in range(any_number(context, low), any_number(context, high) + 1):
+        push_id(context, intern_number(context, number))
+    return write_cache(context, entry, low, high, INTERVAL, intern(context, first, NO_DOMAIN))
 
 
 @kernel(BINARY)
-def interval(c, low, high):
-    return make_interval(c, low, high)
+def interval(context, low, high):
+    return make_interval(context, low, high)
 
 
-@njit(**CALLED)
-def insert_element(c, elements, value):
+@called
+def insert_element(context, elements, value):
     if not is_set(elements):
-        return raise_doubt(c)
-    if find_position(c, elements, value) >= 0:
+        return raise_doubt(context)
+    if find_position(context, elements, value) >= 0:
         return elements
-    entry = quick_entry(c, elements, value, INSERT)
+    entry = quick_entry(context, elements, value, INSERT)
     result = read_cache(entry, elements, value, INSERT)
     if result:
         return result
-    items = items_of(c, elements)
-    n = length_of(c, elements)
-    smaller = count_smaller(c, items, n, value)
-    first = load(c, h.STACK)
-    push_items(c, items, smaller)
-    push_id(c, value)
-    push_items(c, items + 4 * smaller, n - smaller)
-    return write_cache(c, entry, elements, value, INSERT, intern(c, first, NO_DOMAIN))
+    items = items_of(context, elements)
+    n = length_of(context, elements)
+    smaller = count_smaller(context, items, n, value)
+    first = load(context, fields.STACK)
+    push_items(context, items, smaller)
+    push_id(context, value)
+    push_items(context, items + 4 * smaller, n - smaller)
+    return write_cache(context, entry, elements, value, INSERT, intern(context, first, NO_DOMAIN))
 
 
 @kernel(BINARY)
-def insert(c, elements, value):
+def insert(context, elements, value):
     """The union with one element."""
-    return insert_element(c, elements, value)
+    return insert_element(context, elements, value)
 
 
 @kernel(BINARY)
-def remove(c, elements, value):
+def remove(context, elements, value):
     """The set without one element."""
-    entry = quick_entry(c, elements, value, REMOVE)
+    entry = quick_entry(context, elements, value, REMOVE)
     result = read_cache(entry, elements, value, REMOVE)
     if result:
         return result
     if not is_set(elements):
-        return raise_doubt(c)
-    position = find_position(c, elements, value)
+        return raise_doubt(context)
+    position = find_position(context, elements, value)
     if position < 0:
-        check_comparable(c, elements, value)
-        return write_cache(c, entry, elements, value, REMOVE, elements)
-    items = items_of(c, elements)
-    first = load(c, h.STACK)
-    push_items(c, items, position)
-    push_items(c, items + 4 * (position + 1), length_of(c, elements) - position - 1)
-    return write_cache(c, entry, elements, value, REMOVE, intern(c, first, NO_DOMAIN))
+        check_comparable(context, elements, value)
+        return write_cache(context, entry, elements, value, REMOVE, elements)
+    items = items_of(context, elements)
+    first = load(context, fields.STACK)
+    push_items(context, items, position)
+    push_items(context, items + 4 * (position + 1), length_of(context, elements) - position - 1)
+    return write_cache(context, entry, elements, value, REMOVE, intern(context, first, NO_DOMAIN))
 
 
-@njit(**CALLED)
-def unite(c, left, right):
+@called
+def unite(context, left, right):
     if not is_set(left | right):
-        return raise_doubt(c)
-    if length_of(c, left) < length_of(c, right):
+        return raise_doubt(context)
+    if length_of(context, left) < length_of(context, right):
         left, right = right, left
-    if left == right or length_of(c, right) == 0:
+    if left == right or length_of(context, right) == 0:
         return left
-    if length_of(c, right) == 1:
-        return insert_element(c, left, get32(items_of(c, right), 0))
-    entry = cache_entry(c, left, right, UNION)
+    if length_of(context, right) == 1:
+        return insert_element(context, left, get32(items_of(context, right), 0))
+    entry = cache_entry(context, left, right, UNION)
     result = read_cache(entry, left, right, UNION)
     if result:
         return result
-    if length_of(c, left) > h.MAX_ITEMS:
-        return raise_doubt(c)
-    first = load(c, h.STACK)
-    left_end = items_of(c, left) + 4 * length_of(c, left)
-    right_end = items_of(c, right) + 4 * length_of(c, right)
-    end = merge_items(c, items_of(c, left), left_end, items_of(c, right), right_end, first)
-    result = intern_distinct(c, first, first, (end - first) >> 2)
-    return write_cache(c, entry, left, right, UNION, result)
+    if length_of(context, left) > fields.MAX_ITEMS:
+        return raise_doubt(context)
+    first = load(context, fields.STACK)
+    left_end = items_of(context, left) + 4 * length_of(context, left)
+    right_end = items_of(context, right) + 4 * length_of(context, right)
+    end = merge_items(
+        context, items_of(context, left), left_end, items_of(context, right), right_end, first
+    )
+    result = intern_distinct(context, first, first, (end - first) >> 2)
+    return write_cache(context, entry, left, right, UNION, result)
 
 
 @kernel(BINARY)
-def union(c, left, right):
-    return unite(c, left, right)
+def union(context, left, right):
+    return unite(context, left, right)
 
 
-@njit(**CALLED)
-def select_elements(c, left, right, tag):
+@called
+def select_elements(context, left, right, tag):
     """The intersection or the difference."""
-    entry = cache_entry(c, left, right, tag)
+    entry = cache_entry(context, left, right, tag)
     result = read_cache(entry, left, right, tag)
     if result:
         return result
     if not is_set(left | right):
-        return raise_doubt(c)
-    first = load(c, h.STACK)
-    for position in range(length_of(c, left)):
-        value = get32(items_of(c, left), position)
-        is_common = find_position(c, right, value) >= 0
+        return raise_doubt(context)
+    first = load(context, fields.STACK)
+    for position in range(length_of(context, left)):
+        value = get32(items_of(context, left), position)
+        is_common = find_position(context, right, value) >= 0
         if not is_common:
-            check_comparable(c, right, value)
+            check_comparable(context, right, value)
         if is_common == (tag == INTERSECTION):
-            push_id(c, value)
-    return write_cache(c, entry, left, right, tag, intern(c, first, NO_DOMAIN))
+            push_id(context, value)
+    return write_cache(context, entry, left, right, tag, intern(context, first, NO_DOMAIN))
 
 
 @kernel(BINARY)
-def intersection(c, left, right):
-    return select_elements(c, left, right, INTERSECTION)
+def intersection(context, left, right):
+    return select_elements(context, left, right, INTERSECTION)
 
 
 @kernel(BINARY)
-def difference(c, left, right):
-    return select_elements(c, left, right, DIFFERENCE)
+def difference(context, left, right):
+    return select_elements(context, left, right, DIFFERENCE)
 
 
 @kernel(BINARY)
-def is_subset(c, left, right):
+def is_subset(context, left, right):
     if not is_set(left | right):
-        return raise_doubt(c)
-    for position in range(length_of(c, left)):
-        value = get32(items_of(c, left), position)
-        if find_position(c, right, value) < 0:
-            check_comparable(c, right, value)
+        return raise_doubt(context)
+    for position in range(length_of(context, left)):
+        value = get32(items_of(context, left), position)
+        if find_position(context, right, value) < 0:
+            check_comparable(context, right, value)
             return 0
     return 1
 
 
-@njit(**INLINED)
-def find_field(c, domain, field):
+@inlined
+def find_field(context, domain, field):
     """`find_position` for a set that is nearly always small."""
-    position = scan(items_of(c, domain), length_of(c, domain), field)
-    return position if position < length_of(c, domain) else np.int64(-1)
+    position = scan(items_of(context, domain), length_of(context, domain), field)
+    return position if position < length_of(context, domain) else np.int64(-1)
 
 
-@njit(**CALLED)
-def can_compare(c, left, right):
+@called
+def can_compare(context, left, right):
     """Leaves the status as it is."""
-    status = load(c, h.STATUS)
-    store(c, h.STATUS, 0)
-    compare(c, left, right)
-    is_comparable = load(c, h.STATUS) == 0
-    store(c, h.STATUS, status)
+    status = load(context, fields.STATUS)
+    store(context, fields.STATUS, 0)
+    compare(context, left, right)
+    is_comparable = load(context, fields.STATUS) == 0
+    store(context, fields.STATUS, status)
     return is_comparable
 
 
 @kernel("int64(int64, int64, int64, int64, int64)")
-def select(c, elements, field, wanted, is_chained):
+def select(context, elements, field, wanted, is_chained):
     """The elements whose field has the wanted value. It never raises a doubt.
 
     If that test fails for some element, the result is the whole set with its lowest bit set, which
@@ -317,19 +327,19 @@ def select(c, elements, field, wanted, is_chained):
     """
     if not is_set(elements) or elements == 0:
         return elements if elements & 7 == 1 and is_chained else 0
-    if length_of(c, elements) == 0:
+    if length_of(context, elements) == 0:
         return elements
-    entry = cache_entry(c, elements, wanted, field)
+    entry = cache_entry(context, elements, wanted, field)
     result = read_cache(entry, elements, wanted, field)
     if result:
         return result
-    first = load(c, h.STACK)
+    first = load(context, fields.STACK)
     wanted_class = class_of(wanted)
     domain = NO_DOMAIN
     position = np.int64(-1)
-    heap = load(c, h.HEAP)
-    items = items_of(c, elements)
-    n = length_of(c, elements)
+    heap = load(context, fields.HEAP)
+    items = items_of(context, elements)
+    n = length_of(context, elements)
     kept = np.int64(0)
     for index in range(n):
         element = get32(items, index)
@@ -338,266 +348,274 @@ def select(c, elements, field, wanted, is_chained):
             position = -1
         elif get32(address, 1) != domain:
             domain = get32(address, 1)
-            position = find_field(c, domain, field)
-        value = get32(address + h.ITEMS, position) if position >= 0 else 0
+            position = find_field(context, domain, field)
+        value = get32(address + fields.ITEMS, position) if position >= 0 else 0
         if (
             value == 0
             or wanted == 0
             or not are_comparable(class_of(value), wanted_class)
-            or (wanted & 3 == 0 and not can_compare(c, value, wanted))
+            or (wanted & 3 == 0 and not can_compare(context, value, wanted))
         ):
-            return write_cache(c, entry, elements, wanted, field, elements | 1)
+            return write_cache(context, entry, elements, wanted, field, elements | 1)
         put32(first, kept, element)
         kept += np.int64(value == wanted)
     if kept == n:
-        return write_cache(c, entry, elements, wanted, field, elements)
-    store(c, h.STACK, first + 4 * kept)
-    return write_cache(c, entry, elements, wanted, field, intern(c, first, NO_DOMAIN))
+        return write_cache(context, entry, elements, wanted, field, elements)
+    store(context, fields.STACK, first + 4 * kept)
+    return write_cache(context, entry, elements, wanted, field, intern(context, first, NO_DOMAIN))
 
 
 @kernel(UNARY)
-def flatten(c, sets):
+def flatten(context, sets):
     """UNION."""
     if not is_set(sets):
-        return raise_doubt(c)
-    first = load(c, h.STACK)
-    for position in range(length_of(c, sets)):
-        part = get32(items_of(c, sets), position)
-        if not is_set(part) or load(c, h.STACK) - first > 4 * h.MAX_ITEMS:
-            store(c, h.STACK, first)
-            return raise_doubt(c)
-        push_items(c, items_of(c, part), length_of(c, part))
-    return intern_set(c, first, STRICT)
+        return raise_doubt(context)
+    first = load(context, fields.STACK)
+    for position in range(length_of(context, sets)):
+        part = get32(items_of(context, sets), position)
+        if not is_set(part) or load(context, fields.STACK) - first > 4 * fields.MAX_ITEMS:
+            store(context, fields.STACK, first)
+            return raise_doubt(context)
+        push_items(context, items_of(context, part), length_of(context, part))
+    return intern_set(context, first, STRICT)
 
 
 @kernel(UNARY)
-def powerset(c, elements):
-    entry = cache_entry(c, elements, 0, POWERSET)
+def powerset(context, elements):
+    entry = cache_entry(context, elements, 0, POWERSET)
     result = read_cache(entry, elements, 0, POWERSET)
     if result:
         return result
     if not is_set(elements):
-        return raise_doubt(c)
-    n = length_of(c, elements)
-    if n > 30 or 1 << n > h.MAX_ITEMS:
-        return raise_doubt(c)
-    first = load(c, h.STACK)
+        return raise_doubt(context)
+    n = length_of(context, elements)
+    if n > 30 or 1 << n > fields.MAX_ITEMS:
+        return raise_doubt(context)
+    first = load(context, fields.STACK)
     for size in range(n + 1):
-        push_subsets(c, elements, size)
-    return write_cache(c, entry, elements, 0, POWERSET, intern(c, first, NO_DOMAIN))
+        push_subsets(context, elements, size)
+    return write_cache(context, entry, elements, 0, POWERSET, intern(context, first, NO_DOMAIN))
 
 
 @kernel(BINARY)
-def subsets_of_size(c, size, elements):
-    if size & 1 == 0 or not is_set(elements) or length_of(c, elements) > MAX_MASK_BITS:
-        return raise_doubt(c)
-    n = length_of(c, elements)
-    first = load(c, h.STACK)
+def subsets_of_size(context, size, elements):
+    if size & 1 == 0 or not is_set(elements) or length_of(context, elements) > MAX_MASK_BITS:
+        return raise_doubt(context)
+    n = length_of(context, elements)
+    first = load(context, fields.STACK)
     if 0 <= to_number(size) <= n:
         count = np.int64(1)
         for taken in range(min(to_number(size), n - to_number(size))):
             count = count * (n - taken) // (taken + 1)
-            if count > h.MAX_ITEMS:
-                return raise_doubt(c)
-        push_subsets(c, elements, to_number(size))
-    return intern(c, first, NO_DOMAIN)
+            if count > fields.MAX_ITEMS:
+                return raise_doubt(context)
+        push_subsets(context, elements, to_number(size))
+    return intern(context, first, NO_DOMAIN)
 
 
 @kernel(BINARY)
-def product(c, first, domain):
-    return enumerate_functions(c, first, domain)
+def product(context, first, domain):
+    return enumerate_functions(context, first, domain)
 
 
 @kernel(BINARY)
-def function_set(c, domain, choices):
-    entry = cache_entry(c, domain, choices, FUNCTIONS)
+def function_set(context, domain, choices):
+    entry = cache_entry(context, domain, choices, FUNCTIONS)
     result = read_cache(entry, domain, choices, FUNCTIONS)
     if result:
         return result
     if not is_set(domain | choices):
-        return raise_doubt(c)
-    first = load(c, h.STACK)
-    for _ in range(length_of(c, domain)):
-        push_id(c, choices)
-    return write_cache(c, entry, domain, choices, FUNCTIONS, enumerate_functions(c, first, domain))
+        return raise_doubt(context)
+    first = load(context, fields.STACK)
+    for _ in range(length_of(context, domain)):
+        push_id(context, choices)
+    return write_cache(
+        context, entry, domain, choices, FUNCTIONS, enumerate_functions(context, first, domain)
+    )
 
 
 # functions
 
 
-@njit(**INLINED)
-def intern_function(c, first, domain):
-    if load(c, h.STATUS):  # the values may not match the domain
-        store(c, h.STACK, first)
+@inlined
+def intern_function(context, first, domain):
+    if load(context, fields.STATUS):  # the values may not match the domain
+        store(context, fields.STACK, first)
         return np.int64(0)
-    return intern(c, first, domain)
+    return intern(context, first, domain)
 
 
 @kernel(BINARY)
-def make_function(c, first, domain):
-    return intern_function(c, first, domain)
+def make_function(context, first, domain):
+    return intern_function(context, first, domain)
 
 
-@njit(**CALLED)
-def intern_sequence(c, first):
-    n = (load(c, h.STACK) - first) >> 2
-    return intern_function(c, first, make_interval(c, from_number(1), from_number(n)))
+@called
+def intern_sequence(context, first):
+    n = (load(context, fields.STACK) - first) >> 2
+    return intern_function(context, first, make_interval(context, from_number(1), from_number(n)))
 
 
 @kernel(UNARY)
-def make_sequence(c, first):
-    return intern_sequence(c, first)
+def make_sequence(context, first):
+    return intern_sequence(context, first)
 
 
 @kernel(BINARY)
-def pair(c, left, right):
-    entry = quick_entry(c, left, right, PAIR)
+def pair(context, left, right):
+    entry = quick_entry(context, left, right, PAIR)
     result = read_cache(entry, left, right, PAIR)
     if result:
         return result
-    first = load(c, h.STACK)
-    push_id(c, left)
-    push_id(c, right)
-    return write_cache(c, entry, left, right, PAIR, intern_sequence(c, first))
+    first = load(context, fields.STACK)
+    push_id(context, left)
+    push_id(context, right)
+    return write_cache(context, entry, left, right, PAIR, intern_sequence(context, first))
 
 
 @kernel(TERNARY)
-def replace(c, function, position, value):
+def replace(context, function, position, value):
     """The function with another value at a position that it has."""
-    items = items_of(c, function)
+    items = items_of(context, function)
     if get32(items, position) == value:
         return function
     tag = position << 2
-    entry = quick_entry(c, function, value, tag)
+    entry = quick_entry(context, function, value, tag)
     result = read_cache(entry, function, value, tag)
     if result:
         return result
-    first = load(c, h.STACK)
-    push_items(c, items, length_of(c, function))
+    first = load(context, fields.STACK)
+    push_items(context, items, length_of(context, function))
     put32(first, position, value)
-    result = intern_function(c, first, domain_of(c, function))
-    return write_cache(c, entry, function, value, tag, result)
+    result = intern_function(context, first, domain_of(context, function))
+    return write_cache(context, entry, function, value, tag, result)
 
 
 @kernel(UNARY)
-def push_values(c, function):
+def push_values(context, function):
     if not is_function(function):
-        return raise_doubt(c)
-    push_items(c, items_of(c, function), length_of(c, function))
+        return raise_doubt(context)
+    push_items(context, items_of(context, function), length_of(context, function))
     return 0
 
 
 @kernel(BINARY)
-def singleton(c, key, value):
+def singleton(context, key, value):
     """key :> value"""
-    entry = quick_entry(c, key, value, SINGLETON)
+    entry = quick_entry(context, key, value, SINGLETON)
     result = read_cache(entry, key, value, SINGLETON)
     if result:
         return result
-    first = load(c, h.STACK)
-    push_id(c, key)
-    domain = intern(c, first, NO_DOMAIN)
-    push_id(c, value)
-    return write_cache(c, entry, key, value, SINGLETON, intern_function(c, first, domain))
+    first = load(context, fields.STACK)
+    push_id(context, key)
+    domain = intern(context, first, NO_DOMAIN)
+    push_id(context, value)
+    return write_cache(
+        context, entry, key, value, SINGLETON, intern_function(context, first, domain)
+    )
 
 
 @kernel(BINARY)
-def override(c, left, right):
+def override(context, left, right):
     """left @@ right"""
-    entry = quick_entry(c, left, right, OVERRIDE)
+    entry = quick_entry(context, left, right, OVERRIDE)
     result = read_cache(entry, left, right, OVERRIDE)
     if result:
         return result
     if not is_function(left) or not is_function(right):
-        return raise_doubt(c)
-    domain = unite(c, domain_of(c, left), domain_of(c, right))
-    if load(c, h.STATUS):
+        return raise_doubt(context)
+    domain = unite(context, domain_of(context, left), domain_of(context, right))
+    if load(context, fields.STATUS):
         return 0
-    first = load(c, h.STACK)
-    if length_of(c, left) == 1 and domain != domain_of(c, right):
-        push_extended(c, right, left, domain)
-    elif length_of(c, right) == 1 and domain != domain_of(c, left):
-        push_extended(c, left, right, domain)
+    first = load(context, fields.STACK)
+    if length_of(context, left) == 1 and domain != domain_of(context, right):
+        push_extended(context, right, left, domain)
+    elif length_of(context, right) == 1 and domain != domain_of(context, left):
+        push_extended(context, left, right, domain)
     else:
-        push_merged(c, left, right, domain)
-    return write_cache(c, entry, left, right, OVERRIDE, intern(c, first, domain))
+        push_merged(context, left, right, domain)
+    return write_cache(context, entry, left, right, OVERRIDE, intern(context, first, domain))
 
 
 @kernel(UNARY)
-def image(c, function):
+def image(context, function):
     """The set of the values of a function."""
     if not is_function(function):
-        return raise_doubt(c)
-    first = load(c, h.STACK)
-    push_items(c, items_of(c, function), length_of(c, function))
-    return intern_set(c, first, STRICT)
+        return raise_doubt(context)
+    first = load(context, fields.STACK)
+    push_items(context, items_of(context, function), length_of(context, function))
+    return intern_set(context, first, STRICT)
 
 
 # sequences
 
 
 @kernel(BINARY)
-def append(c, sequence, value):
-    entry = quick_entry(c, sequence, value, APPEND)
+def append(context, sequence, value):
+    entry = quick_entry(context, sequence, value, APPEND)
     result = read_cache(entry, sequence, value, APPEND)
     if result:
         return result
-    if not is_sequence(c, sequence):
-        return raise_doubt(c)
-    first = load(c, h.STACK)
-    push_items(c, items_of(c, sequence), length_of(c, sequence))
-    push_id(c, value)
-    return write_cache(c, entry, sequence, value, APPEND, intern_sequence(c, first))
+    if not is_sequence(context, sequence):
+        return raise_doubt(context)
+    first = load(context, fields.STACK)
+    push_items(context, items_of(context, sequence), length_of(context, sequence))
+    push_id(context, value)
+    return write_cache(context, entry, sequence, value, APPEND, intern_sequence(context, first))
 
 
 @kernel(BINARY)
-def concatenate(c, left, right):
-    entry = cache_entry(c, left, right, CONCATENATE)
+def concatenate(context, left, right):
+    entry = cache_entry(context, left, right, CONCATENATE)
     result = read_cache(entry, left, right, CONCATENATE)
     if result:
         return result
     if is_string(left) and is_string(right):
-        return write_cache(c, entry, left, right, CONCATENATE, join_strings(c, left, right))
-    if not is_sequence(c, left) or not is_sequence(c, right):
-        return raise_doubt(c)
-    if length_of(c, left) + length_of(c, right) > h.MAX_ITEMS:
-        return raise_doubt(c)
-    first = load(c, h.STACK)
-    push_items(c, items_of(c, left), length_of(c, left))
-    push_items(c, items_of(c, right), length_of(c, right))
-    return write_cache(c, entry, left, right, CONCATENATE, intern_sequence(c, first))
+        return write_cache(
+            context, entry, left, right, CONCATENATE, join_strings(context, left, right)
+        )
+    if not is_sequence(context, left) or not is_sequence(context, right):
+        return raise_doubt(context)
+    if length_of(context, left) + length_of(context, right) > fields.MAX_ITEMS:
+        return raise_doubt(context)
+    first = load(context, fields.STACK)
+    push_items(context, items_of(context, left), length_of(context, left))
+    push_items(context, items_of(context, right), length_of(context, right))
+    return write_cache(context, entry, left, right, CONCATENATE, intern_sequence(context, first))
 
 
 @kernel(TERNARY)
-def subsequence(c, sequence, low, high):
+def subsequence(context, sequence, low, high):
     if low & high & 1 and is_string(sequence):
-        return cut_string(c, sequence, to_number(low), to_number(high))
+        return cut_string(context, sequence, to_number(low), to_number(high))
     if low & high & 1 == 0 or not is_function(sequence):
-        return raise_doubt(c)
-    entry = quick_entry(c, sequence, low, high)
+        return raise_doubt(context)
+    entry = quick_entry(context, sequence, low, high)
     result = read_cache(entry, sequence, low, high)
     if result:
         return result
-    if not is_sequence(c, sequence):
-        return raise_doubt(c)
-    first = load(c, h.STACK)
+    if not is_sequence(context, sequence):
+        return raise_doubt(context)
+    first = load(context, fields.STACK)
     n = to_number(high) - to_number(low) + 1
     if n > 0:
-        if to_number(low) < 1 or to_number(high) > length_of(c, sequence):
-            return raise_doubt(c)
-        push_items(c, items_of(c, sequence) + 4 * (to_number(low) - 1), n)
-    return write_cache(c, entry, sequence, low, high, intern_sequence(c, first))
+        if to_number(low) < 1 or to_number(high) > length_of(context, sequence):
+            return raise_doubt(context)
+        push_items(context, items_of(context, sequence) + 4 * (to_number(low) - 1), n)
+    return write_cache(context, entry, sequence, low, high, intern_sequence(context, first))
 
 
 @kernel(BINARY)
-def is_prefix(c, left, right):
-    if not is_sequence(c, left) or not is_sequence(c, right):
-        return raise_doubt(c)
-    n = length_of(c, left)
-    if n > length_of(c, right):
+def is_prefix(context, left, right):
+    if not is_sequence(context, left) or not is_sequence(context, right):
+        return raise_doubt(context)
+    n = length_of(context, left)
+    if n > length_of(context, right):
         return 0
-    position = first_difference(items_of(c, left), items_of(c, right), n)
+    position = first_difference(items_of(context, left), items_of(context, right), n)
     if position >= n:
         return 1
-    compare(c, get32(items_of(c, left), position), get32(items_of(c, right), position))
+    compare(
+        context, get32(items_of(context, left), position), get32(items_of(context, right), position)
+    )
     return 0

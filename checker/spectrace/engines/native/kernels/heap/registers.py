@@ -1,11 +1,10 @@
 """Registers, their undo log, and the random numbers of tla/semantics/sampling.py."""
 
 import numpy as np
-from numba import njit
 
 from ..instructions import get32, load, put32, store
 from ..kernel_code import kernel
-from ..table import INLINED, SEED, mix_bits
+from ..table import SEED, inlined, mix_bits
 from . import register_fields as fields
 from .atoms import intern_number
 from .heap_fields import (
@@ -23,14 +22,14 @@ from .heap_fields import (
 from .values import any_number, class_of, raise_doubt
 
 
-@njit(**INLINED)
+@inlined
 def find_word(key):
     word = fields.FIRST_REGISTER + (key if key & 1 else 2 * (key >> RANK_SHIFT))
     is_key = key & 1 != 0 or class_of(key) == STRING
     return word if is_key and word < fields.LOG else fields.NO_REGISTER
 
 
-@njit(**INLINED)
+@inlined
 def append_to_log(bank, word):
     length = load(bank, fields.LOG_LENGTH)
     store(bank, fields.LOG + length, word)
@@ -86,14 +85,14 @@ def close_savepoint(context, savepoint, emits_rows):
     return 0
 
 
-@njit(**INLINED)
+@inlined
 def draw_fraction(address, word):
     """The next number in [0, 1) of the generator whose state is in this word."""
     store(address, word, load(address, word) + np.int64(SEED))
     return np.int64(mix_bits(np.uint64(load(address, word))) >> np.uint64(11)) * 2.0**-53
 
 
-@njit(**INLINED)
+@inlined
 def draw_index(context, size):
     if size <= 0 or load(context, STATUS):
         return raise_doubt(context)

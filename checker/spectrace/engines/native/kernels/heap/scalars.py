@@ -8,7 +8,7 @@ from numba import njit
 
 from ..instructions import call_at, get32, load, store
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED
+from ..table import CALLED, called, inlined
 from . import heap_fields as fields
 from .atoms import find_rank, intern_number, intern_string
 from .intrinsics import frame_address
@@ -76,14 +76,14 @@ def calculate_any(context, flagged, left_id, right_id):
     return intern_number(context, result)
 
 
-@njit(**INLINED)
+@inlined
 def push_packed(context, text):
     while text:
         push_id(context, text & 255)
         text >>= 8
 
 
-@njit(**INLINED)
+@inlined
 def push_digits(context, number):
     if number < 0:
         push_id(context, MINUS)
@@ -95,7 +95,7 @@ def push_digits(context, number):
         unit //= 10
 
 
-@njit(**CALLED)
+@called
 def push_name(context, atom, quote):
     """quote: the character around it, or 0."""
     characters, count = content_of(context, fields.TEXTS, atom)
@@ -110,7 +110,7 @@ def push_name(context, atom, quote):
     push_packed(context, quote)
 
 
-@njit(**INLINED)
+@inlined
 def is_identifier(context, string):
     characters, count = content_of(context, fields.TEXTS, string)
     has_letter = False
@@ -126,7 +126,7 @@ def is_identifier(context, string):
     return has_letter and start != WEAK_FAIRNESS and start != STRONG_FAIRNESS
 
 
-@njit(**INLINED)
+@inlined
 def choose_notation(context, value):
     if not is_function(value):
         return SET

@@ -9,8 +9,8 @@ A value starts with a *token*, in base 128. That of a number or an atom is its i
 | `1100` | a function, whose domain and values follow | their number |
 
 Invariant: equal values have equal bytes. For an object enters the dictionary when it is first
-written or never, since no reason to refuse it ever ends. `d` is the address of the dictionary's
-fields (serial_fields.py), and `c` that of a context.
+written or never, since no reason to refuse it ever ends. `dictionary` is the address of the words
+of serial_fields.py.
 """
 
 import numpy as np
@@ -19,9 +19,9 @@ from numba import njit
 from ..instructions import acquire, call_at, get32, get_byte, load, put32, put_byte, store
 from ..kernel_code import kernel
 from ..search.bytestrings import are_equal, copy_bytes, hash_bytes
-from ..table import CALLED, INLINED
-from . import heap_fields as h
-from . import serial_fields as f
+from ..table import CALLED, called, inlined
+from . import heap_fields
+from . import serial_fields as fields
 from .intrinsics import frame_address, release
 from .steps import begin, holds, use_states, write_key
 from .store import intern
@@ -50,84 +50,92 @@ SHAPE_SHARE = 16
 # the dictionary
 
 
-@njit(**INLINED)
-def find_slot(d, start, size):
+@inlined
+def find_slot(dictionary, start, size):
     """The number of the entry with these bytes, or 0; and the address of its slot."""
     position = hash_bytes(start, size) >> 1
     while True:
-        slot = load(d, f.TABLE) + 8 * (position & 2 * load(d, f.CAPACITY) - 1)
+        slot = load(dictionary, fields.TABLE) + 8 * (
+            position & 2 * load(dictionary, fields.CAPACITY) - 1
+        )
         number = acquire(slot, 0)
-        entry = load(d, f.DATA) + get32(load(d, f.OFFSETS), number)
+        entry = load(dictionary, fields.DATA) + get32(load(dictionary, fields.OFFSETS), number)
         if number == 0 or (get_byte(entry) == size and are_equal(entry + 1, start, size)):
             return number, slot
         position += 1
 
 
-@njit(**INLINED)
-def register_entry(d, slot, size):
+@inlined
+def register_entry(dictionary, slot, size):
     """Numbers the entry that follows the others."""
-    number = load(d, f.COUNT)
-    put32(load(d, f.OFFSETS), number, load(d, f.SIZE))
+    number = load(dictionary, fields.COUNT)
+    put32(load(dictionary, fields.OFFSETS), number, load(dictionary, fields.SIZE))
     release(slot, 0, number)
-    release(d, f.SIZE, load(d, f.SIZE) + 1 + size)
-    release(d, f.COUNT, number + 1)
+    release(dictionary, fields.SIZE, load(dictionary, fields.SIZE) + 1 + size)
+    release(dictionary, fields.COUNT, number + 1)
     return number
 
 
 @kernel("int64(int64, int64)")
-def index_entries(d, end):
+def index_entries(dictionary, end):
     """Enters the entries that were read from a file, up to the offset `end`."""
-    while load(d, f.SIZE) < end and load(d, f.COUNT) < load(d, f.CAPACITY):
-        entry = load(d, f.DATA) + load(d, f.SIZE)
-        register_entry(d, find_slot(d, entry + 1, get_byte(entry))[1], get_byte(entry))
+    while load(dictionary, fields.SIZE) < end and load(dictionary, fields.COUNT) < load(
+        dictionary, fields.CAPACITY
+    ):
+        entry = load(dictionary, fields.DATA) + load(dictionary, fields.SIZE)
+        register_entry(
+            dictionary, find_slot(dictionary, entry + 1, get_byte(entry))[1], get_byte(entry)
+        )
     return 0
 
 
-@njit(**INLINED)
-def find_shape(c, value):
+@inlined
+def find_shape(context, value):
     """A rough type: the classes of keys and items, and the number of a record's fields."""
-    n = length_of(c, value)
-    keys = element_class(c, domain_of(c, value)) if is_function(value) else -1
-    items = class_of(get32(items_of(c, value), 0)) if n else -1
-    return hash_words(keys, n if keys == h.STRING else items) & f.SHAPES - 1
+    n = length_of(context, value)
+    keys = element_class(context, domain_of(context, value)) if is_function(value) else -1
+    items = class_of(get32(items_of(context, value), 0)) if n else -1
+    return hash_words(keys, n if keys == heap_fields.STRING else items) & fields.SHAPES - 1
 
 
-@njit(**INLINED)
-def has_room(d, shape, size):
-    capacity = load(d, f.CAPACITY)
+@inlined
+def has_room(dictionary, shape, size):
+    capacity = load(dictionary, fields.CAPACITY)
     return (
-        acquire(load(d, f.SHAPE_COUNTS), shape) * SHAPE_SHARE < capacity
-        and acquire(d, f.COUNT) < capacity
-        and acquire(d, f.SIZE) + size < f.MEAN_ENTRY_BYTES * capacity
+        acquire(load(dictionary, fields.SHAPE_COUNTS), shape) * SHAPE_SHARE < capacity
+        and acquire(dictionary, fields.COUNT) < capacity
+        and acquire(dictionary, fields.SIZE) + size < fields.MEAN_ENTRY_BYTES * capacity
     )
 
 
-@njit(**CALLED)
-def enter_object(c, d, shape, start, size):
+@called
+def enter_object(context, dictionary, shape, start, size):
     """The number of the entry with these bytes, which is added if there is room; else 0."""
-    may_add = has_room(d, shape, size)  # first, as another thread may give the last room to it
-    number = find_slot(d, start, size)[0]
+    may_add = has_room(
+        dictionary, shape, size
+    )  # first, as another thread may give the last room to it
+    number = find_slot(dictionary, start, size)[0]
     if number or not may_add:
         return number
-    heap = load(c, h.HEAP)
-    mutex = load(heap, h.LOCKS) + h.MUTEX  # any will do
-    call_at(load(heap, h.LOCK), mutex)
-    number, slot = find_slot(d, start, size)
-    if number == 0 and has_room(d, shape, size):
-        entry = load(d, f.DATA) + load(d, f.SIZE)
+    heap = load(context, heap_fields.HEAP)
+    mutex = load(heap, heap_fields.LOCKS) + heap_fields.MUTEX  # any will do
+    call_at(load(heap, heap_fields.LOCK), mutex)
+    number, slot = find_slot(dictionary, start, size)
+    if number == 0 and has_room(dictionary, shape, size):
+        entry = load(dictionary, fields.DATA) + load(dictionary, fields.SIZE)
         put_byte(entry, size)
         copy_bytes(start, entry + 1, size)
-        number = register_entry(d, slot, size)
-        counts = load(d, f.SHAPE_COUNTS)
+        number = register_entry(dictionary, slot, size)
+        counts = load(dictionary, fields.SHAPE_COUNTS)
         release(counts, shape, load(counts, shape) + 1)
-    call_at(load(heap, h.UNLOCK), mutex)
+    call_at(load(heap, heap_fields.UNLOCK), mutex)
     return number
 
 
 # writing: each function returns the address after its bytes, which is `end` or more if it fails
 
 
-@njit(**INLINED)
+@inlined
 def write_token(token, out):
     while token >= 128:
         put_byte(out, token | 128)
@@ -137,14 +145,16 @@ def write_token(token, out):
     return out + 1
 
 
-@njit(**INLINED)
-def token_slot(d, value):
-    return load(d, f.TOKENS) + 8 * (value >> 3 & load(d, f.CAPACITY) - 1)
+@inlined
+def token_slot(dictionary, value):
+    return load(dictionary, fields.TOKENS) + 8 * (
+        value >> 3 & load(dictionary, fields.CAPACITY) - 1
+    )
 
 
 @njit("int64(int64, int64, int64, int64, int64, int64)", **CALLED)
-def write_values(c, d, ids, n, out, end):
-    if frame_address() < load(c, h.FRAME_LIMIT):
+def write_values(context, dictionary, ids, n, out, end):
+    if frame_address() < load(context, heap_fields.FRAME_LIMIT):
         return end
     for position in range(n):
         if out >= end:
@@ -153,29 +163,34 @@ def write_values(c, d, ids, n, out, end):
         if value & 3 or value == 0:
             out = write_token(value, out)
             continue
-        cached = acquire(token_slot(d, value), 0)
-        if cached & h.ID_MASK == value:
+        cached = acquire(token_slot(dictionary, value), 0)
+        if cached & heap_fields.ID_MASK == value:
             out = write_token(upper_id(cached), out)
             continue
         start = out
-        length = length_of(c, value)
+        length = length_of(context, value)
         domains = np.int64(is_function(value))  # it precedes the items
         out = write_token(length << LENGTH_SHIFT | HAS_DOMAIN * domains | INLINE, out)
-        out = write_values(c, d, items_of(c, value) - 4 * domains, length + domains, out, end)
+        out = write_values(
+            context, dictionary, items_of(context, value) - 4 * domains, length + domains, out, end
+        )
         if out < end and out - start <= MAX_ENTRY_BYTES:
-            token = enter_object(c, d, find_shape(c, value), start, out - start) << ENTRY_SHIFT
+            token = (
+                enter_object(context, dictionary, find_shape(context, value), start, out - start)
+                << ENTRY_SHIFT
+            )
             if token:
-                release(token_slot(d, value), 0, token << 32 | value)
+                release(token_slot(dictionary, value), 0, token << 32 | value)
                 out = write_token(token, start)
     return out
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64, int64, int64[::1])")
-def write_rows(c, d, ids, n, row_bytes, out, size, bounds):
+def write_rows(context, dictionary, ids, n, row_bytes, out, size, bounds):
     """Writes `n` ids of each row as a record. Returns whether these fit into `size` bytes."""
-    begin(c)
+    begin(context)
     for i in range(len(bounds) - 1):
-        end = write_values(c, d, ids + i * row_bytes, n, out + bounds[i], out + size)
+        end = write_values(context, dictionary, ids + i * row_bytes, n, out + bounds[i], out + size)
         bounds[i + 1] = end - out
     return np.int64(bounds[len(bounds) - 1] < size)
 
@@ -184,7 +199,7 @@ def write_rows(c, d, ids, n, row_bytes, out, size, bounds):
 
 
 @njit("int64(int64, int64, int64, int64)", **CALLED)
-def push_values(c, d, at, n):
+def push_values(context, dictionary, at, n):
     """Pushes the ids of the `n` values at an address, and returns the address after them."""
     for _ in range(n):
         token = np.int64(0)
@@ -195,56 +210,62 @@ def push_values(c, d, at, n):
             at += 1
         token |= get_byte(at) << shift
         at += 1
-        top = load(c, h.STACK)
+        top = load(context, heap_fields.STACK)
         if token & 3 or token == 0:
-            push_id(c, token)
+            push_id(context, token)
         elif token & INLINE:
             domains = np.int64(token & HAS_DOMAIN != 0)
-            at = push_values(c, d, at, (token >> LENGTH_SHIFT) + domains)
+            at = push_values(context, dictionary, at, (token >> LENGTH_SHIFT) + domains)
             value = np.int64(0)
-            if load(c, h.STATUS) == 0:
-                value = intern(c, top + 4 * domains, get32(top, 0) * domains)
-            store(c, h.STACK, top)
-            push_id(c, value)
+            if load(context, heap_fields.STATUS) == 0:
+                value = intern(context, top + 4 * domains, get32(top, 0) * domains)
+            store(context, heap_fields.STACK, top)
+            push_id(context, value)
         else:
             number = token >> ENTRY_SHIFT
-            value = acquire(load(d, f.IDS), number)
+            value = acquire(load(dictionary, fields.IDS), number)
             if value:
-                push_id(c, value)
+                push_id(context, value)
             else:
-                entry = load(d, f.DATA) + get32(load(d, f.OFFSETS), number)
-                push_values(c, d, entry + 1, np.int64(1))  # Numba cannot recurse with a literal
-                release(load(d, f.IDS), number, get32(top, 0))
+                entry = load(dictionary, fields.DATA) + get32(
+                    load(dictionary, fields.OFFSETS), number
+                )
+                push_values(
+                    context, dictionary, entry + 1, np.int64(1)
+                )  # Numba cannot recurse with a literal
+                release(load(dictionary, fields.IDS), number, get32(top, 0))
     return at
 
 
 @kernel("int64(int64, int64, int64, uint64[:, ::1], int64)")
-def read_rows(c, d, at, rows, with_keys):
+def read_rows(context, dictionary, at, rows, with_keys):
     """Fills rows with the states at an address. Returns the status."""
-    begin(c)
-    key_words = load(load(c, h.HEAP), h.KEY_WORDS)
+    begin(context)
+    key_words = load(load(context, heap_fields.HEAP), heap_fields.KEY_WORDS)
     n = 2 * (rows.shape[1] - key_words)
-    top = load(c, h.STACK)
+    top = load(context, heap_fields.STACK)
     for i in range(len(rows)):
         row = np.int64(rows.ctypes.data) + 8 * rows.shape[1] * i
-        at = push_values(c, d, at, n)
-        store(c, h.STACK, top)
-        if load(c, h.STATUS):
+        at = push_values(context, dictionary, at, n)
+        store(context, heap_fields.STACK, top)
+        if load(context, heap_fields.STATUS):
             break
         copy_bytes(top, row + 8 * key_words, 4 * n)
         if with_keys and key_words:
-            write_key(c, row + 8 * key_words, row)
-    return load(c, h.STATUS)
+            write_key(context, row + 8 * key_words, row)
+    return load(context, heap_fields.STATUS)
 
 
 @kernel("int64(int64, uint64[:, ::1])")
-def find_violation(c, rows):
+def find_violation(context, rows):
     """The first row in which an invariant is not true; -1 if there is none."""
-    begin(c)
-    heap = load(c, h.HEAP)
-    states = np.int64(rows.ctypes.data) + 8 * load(heap, h.KEY_WORDS)
+    begin(context)
+    heap = load(context, heap_fields.HEAP)
+    states = np.int64(rows.ctypes.data) + 8 * load(heap, heap_fields.KEY_WORDS)
     for i in range(len(rows)):
-        use_states(c, states + 8 * rows.shape[1] * i, load(c, h.SPARE))
-        if not holds(c, load(heap, h.INVARIANT)) or load(c, h.STATUS):
+        use_states(context, states + 8 * rows.shape[1] * i, load(context, heap_fields.SPARE))
+        if not holds(context, load(heap, heap_fields.INVARIANT)) or load(
+            context, heap_fields.STATUS
+        ):
             return i
     return -1

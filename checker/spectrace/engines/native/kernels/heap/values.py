@@ -1,158 +1,166 @@
-"""Reads ids and the objects that they name (heap_fields.py). `c` is the address of a context."""
+"""Reads ids and the objects that they name (heap_fields.py)."""
 
 import numpy as np
-from numba import njit
 
 from ..instructions import fold_multiply, get32, load, lowest_bit, put32, store
-from ..table import INLINED, MULTIPLIER, SEED
-from . import heap_fields as h
+from ..table import MULTIPLIER, SEED, inlined
+from . import heap_fields as fields
 from .intrinsics import SCAN_IDS, match_id
 
 OTHER_SEED = np.uint64(0xA0761D6478BD642F)
 
 
-@njit(**INLINED)
-def raise_doubt(c):
+@inlined
+def raise_doubt(context):
     """Leaves the current unit to the reference evaluator. Returns the id that is no value."""
-    store(c, h.STATUS, load(c, h.STATUS) | h.DOUBT)
+    store(context, fields.STATUS, load(context, fields.STATUS) | fields.DOUBT)
     return np.int64(0)
 
 
-@njit(**INLINED)
+@inlined
 def is_set(value):
-    return value & 7 == h.SET
+    return value & 7 == fields.SET
 
 
-@njit(**INLINED)
+@inlined
 def is_function(value):
-    return value & 7 == h.FUNCTION
+    return value & 7 == fields.FUNCTION
 
 
-@njit(**INLINED)
+@inlined
 def is_string(value):
-    return value & h.CLASS_MASK == h.STRING
+    return value & fields.CLASS_MASK == fields.STRING
 
 
-@njit(**INLINED)
+@inlined
 def class_of(value):
-    if (value & 1 != 0) | (value & h.CLASS_MASK == h.BIG_NUMBER):
-        return np.int64(h.NUMBER)
-    return value & (h.CLASS_MASK if value & 2 else h.FUNCTION)
+    if (value & 1 != 0) | (value & fields.CLASS_MASK == fields.BIG_NUMBER):
+        return np.int64(fields.NUMBER)
+    return value & (fields.CLASS_MASK if value & 2 else fields.FUNCTION)
 
 
-@njit(**INLINED)
+@inlined
 def are_comparable(first_class, second_class):
     return (
         (first_class == second_class)
-        | (first_class == h.MODEL_VALUE)
-        | (second_class == h.MODEL_VALUE)
+        | (first_class == fields.MODEL_VALUE)
+        | (second_class == fields.MODEL_VALUE)
     )
 
 
-@njit(**INLINED)
+@inlined
 def to_number(value):
     return np.int64(np.int32(value)) >> 1
 
 
-@njit(**INLINED)
+@inlined
 def from_number(number):
-    return (number << 1 | 1) & h.ID_MASK
+    return (number << 1 | 1) & fields.ID_MASK
 
 
-@njit(**INLINED)
+@inlined
 def content_of(context, table_field, atom):
     """The address and the number of the words that a table of atoms has for an id."""
-    entry = load(load(load(context, h.HEAP), table_field), -1 - (atom >> h.RANK_SHIFT))
-    return entry + 4 * h.ATOM_CONTENT, get32(entry, h.ATOM_LENGTH)
+    entry = load(load(load(context, fields.HEAP), table_field), -1 - (atom >> fields.RANK_SHIFT))
+    return entry + 4 * fields.ATOM_CONTENT, get32(entry, fields.ATOM_LENGTH)
 
 
-@njit(**INLINED)
+@inlined
 def any_number(context, value):
     """The number that an id stands for, be it small, big, or an intermediate result."""
     if value & 1:
         return to_number(value)
     if value >> 32:
         return value >> 32
-    return np.int64(np.int32(get32(content_of(context, h.BIG_NUMBERS, value)[0], 0)))
+    return np.int64(np.int32(get32(content_of(context, fields.BIG_NUMBERS, value)[0], 0)))
 
 
-@njit(**INLINED)
+@inlined
 def operate(operation, left, right):
     """The result for two plain numbers. It has more than 32 bits if this is no usual case."""
-    if operation == h.ADD:
+    if operation == fields.ADD:
         return left + right
-    if operation == h.SUBTRACT:
+    if operation == fields.SUBTRACT:
         return left - right
-    if operation == h.MULTIPLY:
+    if operation == fields.MULTIPLY:
         return left * right
-    if operation == h.DIVIDE and right > 0:
+    if operation == fields.DIVIDE and right > 0:
         return left // right
-    if operation == h.MODULO and right > 0:
+    if operation == fields.MODULO and right > 0:
         return left % right
-    if operation == h.AND:
+    if operation == fields.AND:
         return left & right
-    if operation == h.OR:
+    if operation == fields.OR:
         return left | right
-    if operation == h.XOR:
+    if operation == fields.XOR:
         return left ^ right
-    if operation == h.SHIFT_RIGHT:
-        return np.int64(np.int32((left & h.ID_MASK) >> (right & 31)))
+    if operation == fields.SHIFT_RIGHT:
+        return np.int64(np.int32((left & fields.ID_MASK) >> (right & 31)))
     return np.int64(1 << 32)
 
 
-@njit(**INLINED)
-def address_of(c, value):
-    return load(c, h.HEAP) + 2 * value
+@inlined
+def address_of(context, value):
+    return load(context, fields.HEAP) + 2 * value
 
 
-@njit(**INLINED)
-def items_of(c, value):
+@inlined
+def items_of(context, value):
     """The address of the items of a set or function."""
-    return address_of(c, value) + h.ITEMS
+    return address_of(context, value) + fields.ITEMS
 
 
-@njit(**INLINED)
-def length_of(c, value):
-    return get32(address_of(c, value), 0) >> h.LENGTH_SHIFT
+@inlined
+def length_of(context, value):
+    return get32(address_of(context, value), 0) >> fields.LENGTH_SHIFT
 
 
-@njit(**INLINED)
-def domain_of(c, function):
-    return get32(address_of(c, function), 1)
+@inlined
+def domain_of(context, function):
+    return get32(address_of(context, function), 1)
 
 
-@njit(**INLINED)
-def element_class(c, elements):
+@inlined
+def element_class(context, elements):
     """The class of the elements of a set; MODEL_VALUE if it is empty."""
-    return get32(address_of(c, elements), 1)
+    return get32(address_of(context, elements), 1)
 
 
-@njit(**INLINED)
-def is_sequence(c, value):
-    return is_function(value) and get32(address_of(c, value), 0) & h.SEQUENCE != 0
+@inlined
+def is_sequence(context, value):
+    return is_function(value) and get32(address_of(context, value), 0) & fields.SEQUENCE != 0
 
 
-@njit(**INLINED)
-def refuses(c, left, right):
+@inlined
+def refuses(context, left, right):
     """A record refuses any other function, and a sequence one of its size over other keys."""
-    keys = domain_of(c, right)
-    if length_of(c, keys) == 0:
+    keys = domain_of(context, right)
+    if length_of(context, keys) == 0:
         return False
-    if is_sequence(c, left):
-        return length_of(c, left) == length_of(c, keys) and get32(items_of(c, keys), 0) & 1 == 0
-    first_key = get32(items_of(c, domain_of(c, left)), 0)  # model values would come first
-    return class_of(first_key) == h.STRING and element_class(c, keys) != h.STRING
+    if is_sequence(context, left):
+        return (
+            length_of(context, left) == length_of(context, keys)
+            and get32(items_of(context, keys), 0) & 1 == 0
+        )
+    first_key = get32(
+        items_of(context, domain_of(context, left)), 0
+    )  # model values would come first
+    return class_of(first_key) == fields.STRING and element_class(context, keys) != fields.STRING
 
 
-@njit(**INLINED)
-def have_clashing_domains(c, left, right):
+@inlined
+def have_clashing_domains(context, left, right):
     """For two functions. Nearly always both are records."""
-    if element_class(c, domain_of(c, left)) == element_class(c, domain_of(c, right)) == h.STRING:
+    if (
+        element_class(context, domain_of(context, left))
+        == element_class(context, domain_of(context, right))
+        == fields.STRING
+    ):
         return False
-    return refuses(c, left, right) or refuses(c, right, left)
+    return refuses(context, left, right) or refuses(context, right, left)
 
 
-@njit(**INLINED)
+@inlined
 def scan(items, n, value):
     """The position of a value among `n` items; `n` or more if it is absent."""
     start = np.int64(0)
@@ -165,35 +173,35 @@ def scan(items, n, value):
             return start
 
 
-@njit(**INLINED)
-def push_id(c, value):
-    top = load(c, h.STACK)
+@inlined
+def push_id(context, value):
+    top = load(context, fields.STACK)
     put32(top, 0, value)
-    store(c, h.STACK, top + 4)
+    store(context, fields.STACK, top + 4)
 
 
-@njit(**INLINED)
+@inlined
 def hash_words(first, second):
     return np.int64(fold_multiply(np.uint64(first) ^ SEED, np.uint64(second) ^ MULTIPLIER))
 
 
-@njit(**INLINED)
+@inlined
 def hash_four_words(first, second, third, fourth):
     rest = fold_multiply(np.uint64(third) ^ OTHER_SEED, np.uint64(fourth) ^ SEED)
     return hash_words(first, second) ^ np.int64(rest)
 
 
-@njit(**INLINED)
+@inlined
 def upper_id(word):
-    return word >> 32 & h.ID_MASK
+    return word >> 32 & fields.ID_MASK
 
 
-@njit(**INLINED)
-def unit_record(c, unit):
-    return c + h.UNITS + h.UNIT_BYTES * unit
+@inlined
+def unit_record(context, unit):
+    return context + fields.UNITS + fields.UNIT_BYTES * unit
 
 
-@njit(**INLINED)
-def memo_entry(c, record, hashed):
+@inlined
+def memo_entry(context, record, hashed):
     """The address of an entry of a memo: its keys, and the value in its last 32 bits."""
-    return c + load(record, h.TABLE) + (hashed & load(record, h.MASK))
+    return context + load(record, fields.TABLE) + (hashed & load(record, fields.MASK))

@@ -5,18 +5,17 @@ operand is 2 * node, plus 1 if it is negated. All gates are conjunctions.
 """
 
 import numpy as np
-from numba import njit
 
 from ..instructions import load, lowest_bit, store
 from ..kernel_code import kernel
-from ..table import INLINED, mix_bits
+from ..table import inlined, mix_bits
 
 # In one walk, the weights of actions differ by up to 2**7, and those of their rules by 2**3 more.
 ACTION_SPREAD = 7
 RULE_SPREAD = 3
 
 
-@njit(**INLINED)
+@inlined
 def mix(seed, number):
     """A random number that is not negative."""
     return np.int64(mix_bits(np.uint64(seed + number * 0x632BE59BD9B4E019)) >> np.uint64(1))

@@ -11,27 +11,26 @@ the bad one in few columns.
 """
 
 import numpy as np
-from numba import njit
 
 from ..instructions import count_bits, load, lowest_bit, store
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED
-from . import cover_fields as f
+from ..table import called, inlined
+from . import cover_fields as fields
 
 COMPARED_ROWS = 128  # the search branches on the best of so many rows
 
 
-@njit(**INLINED)
+@inlined
 def address(array):
     return np.int64(array.ctypes.data)
 
 
-@njit(**INLINED)
+@inlined
 def bit_at(base, index):
     return load(base, index >> 6) >> (index & 63) & 1
 
 
-@njit(**INLINED)
+@inlined
 def set_bit(base, index):
     store(base, index >> 6, load(base, index >> 6) | 1 << (index & 63))
 
@@ -39,56 +38,66 @@ def set_bit(base, index):
 # clauses
 
 
-@njit(**INLINED)
+@inlined
 def truth_of(literal, types, states, values):
     """The address of the truth of a literal's atom in a set of states, for these values."""
     number = 0
-    for slot in range(load(literal, f.ARITY)):
-        variable = load(literal, f.VARIABLES + slot)
-        size = load(load(states, f.SIZES), load(types, variable))
+    for slot in range(load(literal, fields.ARITY)):
+        variable = load(literal, fields.VARIABLES + slot)
+        size = load(load(states, fields.SIZES), load(types, variable))
         number = number * size + load(values, variable)
-    number += load(load(states, f.OFFSETS), load(literal, f.ATOM))
-    return load(states, f.TABLE) + 8 * number * load(states, f.WORDS)
+    number += load(load(states, fields.OFFSETS), load(literal, fields.ATOM))
+    return load(states, fields.TABLE) + 8 * number * load(states, fields.WORDS)
 
 
-@njit(**CALLED)
+@called
 def first_violation(clause, literals, types, variables, states, scratch, marks):
     """The first state found in which a clause is false, or -1. Leaves the values in `scratch`.
 
     If `marks` is not 0, it instead sets the bits of all such states there.
     """
     for variable in range(variables):
-        store(scratch, f.VALUES + variable, 0)
-        store(scratch, f.LIMITS + variable, 1)
+        store(scratch, fields.VALUES + variable, 0)
+        store(scratch, fields.LIMITS + variable, 1)
     for i in range(literals):
-        literal = clause + 8 * f.LITERAL_FIELDS * i
-        store(scratch, f.FLIPS + i, -load(literal, f.SIGN))
-        for slot in range(load(literal, f.ARITY)):
-            variable = load(literal, f.VARIABLES + slot)
-            store(scratch, f.LIMITS + variable, load(load(states, f.SIZES), load(types, variable)))
+        literal = clause + 8 * fields.LITERAL_FIELDS * i
+        store(scratch, fields.FLIPS + i, -load(literal, fields.SIGN))
+        for slot in range(load(literal, fields.ARITY)):
+            variable = load(literal, fields.VARIABLES + slot)
+            store(
+                scratch,
+                fields.LIMITS + variable,
+                load(load(states, fields.SIZES), load(types, variable)),
+            )
     while True:
         for i in range(literals):
             truth = truth_of(
-                clause + 8 * f.LITERAL_FIELDS * i, types, states, scratch + 8 * f.VALUES
+                clause + 8 * fields.LITERAL_FIELDS * i, types, states, scratch + 8 * fields.VALUES
             )
-            store(scratch, f.ADDRESSES + i, truth)
-        for word in range(load(states, f.WORDS)):
+            store(scratch, fields.ADDRESSES + i, truth)
+        for word in range(load(states, fields.WORDS)):
             violated = -1
             for i in range(literals):
-                violated &= load(load(scratch, f.ADDRESSES + i), word) ^ load(scratch, f.FLIPS + i)
+                violated &= load(load(scratch, fields.ADDRESSES + i), word) ^ load(
+                    scratch, fields.FLIPS + i
+                )
             if violated:
                 if not marks:
                     return 64 * word + lowest_bit(violated)
                 store(marks, word, load(marks, word) | violated)
-        store(scratch, f.STEPS, load(scratch, f.STEPS) + (load(states, f.WORDS) + 4) * literals)
+        store(
+            scratch,
+            fields.STEPS,
+            load(scratch, fields.STEPS) + (load(states, fields.WORDS) + 4) * literals,
+        )
 
         variable = 0
         while variable < variables:
-            value = load(scratch, f.VALUES + variable) + 1
-            if value < load(scratch, f.LIMITS + variable):
-                store(scratch, f.VALUES + variable, value)
+            value = load(scratch, fields.VALUES + variable) + 1
+            if value < load(scratch, fields.LIMITS + variable):
+                store(scratch, fields.VALUES + variable, value)
                 break
-            store(scratch, f.VALUES + variable, 0)
+            store(scratch, fields.VALUES + variable, 0)
             variable += 1
         if variable == variables:
             return -1
@@ -98,7 +107,7 @@ def first_violation(clause, literals, types, variables, states, scratch, marks):
 def is_violated(clause, types, sets, scratch, marks):
     """1 if a clause is false in a state of one of the sets. For `marks`, see `first_violation`."""
     for i in range(sets.shape[0]):
-        states = address(sets) + 8 * f.SET_FIELDS * i
+        states = address(sets) + 8 * fields.SET_FIELDS * i
         state = first_violation(
             address(clause),
             clause.shape[0],
@@ -116,13 +125,13 @@ def is_violated(clause, types, sets, scratch, marks):
 # rows
 
 
-@njit(**CALLED)
+@called
 def fill_row(row, columns, count, types, states, state, values):
     """Computes the `count` columns of one row."""
     for word in range((count + 63) >> 6):
         store(row, word, 0)
     for column in range(count):
-        truth = truth_of(columns + 8 * f.LITERAL_FIELDS * column, types, states, values)
+        truth = truth_of(columns + 8 * fields.LITERAL_FIELDS * column, types, states, values)
         if bit_at(truth, state):
             set_bit(row, column)
 
@@ -139,7 +148,7 @@ def fill_rows(columns, types, states, values, rows):
     return 0
 
 
-@njit(**CALLED)
+@called
 def narrow_to_nearest(choices, bad, rows, width, agreeing, words, scratch):
     """Keeps the `choices` in which one agreeing row differs from the bad one: as few as it can."""
     nearest = 0
@@ -159,10 +168,10 @@ def narrow_to_nearest(choices, bad, rows, width, agreeing, words, scratch):
                 nearest = row
     for i in range(width):
         store(choices, i, load(choices, i) & (load(nearest, i) ^ load(bad, i)))
-    store(scratch, f.STEPS, load(scratch, f.STEPS) + 4 * compared * width)
+    store(scratch, fields.STEPS, load(scratch, fields.STEPS) + 4 * compared * width)
 
 
-@njit(**CALLED)
+@called
 def narrow_to_common(choices, bad, rows, width, agreeing, words, scratch):
     """Keeps the `choices` in which all agreeing rows differ from the bad one."""
     for word in range(words):
@@ -175,12 +184,12 @@ def narrow_to_common(choices, bad, rows, width, agreeing, words, scratch):
                 kept = load(choices, i) & (load(row, i) ^ load(bad, i))
                 store(choices, i, kept)
                 left |= kept
-            store(scratch, f.STEPS, load(scratch, f.STEPS) + 2 * width)
+            store(scratch, fields.STEPS, load(scratch, fields.STEPS) + 2 * width)
             if not left:
                 return
 
 
-@njit(**INLINED)
+@inlined
 def take_lowest(bits, words):
     """Removes the lowest bit of a set, and returns its index; -1 if the set is empty."""
     for word in range(words):
@@ -191,21 +200,21 @@ def take_lowest(bits, words):
     return -1
 
 
-@njit(**CALLED)
+@called
 def refute_cover(depth, bad, columns, count, types, variables, sets, set_count, scratch, row):
     """Is there a sampled row that the chosen columns do not cover? It is written to `row`."""
-    clause = scratch + 8 * f.CLAUSE
+    clause = scratch + 8 * fields.CLAUSE
     for i in range(depth):
-        column = load(scratch, f.CHOSEN + i)
-        for field in range(f.LITERAL_FIELDS):
-            value = load(columns, f.LITERAL_FIELDS * column + field)
-            store(clause, f.LITERAL_FIELDS * i + field, value)
-        store(clause, f.LITERAL_FIELDS * i + f.SIGN, 1 - bit_at(bad, column))
+        column = load(scratch, fields.CHOSEN + i)
+        for field in range(fields.LITERAL_FIELDS):
+            value = load(columns, fields.LITERAL_FIELDS * column + field)
+            store(clause, fields.LITERAL_FIELDS * i + field, value)
+        store(clause, fields.LITERAL_FIELDS * i + fields.SIGN, 1 - bit_at(bad, column))
     for i in range(set_count):
-        states = sets + 8 * f.SET_FIELDS * i
+        states = sets + 8 * fields.SET_FIELDS * i
         state = first_violation(clause, depth, types, variables, states, scratch, 0)
         if state >= 0:
-            fill_row(row, columns, count, types, states, state, scratch + 8 * f.VALUES)
+            fill_row(row, columns, count, types, states, state, scratch + 8 * fields.VALUES)
             return True
     return False
 
@@ -229,8 +238,8 @@ def find_covers(
     bad = address(bad_row)
     count = columns.shape[0]
     width = rows.shape[1]
-    max_depth = search[f.DEPTH]
-    budget = search[f.BUDGET]
+    max_depth = search[fields.DEPTH]
+    budget = search[fields.BUDGET]
     allowed = address(masks)
     untried = allowed + 8 * width * (max_depth + 1)
     affordable = untried + 8 * width * (max_depth + 1)
@@ -242,22 +251,22 @@ def find_covers(
             set_bit(affordable + 8 * width * cost, column)
     for i in range(width):
         store(allowed, i, -1)
-    for word in range((search[f.ROWS] + 63) >> 6):
-        rest = search[f.ROWS] - 64 * word
+    for word in range((search[fields.ROWS] + 63) >> 6):
+        rest = search[fields.ROWS] - 64 * word
         agree[0, word] = -1 if rest >= 64 else (1 << rest) - 1
-    store(scratch, f.SPENT, 0)
-    store(scratch, f.STEPS, 0)
+    store(scratch, fields.SPENT, 0)
+    store(scratch, fields.STEPS, 0)
 
     depth = 0
     is_new = True  # the choices at this depth are not computed yet
-    is_covered = search[f.ROWS] == 0
+    is_covered = search[fields.ROWS] == 0
     while depth >= 0:
         agreeing = address(agree) + 8 * agree.shape[1] * depth
         choices = untried + 8 * width * depth
         if is_new and is_covered:
-            number = search[f.ROWS]
+            number = search[fields.ROWS]
             if number == rows.shape[0]:
-                return f.ROWS_FULL
+                return fields.ROWS_FULL
             row = address(rows) + 8 * width * number
             is_covered = not refute_cover(
                 depth,
@@ -273,24 +282,24 @@ def find_covers(
             )
             if is_covered:
                 for i in range(depth):
-                    column = load(scratch, f.CHOSEN + i)
-                    found[search[f.FOUND], i] = 2 * column + 1 - bit_at(bad, column)
-                found[search[f.FOUND], depth] = -1
-                search[f.FOUND] += 1
-                if search[f.FOUND] == found.shape[0]:
-                    return f.STOPPED
+                    column = load(scratch, fields.CHOSEN + i)
+                    found[search[fields.FOUND], i] = 2 * column + 1 - bit_at(bad, column)
+                found[search[fields.FOUND], depth] = -1
+                search[fields.FOUND] += 1
+                if search[fields.FOUND] == found.shape[0]:
+                    return fields.STOPPED
             else:
-                search[f.ROWS] += 1
+                search[fields.ROWS] += 1
                 for column in range(count):
                     by_column[column, number >> 6] |= bit_at(row, column) << (number & 63)
                 for i in range(depth + 1):
                     earlier = agree[i, number >> 6] if number & 63 else 0
                     agree[i, number >> 6] = earlier | 1 << (number & 63)
 
-        words = (search[f.ROWS] + 63) >> 6
+        words = (search[fields.ROWS] + 63) >> 6
         if is_new:
             is_new = False
-            left = budget - load(scratch, f.SPENT + depth)
+            left = budget - load(scratch, fields.SPENT + depth)
             if is_covered or depth == max_depth or left == 0:
                 depth -= 1
                 continue
@@ -306,10 +315,10 @@ def find_covers(
         if column < 0:
             depth -= 1
             continue
-        store(scratch, f.STEPS, load(scratch, f.STEPS) + 2 * words + 16)
-        if load(scratch, f.STEPS) > search[f.WORK]:
-            search[f.WORK] = 0
-            return f.STOPPED
+        store(scratch, fields.STEPS, load(scratch, fields.STEPS) + 2 * words + 16)
+        if load(scratch, fields.STEPS) > search[fields.WORK]:
+            search[fields.WORK] = 0
+            return fields.STOPPED
 
         # Covers with this column are all found below this choice, so its siblings leave it out.
         at = width * depth + (column >> 6)
@@ -323,12 +332,14 @@ def find_covers(
             still = load(agreeing, word) & (load(truth, word) ^ (value - 1))
             store(agreeing, agree.shape[1] + word, still)
             uncovered |= still
-        store(scratch, f.CHOSEN + depth, column)
+        store(scratch, fields.CHOSEN + depth, column)
         store(
-            scratch, f.SPENT + depth + 1, load(scratch, f.SPENT + depth) + costs[1 - value, column]
+            scratch,
+            fields.SPENT + depth + 1,
+            load(scratch, fields.SPENT + depth) + costs[1 - value, column],
         )
         depth += 1
         is_new = True
         is_covered = uncovered == 0
-    search[f.WORK] -= load(scratch, f.STEPS)
-    return f.DONE
+    search[fields.WORK] -= load(scratch, fields.STEPS)
+    return fields.DONE

@@ -9,20 +9,19 @@ E. A. Emerson and A. P. Sistla, Utilizing symmetry when model checking under fai
 """
 
 import numpy as np
-from numba import njit
 
 from ..fields import HALT, WORDS
 from ..instructions import load
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED, differ
-from . import graph_fields as g
+from ..table import called, differ, inlined
+from . import graph_fields as fields
 from .graph import expand, intern_row
 from .graph_fields import Classes, Components, Graph, Stack, Steps  # noqa: F401  # signatures
 
 MAX_PACKED = 16  # a permutation of up to this many elements fits in a word
 
 
-@njit(**INLINED)
+@inlined
 def node_after(targets, edge_perms, moves, edge, case):
     """The node to which an edge leads; -1 if it leaves the graph."""
     target = np.int64(targets[edge])
@@ -34,7 +33,7 @@ def node_after(targets, edge_perms, moves, edge, case):
 # components
 
 
-@njit(**CALLED)
+@called
 def has_self_loop(ends, targets, edge_perms, moves, node):
     """Does an edge lead from a node to itself?"""
     state = node // moves.shape[1]
@@ -133,27 +132,27 @@ def components(graph, found, stack, own_zone, todo):
 # alike.
 
 
-@njit(**INLINED)
+@inlined
 def reset(facts, label, component):
     """Resets the facts about a label for a new component."""
-    facts[label, g.COMPONENT] = component
-    facts[label, g.CLASS] = label
-    facts[label, g.SEEN] = -1
-    facts[label, g.SIZE] = 1
-    facts[label, g.ENABLED] = 0
-    facts[label, g.TAKEN] = 0
+    facts[label, fields.COMPONENT] = component
+    facts[label, fields.CLASS] = label
+    facts[label, fields.SEEN] = -1
+    facts[label, fields.SIZE] = 1
+    facts[label, fields.ENABLED] = 0
+    facts[label, fields.TAKEN] = 0
 
 
-@njit(**INLINED)
+@inlined
 def find_class(facts, label):
     """The root of a label's class, with path halving."""
-    while facts[label, g.CLASS] != label:
-        facts[label, g.CLASS] = facts[facts[label, g.CLASS], g.CLASS]
-        label = facts[label, g.CLASS]
+    while facts[label, fields.CLASS] != label:
+        facts[label, fields.CLASS] = facts[facts[label, fields.CLASS], fields.CLASS]
+        label = facts[label, fields.CLASS]
     return label
 
 
-@njit(**CALLED)
+@called
 def to_swaps(names, scratch, swaps):
     """Writes a permutation to `swaps` as adjacent transpositions; returns their number."""
     n = len(names)
@@ -170,7 +169,7 @@ def to_swaps(names, scratch, swaps):
     return count
 
 
-@njit(**INLINED)
+@inlined
 def rename(exchanged, label, swaps, count):
     """The image of a label or case under the first `count` transpositions of `swaps`."""
     for i in range(count):
@@ -178,7 +177,7 @@ def rename(exchanged, label, swaps, count):
     return label
 
 
-@njit(**CALLED)
+@called
 def merge_classes(facts, exchanged, swaps, count):
     """Merges the classes that a permutation maps to each other; returns the number of merges."""
     merges = 0
@@ -186,12 +185,12 @@ def merge_classes(facts, exchanged, swaps, count):
         a = find_class(facts, label)
         b = find_class(facts, rename(exchanged, label, swaps, count))
         if a != b:
-            facts[max(a, b), g.CLASS] = min(a, b)
+            facts[max(a, b), fields.CLASS] = min(a, b)
             merges += 1
     return merges
 
 
-@njit(**CALLED)
+@called
 def was_merged(names, merged, component):
     """Was `merge_classes` already called for this permutation in this component?
 
@@ -209,7 +208,7 @@ def was_merged(names, merged, component):
     return is_cached
 
 
-@njit(**CALLED)
+@called
 def find_classes(graph, found, label_classes, nodes, component):
     """Computes the frames of a component's nodes, and its classes of labels."""
     ends, targets, edge_perms, moves = graph
@@ -252,12 +251,12 @@ def find_classes(graph, found, label_classes, nodes, component):
                     count = to_swaps(names, sorting, swaps)
                     classes -= merge_classes(facts, exchanged, swaps, count)
     for label in range(len(facts)):
-        facts[label, g.SIZE] = 0
+        facts[label, fields.SIZE] = 0
     for label in range(len(facts)):
-        facts[find_class(facts, label), g.SIZE] += 1
+        facts[find_class(facts, label), fields.SIZE] += 1
 
 
-@njit(**CALLED)
+@called
 def count_enabled(graph, found, steps, classes, nodes, progress):
     """Counts where each class of labels is enabled in a component, and notes whether it is taken.
 
@@ -266,79 +265,86 @@ def count_enabled(graph, found, steps, classes, nodes, progress):
     """
     ends, targets, edge_perms, moves = graph
     zone, low, _, _ = found
-    p, q, labels, slots, strong = steps
+    search, program, labels, slots, strong = steps
     facts, _, exchanged, _, frames, _, _, scratch = classes
     cases = moves.shape[1]
-    words = p[WORDS]
-    component = progress[g.EXAMINED]
+    words = search[WORDS]
+    component = progress[fields.EXAMINED]
     missed = 0
     has_symmetry = frames.shape[1] > 1
     sorting = scratch[1]
     swaps = scratch[2]
     count = 0
-    progress[g.CLASSES] = 0
+    progress[fields.CLASSES] = 0
     for i in range(len(nodes)):
         node = np.int64(nodes[i])
         state = node // cases
         case = node % cases
-        if load(p[HALT], 0):
-            return g.HALTED
-        n = expand(p, q, state, 0)
-        if n > q[g.CAP]:
-            progress[g.NEED] = n
-            return g.BUFFER_FULL
+        if load(search[HALT], 0):
+            return fields.HALTED
+        n = expand(search, program, state, 0)
+        if n > program[fields.CAP]:
+            progress[fields.NEED] = n
+            return fields.BUFFER_FULL
         if has_symmetry:
             count = to_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
         edge = ends[state] - 1
-        for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
-            if not differ(row, q[g.ROW], words):
+        for row in range(
+            program[fields.OUT],
+            program[fields.OUT] + 8 * program[fields.WIDTH] * n,
+            8 * program[fields.WIDTH],
+        ):
+            if not differ(row, program[fields.ROW], words):
                 continue
             edge += 1
-            fair = load(row, q[g.FAIR])
+            fair = load(row, program[fields.FAIR])
             if not fair:
                 continue
-            label = intern_row(row + 8 * q[g.LABEL], labels, slots, len(labels))
+            label = intern_row(row + 8 * program[fields.LABEL], labels, slots, len(labels))
             label = rename(exchanged, label, swaps, count)
-            if facts[label, g.COMPONENT] != component:
+            if facts[label, fields.COMPONENT] != component:
                 reset(facts, label, component)
             root = find_class(facts, label)
-            if facts[root, g.TAKEN] or (
-                fair == g.WEAK and facts[root, g.ENABLED] < facts[root, g.SIZE] * i
+            if facts[root, fields.TAKEN] or (
+                fair == fields.WEAK and facts[root, fields.ENABLED] < facts[root, fields.SIZE] * i
             ):
                 continue
-            if facts[root, g.ENABLED] == 0:
-                facts[root, g.FAIRNESS] = fair
-                facts[progress[g.CLASSES], g.FOUND] = root
-                progress[g.CLASSES] += 1
-            if facts[label, g.SEEN] != node:
-                facts[label, g.SEEN] = node
-                facts[root, g.ENABLED] += 1
+            if facts[root, fields.ENABLED] == 0:
+                facts[root, fields.FAIRNESS] = fair
+                facts[progress[fields.CLASSES], fields.FOUND] = root
+                progress[fields.CLASSES] += 1
+            if facts[label, fields.SEEN] != node:
+                facts[label, fields.SEEN] = node
+                facts[root, fields.ENABLED] += 1
             target = node_after(targets, edge_perms, moves, edge, case)
-            facts[root, g.TAKEN] = (
+            facts[root, fields.TAKEN] = (
                 target >= 0 and zone[target] == zone[node] and low[target] == low[node]
             )
         kept = 0
-        for j in range(progress[g.CLASSES] if i == 0 else missed):
-            root = facts[j, g.FOUND] if i == 0 else facts[j, g.LISTED]
-            if facts[root, g.ENABLED] == facts[root, g.SIZE] * (i + 1) and not facts[root, g.TAKEN]:
-                facts[kept, g.LISTED] = root
+        for j in range(progress[fields.CLASSES] if i == 0 else missed):
+            root = facts[j, fields.FOUND] if i == 0 else facts[j, fields.LISTED]
+            if (
+                facts[root, fields.ENABLED] == facts[root, fields.SIZE] * (i + 1)
+                and not facts[root, fields.TAKEN]
+            ):
+                facts[kept, fields.LISTED] = root
                 kept += 1
         missed = kept
         if not missed and not strong:
             break
-    progress[g.MISSED] = missed
-    return g.DONE
+    progress[fields.MISSED] = missed
+    return fields.DONE
 
 
-@njit(**CALLED)
+@called
 def remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, progress):
     """Removes the nodes that enable a strongly fair class that is never taken.
 
     The other nodes of the component are listed in `remaining`.
     """
-    p, q, labels, slots, _ = steps
+    search, program, labels, slots, _ = steps
     facts, _, exchanged, _, frames, _, _, scratch = classes
-    words = p[WORDS]
+    words = search[WORDS]
     has_symmetry = frames.shape[1] > 1
     sorting = scratch[1]
     swaps = scratch[2]
@@ -347,18 +353,24 @@ def remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, prog
         node = np.int64(nodes[i])
         is_unfair = False
         state = node // cases
-        n = expand(p, q, state, 0)
+        n = expand(search, program, state, 0)
         if has_symmetry:
             count = to_swaps(frames[node, : frames.shape[1] - 1], sorting, swaps)
-        for row in range(q[g.OUT], q[g.OUT] + 8 * q[g.WIDTH] * n, 8 * q[g.WIDTH]):
-            if load(row, q[g.FAIR]) == g.STRONG and differ(row, q[g.ROW], words):
-                label = intern_row(row + 8 * q[g.LABEL], labels, slots, len(labels))
+        for row in range(
+            program[fields.OUT],
+            program[fields.OUT] + 8 * program[fields.WIDTH] * n,
+            8 * program[fields.WIDTH],
+        ):
+            if load(row, program[fields.FAIR]) == fields.STRONG and differ(
+                row, program[fields.ROW], words
+            ):
+                label = intern_row(row + 8 * program[fields.LABEL], labels, slots, len(labels))
                 root = find_class(facts, rename(exchanged, label, swaps, count))
-                is_unfair |= facts[root, g.TAKEN] == 0
+                is_unfair |= facts[root, fields.TAKEN] == 0
         zone[node] = -1 if is_unfair else next_zone
         if not is_unfair:
-            remaining[progress[g.REMAINING]] = node
-            progress[g.REMAINING] += 1
+            remaining[progress[fields.REMAINING]] = node
+            progress[fields.REMAINING] += 1
 
 
 @kernel(
@@ -373,35 +385,37 @@ def mark_fair(graph, found, steps, classes, marks, count, next_zone, remaining, 
     """
     zone, _, members, bounds = found
     facts = classes.facts
-    for number in range(progress[g.AT], count):
-        progress[g.AT] = number
+    for number in range(progress[fields.AT], count):
+        progress[fields.AT] = number
         nodes = members[bounds[number] : bounds[number + 1]]
         visited = False
         for node in nodes:
-            visited |= marks[node] & g.VISITS != 0
+            visited |= marks[node] & fields.VISITS != 0
         if not visited:
             continue
-        progress[g.EXAMINED] += 1
+        progress[fields.EXAMINED] += 1
         if classes.frames.shape[1] > 1:
-            find_classes(graph, found, classes, nodes, progress[g.EXAMINED])
+            find_classes(graph, found, classes, nodes, progress[fields.EXAMINED])
         status = count_enabled(graph, found, steps, classes, nodes, progress)
-        if status != g.DONE:
+        if status != fields.DONE:
             return status
-        if progress[g.MISSED]:
+        if progress[fields.MISSED]:
             continue
         is_unfair = False
-        for i in range(progress[g.CLASSES]):
-            root = facts[i, g.FOUND]
-            is_unfair |= facts[root, g.FAIRNESS] == g.STRONG and not facts[root, g.TAKEN]
+        for i in range(progress[fields.CLASSES]):
+            root = facts[i, fields.FOUND]
+            is_unfair |= (
+                facts[root, fields.FAIRNESS] == fields.STRONG and not facts[root, fields.TAKEN]
+            )
         if is_unfair:
             cases = graph.moves.shape[1]
             remove_unfair(cases, zone, steps, classes, nodes, next_zone, remaining, progress)
             continue
-        progress[g.MARKED] += 1
+        progress[fields.MARKED] += 1
         for node in nodes:
-            marks[node] |= g.RECURRENT
-            zone[node] = -1 - progress[g.MARKED]
-    return g.DONE
+            marks[node] |= fields.RECURRENT
+            zone[node] = -1 - progress[fields.MARKED]
+    return fields.DONE
 
 
 # names
@@ -442,7 +456,11 @@ def nearest(graph, marks, levels, predecessors, queue, nearest_nodes):
     while level < len(levels) or head < tail:
         if level < len(levels):
             for node in range(first * cases, levels[level] * cases):
-                if marks[node] & g.BEGINS and marks[node] & g.STAYS and not predecessors[node]:
+                if (
+                    marks[node] & fields.BEGINS
+                    and marks[node] & fields.STAYS
+                    and not predecessors[node]
+                ):
                     predecessors[node] = -1
                     queue[tail] = node
                     tail += 1
@@ -451,14 +469,14 @@ def nearest(graph, marks, levels, predecessors, queue, nearest_nodes):
         while head < end:
             node = np.int64(queue[head])
             head += 1
-            if marks[node] & (g.STOPS | g.RECURRENT):
+            if marks[node] & (fields.STOPS | fields.RECURRENT):
                 nearest_nodes[count] = node
                 count += 1
                 if count == len(nearest_nodes):
                     return count
             for edge in range(ends[node // cases], ends[node // cases + 1]):
                 target = node_after(targets, edge_perms, moves, edge, node % cases)
-                if target >= 0 and marks[target] & g.STAYS and not predecessors[target]:
+                if target >= 0 and marks[target] & fields.STAYS and not predecessors[target]:
                     predecessors[target] = node + 1
                     queue[tail] = target
                     tail += 1

@@ -1,41 +1,40 @@
 """Kernels that build the state graph for liveness checking.
 
-The search keeps only states, so successors are computed again. `q` describes the labelled program
-(../../liveness/edges.py). After each successor, that program writes the label of the step (the
-action with its parameter values) and its fairness. Every step that changes a state is an edge. The
-edges of state n are targets[ends[n]:ends[n + 1]], in the order of the successors; the target -1 is
-outside the graph.
+The search keeps only states, so successors are computed again. `program` describes the labelled
+program (../../liveness/edges.py). After each successor, that program writes the label of the step
+(the action with its parameter values) and its fairness. Every step that changes a state is an edge.
+The edges of state n are targets[ends[n]:ends[n + 1]], in the order of the successors; the target -1
+is outside the graph.
 
 With symmetry, a state stands for its orbit. edge_perms[edge] is the number of the permutation that
 made the target canonical: the identity x of the source is permutations[perm, x] in the target.
 """
 
 import numpy as np
-from numba import njit
 
 from ..event_fields import ERROR_SITE
 from ..fields import ARENA, BITS, CANON, HALT, PLAN, TABLE, WORDS
 from ..instructions import call_at, get, load, lowest_bit, match_tag, prefetch, put, store
 from ..kernel_code import kernel
 from ..search.canon import last_permutation
-from ..table import CALLED, LOW, SEED, copy, differ, hash_row, home_group, seek
-from . import graph_fields as g
+from ..table import LOW, SEED, called, copy, differ, hash_row, home_group, seek
+from . import graph_fields as fields
 from .graph_fields import Graph, Table  # noqa: F401  # signatures
 
 # what is true in the states
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64, int64[:, ::1], uint8[:, ::1])")
-def evaluate_cases(p, first, check, bit, row, case_word, cases, results):
+def evaluate_cases(search, first, check, bit, row, case_word, cases, results):
     """Evaluates the predicates `bit` and `bit + 1` of `check` for each case and state from `first`.
 
     The state is copied to the address `row`, and the case is written into that copy at `case_word`.
     Returns the number of states done.
     """
     for state in range(len(results)):
-        if load(p[HALT], 0):
+        if load(search[HALT], 0):
             return state
-        copy(p[ARENA] + 8 * p[WORDS] * (first + state), row, p[WORDS])
+        copy(search[ARENA] + 8 * search[WORDS] * (first + state), row, search[WORDS])
         for case in range(len(cases)):
             for i in range(cases.shape[1]):
                 store(row, case_word + i, cases[case, i])
@@ -46,28 +45,28 @@ def evaluate_cases(p, first, check, bit, row, case_word, cases, results):
 # edges
 
 
-@njit(**CALLED)
-def expand(p, q, state, filled):
+@called
+def expand(search, program, state, filled):
     """Writes the successors of a state to OUT, after `filled` rows, and returns their number."""
-    copy(p[ARENA] + 8 * p[WORDS] * state, q[g.ROW], p[WORDS])
-    store(q[g.EVENT], ERROR_SITE, 0)
+    copy(search[ARENA] + 8 * search[WORDS] * state, program[fields.ROW], search[WORDS])
+    store(program[fields.EVENT], ERROR_SITE, 0)
     return call_at(
-        q[g.EXPAND],
-        q[g.ROW],
-        q[g.OUT] + 8 * q[g.WIDTH] * filled,
-        q[g.CAP] - filled,
-        q[g.STATS],
-        q[g.EVENT],
+        program[fields.EXPAND],
+        program[fields.ROW],
+        program[fields.OUT] + 8 * program[fields.WIDTH] * filled,
+        program[fields.CAP] - filled,
+        program[fields.STATS],
+        program[fields.EVENT],
     )
 
 
 @kernel("int64(int64[::1], int64[::1], int64)")
-def successors(p, q, state):
+def successors(search, program, state):
     """`expand` as a kernel that Python can call."""
-    return expand(p, q, state, 0)
+    return expand(search, program, state, 0)
 
 
-@njit(**CALLED)
+@called
 def intern_row(key, rows, slots, count):
     """The number of a key in a table of `count` rows. A new key is added; -1 if it is full."""
     words = rows.shape[1]
@@ -105,110 +104,118 @@ def merge(first, table, count, numbers):
     return count
 
 
-@njit(**CALLED)
-def canonise(p, q, row, edge, slot, edge_perms, permutations, progress):
+@called
+def canonise(search, program, row, edge, slot, edge_perms, permutations, progress):
     """The address of the canonical form of a successor.
 
     Returns 0 if an earlier edge has the same successor; ROWS then refers to that edge. Returns -1
     if the table of permutations is full.
     """
-    words = p[WORDS]
-    recent = q[g.RECENT] + (np.int64(hash_row(row, words)) & q[g.RECENT_MASK]) * 8 * (words + 1)
+    words = search[WORDS]
+    recent = program[fields.RECENT] + (
+        np.int64(hash_row(row, words)) & program[fields.RECENT_MASK]
+    ) * 8 * (words + 1)
     earlier = load(recent, words) - 1
     if 0 <= earlier < edge and not differ(row, recent, words):
-        store(q[g.ROWS], slot, -1 - earlier)
+        store(program[fields.ROWS], slot, -1 - earlier)
         return 0
-    form = q[g.FORMS] + 8 * words * slot
-    call_at(p[CANON], row, form, p[PLAN])
+    form = program[fields.FORMS] + 8 * words * slot
+    call_at(search[CANON], row, form, search[PLAN])
     rows, slots = permutations
-    perm = intern_row(last_permutation(p[PLAN]), rows, slots, progress[g.PERMUTATIONS])
+    perm = intern_row(last_permutation(search[PLAN]), rows, slots, progress[fields.PERMUTATIONS])
     if perm < 0:
         return -1
-    progress[g.PERMUTATIONS] = max(progress[g.PERMUTATIONS], perm + 1)
+    progress[fields.PERMUTATIONS] = max(progress[fields.PERMUTATIONS], perm + 1)
     edge_perms[edge] = perm
     copy(row, recent, words)
     store(recent, words, edge + 1)
     return form
 
 
-@njit(**CALLED)
-def find_targets(p, q, first, last, targets, edge_perms):
+@called
+def find_targets(search, program, first, last, targets, edge_perms):
     """Looks up the targets of the edges first..last-1, whose hashes and rows are in the buffers."""
-    words = p[WORDS]
+    words = search[WORDS]
     for slot in range(last - first):  # their groups were prefetched
-        hashed = get(q[g.HASHES], slot)
-        group = p[TABLE] + home_group(hashed, p[BITS])
+        hashed = get(program[fields.HASHES], slot)
+        group = search[TABLE] + home_group(hashed, search[BITS])
         entry = get(group, lowest_bit(match_tag(group, hashed)) & 7)
-        prefetch(p[ARENA] + (np.int64(entry & LOW) - 1) * 8 * words)
+        prefetch(search[ARENA] + (np.int64(entry & LOW) - 1) * 8 * words)
     for slot in range(last - first):
         edge = first + slot
-        row = load(q[g.ROWS], slot)
+        row = load(program[fields.ROWS], slot)
         if row < 0:
             targets[edge] = targets[-1 - row]
             edge_perms[edge] = edge_perms[-1 - row]
             continue
-        hashed = get(q[g.HASHES], slot)
-        state = seek(p[TABLE], p[BITS], p[ARENA], words, words, row, hashed)
+        hashed = get(program[fields.HASHES], slot)
+        state = seek(search[TABLE], search[BITS], search[ARENA], words, words, row, hashed)
         targets[edge] = max(state, -1)
 
 
 @kernel("int64(int64[::1], int64[::1], int64, Graph, uint8[::1], Table, Table, int64[::1])")
-def find_edges(p, q, begin, graph, idle, labels, permutations, progress):
+def find_edges(search, program, begin, graph, idle, labels, permutations, progress):
     """Computes the edges of the states from `begin` on, which has the index 0. Returns a status.
 
     It also marks in `idle` the states without a fair step, and collects the labels of fair steps.
     """
     ends, targets, edge_perms, _ = graph
-    words = p[WORDS]
-    width = 8 * q[g.WIDTH]
-    symmetric = p[CANON] != 0
-    state = progress[g.AT]
+    words = search[WORDS]
+    width = 8 * program[fields.WIDTH]
+    symmetric = search[CANON] != 0
+    state = progress[fields.AT]
     while state < len(idle):
-        progress[g.AT] = state
+        progress[fields.AT] = state
         first = ends[state]
         edge = ends[state]
         filled = 0
-        while state < len(idle) and filled < g.BATCH:
-            if load(p[HALT], 0):
-                return g.HALTED
-            n = expand(p, q, begin + state, filled)
+        while state < len(idle) and filled < fields.BATCH:
+            if load(search[HALT], 0):
+                return fields.HALTED
+            n = expand(search, program, begin + state, filled)
             is_idle = True
-            if n > q[g.CAP] - filled:
+            if n > program[fields.CAP] - filled:
                 if filled:
                     break
-                progress[g.NEED] = n
-                return g.BUFFER_FULL
+                progress[fields.NEED] = n
+                return fields.BUFFER_FULL
             if edge + n > len(targets):
-                return g.EDGES_FULL
-            for row in range(q[g.OUT] + width * filled, q[g.OUT] + width * (filled + n), width):
-                if not differ(row, q[g.ROW], words):
+                return fields.EDGES_FULL
+            for row in range(
+                program[fields.OUT] + width * filled,
+                program[fields.OUT] + width * (filled + n),
+                width,
+            ):
+                if not differ(row, program[fields.ROW], words):
                     continue
-                if load(row, q[g.FAIR]):
+                if load(row, program[fields.FAIR]):
                     is_idle = False
-                    key = row + 8 * q[g.LABEL]
-                    label = intern_row(key, labels.rows, labels.slots, progress[g.LABELS])
+                    key = row + 8 * program[fields.LABEL]
+                    label = intern_row(key, labels.rows, labels.slots, progress[fields.LABELS])
                     if label < 0:
-                        return g.LABELS_FULL
-                    progress[g.LABELS] = max(progress[g.LABELS], label + 1)
+                        return fields.LABELS_FULL
+                    progress[fields.LABELS] = max(progress[fields.LABELS], label + 1)
                 form = row
                 if symmetric:
                     slot = edge - first
-                    form = canonise(p, q, row, edge, slot, edge_perms, permutations, progress)
+                    form = canonise(
+                        search, program, row, edge, slot, edge_perms, permutations, progress
+                    )
                     if form < 0:
-                        return g.PERMUTATIONS_FULL
+                        return fields.PERMUTATIONS_FULL
                 if form:
                     hashed = hash_row(form, words)
-                    put(q[g.HASHES], edge - first, hashed)
-                    store(q[g.ROWS], edge - first, form)
-                    prefetch(p[TABLE] + home_group(hashed, p[BITS]))
+                    put(program[fields.HASHES], edge - first, hashed)
+                    store(program[fields.ROWS], edge - first, form)
+                    prefetch(search[TABLE] + home_group(hashed, search[BITS]))
                 edge += 1
             idle[state] = is_idle
             filled += n
             state += 1
             ends[state] = edge
-        find_targets(p, q, first, edge, targets, edge_perms)
-    progress[g.AT] = state
-    return g.DONE
+        find_targets(search, program, first, edge, targets, edge_perms)
+    progress[fields.AT] = state
+    return fields.DONE
 
 
 # paths
@@ -237,8 +244,8 @@ def mark_reaching(ends, targets, marks, starts, sources, queue):
     starts[0] = 0
     head = tail = 0
     for state in range(n):
-        if marks[state] & g.VISITS:
-            marks[state] |= g.RECURRENT
+        if marks[state] & fields.VISITS:
+            marks[state] |= fields.RECURRENT
             queue[tail] = state
             tail += 1
     while head < tail:
@@ -246,8 +253,8 @@ def mark_reaching(ends, targets, marks, starts, sources, queue):
         head += 1
         for edge in range(starts[state], starts[state + 1]):
             source = sources[edge]
-            if not marks[source] & g.RECURRENT:
-                marks[source] |= g.RECURRENT
+            if not marks[source] & fields.RECURRENT:
+                marks[source] |= fields.RECURRENT
                 queue[tail] = source
                 tail += 1
     return tail

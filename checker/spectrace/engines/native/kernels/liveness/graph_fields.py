@@ -16,7 +16,7 @@ RECURRENT = np.uint8(16)  # a fair behaviour can visit the node infinitely often
 WEAK = 1
 STRONG = 2
 
-# The fields of `q`, which describes the labelled program.
+# The fields of `program`, which describes the labelled program.
 _index = count()
 EXPAND = next(_index)  # the address of its function that computes successors
 ROW = next(_index)  # that function's arguments: the source state,
@@ -116,8 +116,8 @@ class Stack(NamedTuple):
 class Steps(NamedTuple):
     """What computes the steps of a stored state again, with their labels (see graph.py)."""
 
-    p: Longs
-    q: Longs
+    search: Longs
+    program: Longs
     labels: LongTable
     slots: Longs
     strong: Long

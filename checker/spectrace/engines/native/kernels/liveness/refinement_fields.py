@@ -2,7 +2,7 @@
 
 from itertools import count
 
-# The fields of `q`.
+# The fields of `specs`.
 _index = count()
 EXPAND = next(_index)  # the address of the function that computes successors
 OUT = next(_index)  # of their buffer

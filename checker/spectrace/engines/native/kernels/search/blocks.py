@@ -7,7 +7,6 @@ bytes, and its number of rows.
 """
 
 import numpy as np
-from numba import njit
 
 from ..instructions import (
     count_bytes,
@@ -21,8 +20,8 @@ from ..instructions import (
     store,
 )
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED, copy, differ, is_less
-from . import block_fields as f
+from ..table import called, copy, differ, inlined, is_less
+from . import block_fields as fields
 
 ONE = np.uint64(1)
 ZERO = np.uint64(0)
@@ -35,13 +34,13 @@ MERGE_RATIO = 16
 # order
 
 
-@njit(**INLINED)
+@inlined
 def get_digit(row, digit):
     """Byte number `digit` of a row, from the most significant one on."""
     return np.int64(get(row, digit >> 3) >> np.uint64(56 - 8 * (digit & 7)) & np.uint64(255))
 
 
-@njit(**INLINED)
+@inlined
 def swap_rows(a, b, words):
     for i in range(words):
         word = get(a, i)
@@ -49,7 +48,7 @@ def swap_rows(a, b, words):
         put(b, i, word)
 
 
-@njit(**CALLED)
+@called
 def insertion_sort(rows, n, words, spare):
     """Sorts a few rows."""
     width = 8 * words
@@ -63,25 +62,25 @@ def insertion_sort(rows, n, words, spare):
             copy(spare, rows + j * width, words)
 
 
-@njit(**CALLED)
+@called
 def group_by_digit(rows, n, words, digit, ends, cursors):
     """Groups rows in place by one byte, and writes the ends of the groups to `ends`.
 
     False if all rows agree in it.
     """
     width = 8 * words
-    for d in range(f.DIGITS):
+    for d in range(fields.DIGITS):
         ends[d] = 0
     for i in range(n):
         ends[get_digit(rows + i * width, digit)] += 1
     if ends[get_digit(rows, digit)] == n:
         return False
     total = 0
-    for d in range(f.DIGITS):
+    for d in range(fields.DIGITS):
         cursors[d] = total
         total += ends[d]
         ends[d] = total
-    for d in range(f.DIGITS):
+    for d in range(fields.DIGITS):
         while cursors[d] < ends[d]:
             row = rows + cursors[d] * width
             other = get_digit(row, digit)
@@ -110,7 +109,7 @@ def sort(rows, n, words, spare, groups, todo):
         size = todo[pending, 1]
         digit = todo[pending, 2]
         start = rows + first * width
-        if size <= f.SHORT_RUN:
+        if size <= fields.SHORT_RUN:
             insertion_sort(start, size, words, spare)
             continue
         while digit < width and not group_by_digit(start, size, words, digit, groups[0], groups[1]):
@@ -118,9 +117,9 @@ def sort(rows, n, words, spare, groups, todo):
         if digit == width:
             continue
         begin = 0
-        for d in range(f.DIGITS):
+        for d in range(fields.DIGITS):
             end = groups[0, d]
-            if end - begin > f.SHORT_RUN:
+            if end - begin > fields.SHORT_RUN:
                 todo[pending, 0] = first + begin
                 todo[pending, 1] = end - begin
                 todo[pending, 2] = digit + 1
@@ -131,7 +130,7 @@ def sort(rows, n, words, spare, groups, todo):
     return 0
 
 
-@njit(**CALLED)
+@called
 def lower_bound(rows, first, last, words, row):
     """The first of the sorted rows first..last-1 that is not less than `row`, or else `last`."""
     while first < last:
@@ -188,7 +187,7 @@ def merge(a, n, b, m, words, out):
 # blocks
 
 
-@njit(**CALLED)
+@called
 def pack_block(rows, n, words, out):
     """Writes a block, and returns its end. Up to 8 bytes after that are overwritten."""
     cursor = out + (n * words + 1) // 2
@@ -204,7 +203,7 @@ def pack_block(rows, n, words, out):
     return cursor
 
 
-@njit(**INLINED)
+@inlined
 def unpack_word(sizes, k, cursor):
     """Word number k of a block, and how many bytes it has."""
     size = get_byte(sizes + (k >> 1)) >> (k & 1) * 4 & 15
@@ -212,7 +211,7 @@ def unpack_word(sizes, k, cursor):
     return get_unaligned(cursor) & ((ONE << half << half) - ONE), size
 
 
-@njit(**CALLED)
+@called
 def unpack_block(block, n, words, out):
     """Writes the rows of a block to `out`. Up to 8 bytes after the block are read."""
     cursor = block + (n * words + 1) // 2
@@ -243,11 +242,11 @@ def pack(rows, n, words, block_rows, out, index):
         end = pack_block(rows + first * width, size, words, cursor)
         copy(rows + first * width, index, words)
         copy(rows + (first + size - 1) * width, index + width, words)
-        store(index + 2 * width, f.OFFSET, cursor - out)
-        store(index + 2 * width, f.BYTES, end - cursor)
-        store(index + 2 * width, f.ROWS, size)
+        store(index + 2 * width, fields.OFFSET, cursor - out)
+        store(index + 2 * width, fields.BYTES, end - cursor)
+        store(index + 2 * width, fields.ROWS, size)
         cursor = end
-        index += 2 * width + f.TRAILER_BYTES
+        index += 2 * width + fields.TRAILER_BYTES
     return cursor - out
 
 
@@ -260,27 +259,29 @@ def unpack(data, start, index, blocks, words, out):
     n = 0
     width = 8 * words
     for _ in range(blocks):
-        size = load(index + 2 * width, f.ROWS)
-        unpack_block(data + load(index + 2 * width, f.OFFSET) - start, size, words, out + n * width)
+        size = load(index + 2 * width, fields.ROWS)
+        unpack_block(
+            data + load(index + 2 * width, fields.OFFSET) - start, size, words, out + n * width
+        )
         n += size
-        index += 2 * width + f.TRAILER_BYTES
+        index += 2 * width + fields.TRAILER_BYTES
     return n
 
 
-@njit(**INLINED)
+@inlined
 def mix(checksum, word):
     product = (checksum ^ word) * MULTIPLIER
     return product ^ product >> np.uint64(32)
 
 
-@njit(**CALLED)
+@called
 def compute_checksum(block, size):
     checksum = np.uint64(size)
     for word in range(size // 8):
         checksum = mix(checksum, get_unaligned(block + 8 * word))
     for byte in range(size // 8 * 8, size):
         checksum = mix(checksum, np.uint64(get_byte(block + byte)))
-    return np.int64(mix(checksum, ONE) >> np.uint64(f.CHECKSUM_SHIFT))
+    return np.int64(mix(checksum, ONE) >> np.uint64(fields.CHECKSUM_SHIFT))
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64)")
@@ -291,14 +292,16 @@ def checksums(data, start, index, blocks, words, update):
     """
     different = 0
     for block in range(blocks):
-        entry = index + block * (16 * words + f.TRAILER_BYTES) + 16 * words
-        size = load(entry, f.BYTES) & f.SIZE_MASK
+        entry = index + block * (16 * words + fields.TRAILER_BYTES) + 16 * words
+        size = load(entry, fields.BYTES) & fields.SIZE_MASK
         expected = (
-            size | compute_checksum(data + load(entry, f.OFFSET) - start, size) << f.CHECKSUM_SHIFT
+            size
+            | compute_checksum(data + load(entry, fields.OFFSET) - start, size)
+            << fields.CHECKSUM_SHIFT
         )
-        different += np.int64(load(entry, f.BYTES) != expected)
+        different += np.int64(load(entry, fields.BYTES) != expected)
         if update:
-            store(entry, f.BYTES, expected)
+            store(entry, fields.BYTES, expected)
     return different
 
 
@@ -308,7 +311,7 @@ def candidate_blocks(index, blocks, words, rows, n, out):
     count = 0
     width = 8 * words
     for block in range(blocks):
-        first = index + block * (2 * width + f.TRAILER_BYTES)
+        first = index + block * (2 * width + fields.TRAILER_BYTES)
         if is_less(first + width, rows, words) or is_less(rows + (n - 1) * width, first, words):
             continue
         position = lower_bound(rows, 0, n, words, first)
@@ -318,7 +321,7 @@ def candidate_blocks(index, blocks, words, rows, n, out):
     return count
 
 
-@njit(**CALLED)
+@called
 def mark(rows, i, last, words, stored, n, marks):
     """Marks those of the sorted rows i..last-1 that are among the `n` sorted rows at `stored`."""
     width = 8 * words
@@ -355,12 +358,12 @@ def mark_known(data, start, index, blocks, words, rows, n, marks, scratch):
     """
     width = 8 * words
     for _ in range(blocks):
-        size = load(index + 2 * width, f.ROWS)
-        unpack_block(data + load(index + 2 * width, f.OFFSET) - start, size, words, scratch)
+        size = load(index + 2 * width, fields.ROWS)
+        unpack_block(data + load(index + 2 * width, fields.OFFSET) - start, size, words, scratch)
         first = lower_bound(rows, 0, n, words, index)
         last = lower_bound(rows, 0, n, words, index + width)
         mark(rows, first, last + 1 if last < n else n, words, scratch, size, marks)
-        index += 2 * width + f.TRAILER_BYTES
+        index += 2 * width + fields.TRAILER_BYTES
     return 0
 
 

@@ -1,19 +1,18 @@
 """Hashes, compares and copies bytes, a word at a time. So a word beyond them must be usable."""
 
 import numpy as np
-from numba import njit
 
 from ..instructions import fold_multiply, get_unaligned, put_unaligned
-from ..table import INLINED, MULTIPLIER, SEED
+from ..table import MULTIPLIER, SEED, inlined
 
 
-@njit(**INLINED)
+@inlined
 def read_tail(address, n):
     """The last `n` % 8 of `n` bytes."""
     return get_unaligned(address + (n & -8)) & np.uint64((1 << 8 * (n & 7)) - 1)
 
 
-@njit(**INLINED)
+@inlined
 def hash_bytes(address, n):
     """An odd, positive number. Saved searches have it as a checksum."""
     hashed = fold_multiply(SEED ^ np.uint64(n), MULTIPLIER)
@@ -23,7 +22,7 @@ def hash_bytes(address, n):
     return np.int64(fold_multiply(hashed, MULTIPLIER) >> np.uint64(1)) | 1
 
 
-@njit(**INLINED)
+@inlined
 def are_equal(left, right, n):
     for at in range(0, n & -8, 8):
         if get_unaligned(left + at) != get_unaligned(right + at):
@@ -31,7 +30,7 @@ def are_equal(left, right, n):
     return read_tail(left, n) == read_tail(right, n)
 
 
-@njit(**INLINED)
+@inlined
 def copy_bytes(source, target, n):
     for at in range(0, n, 8):
         put_unaligned(target + at, get_unaligned(source + at))

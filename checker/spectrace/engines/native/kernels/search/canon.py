@@ -16,12 +16,11 @@ between equivalent branches.
 """
 
 import numpy as np
-from numba import njit
 
 from ..instructions import call_at, get, load, put, store
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED, SEED, mix_bits
-from . import plan_fields as f
+from ..table import SEED, called, inlined, mix_bits
+from . import plan_fields as fields
 
 # typed, or Numba would compile a function for each literal
 ZERO = np.int64(0)
@@ -30,7 +29,7 @@ ONE = np.int64(1)
 MAX_RANKED = 12  # the most elements for which all pairs of colours are compared
 
 
-@njit(**INLINED)
+@inlined
 def compare_rows(a, b, words):
     """-1, 0 or 1, as row a is less than, equal to or greater than row b."""
     for i in range(words):
@@ -39,7 +38,7 @@ def compare_rows(a, b, words):
     return 0
 
 
-@njit(**INLINED)
+@inlined
 def copy_words(source, target, n):
     for i in range(n):
         put(target, i, get(source, i))
@@ -48,13 +47,13 @@ def copy_words(source, target, n):
 # colours and cells
 
 
-@njit(**CALLED)
+@called
 def sort_cells(plan, colours, order):
     """Sorts the elements of each sort by colour, in `order`, and returns the number of cells."""
     cells = 0
-    for s in range(load(plan, f.SORTS)):
-        first = load(load(plan, f.OFFSETS), s)
-        last = load(load(plan, f.OFFSETS), s + 1)
+    for s in range(load(plan, fields.SORTS)):
+        first = load(load(plan, fields.OFFSETS), s)
+        last = load(load(plan, fields.OFFSETS), s + 1)
         for i in range(first + 1, last):
             element = get(order, i)
             j = i
@@ -68,21 +67,21 @@ def sort_cells(plan, colours, order):
     return cells
 
 
-@njit(**INLINED)
+@inlined
 def recolour(plan, row, colours):
     """One round of refinement."""
-    n = load(plan, f.ELEMENTS)
-    signatures = load(plan, f.SIGNATURES)
-    call_at(load(plan, f.REFINE), row, colours, signatures)
+    n = load(plan, fields.ELEMENTS)
+    signatures = load(plan, fields.SIGNATURES)
+    call_at(load(plan, fields.REFINE), row, colours, signatures)
     for e in range(n):
         put(colours, e, mix_bits(get(colours, e) * SEED + get(signatures, e)))
         put(signatures, e, np.uint64(0))
 
 
-@njit(**CALLED)
+@called
 def refine(plan, row, colours, order, cells):
     """Refines a colouring with `cells` cells until that number stops growing, and returns it."""
-    n = load(plan, f.ELEMENTS)
+    n = load(plan, fields.ELEMENTS)
     while cells < n:
         recolour(plan, row, colours)
         new_cells = sort_cells(plan, colours, order)
@@ -92,12 +91,12 @@ def refine(plan, row, colours, order, cells):
     return cells
 
 
-@njit(**INLINED)
+@inlined
 def cell_end(plan, depth, first, last):
     """The end of the cell that starts at `first` in the order of this depth; at most `last`."""
-    n = load(plan, f.ELEMENTS)
-    colours = load(plan, f.COLOURS) + 8 * n * depth
-    order = load(plan, f.ORDER) + 8 * n * depth
+    n = load(plan, fields.ELEMENTS)
+    colours = load(plan, fields.COLOURS) + 8 * n * depth
+    order = load(plan, fields.ORDER) + 8 * n * depth
     colour = get(colours, load(order, first))
     end = first + 1
     while end < last and get(colours, load(order, end)) == colour:
@@ -105,32 +104,34 @@ def cell_end(plan, depth, first, last):
     return end
 
 
-@njit(**CALLED)
+@called
 def are_twins(plan, row, a, b, offset):
     """Is the state unchanged if two elements of the sort at `offset` are swapped?
 
     PERM is the identity before and after.
     """
-    perm = load(plan, f.PERM)
+    perm = load(plan, fields.PERM)
     store(perm, a, b - offset)
     store(perm, b, a - offset)
-    call_at(load(plan, f.PERMUTE), row, perm, load(plan, f.IMAGE))
+    call_at(load(plan, fields.PERMUTE), row, perm, load(plan, fields.IMAGE))
     store(perm, a, a - offset)
     store(perm, b, b - offset)
-    return compare_rows(row, load(plan, f.IMAGE), load(plan, f.WORDS)) == 0
+    return compare_rows(row, load(plan, fields.IMAGE), load(plan, fields.WORDS)) == 0
 
 
-@njit(**CALLED)
+@called
 def find_twins(plan, row):
     """Sets TWIN: for each element, the first one in its root cell that is its twin."""
-    twin = load(plan, f.TWIN)
-    order = load(plan, f.ORDER)
-    for s in range(load(plan, f.SORTS)):
-        for e in range(load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)):
-            store(load(plan, f.PERM), e, e - load(load(plan, f.OFFSETS), s))
-    for s in range(load(plan, f.SORTS)):
-        offset = load(load(plan, f.OFFSETS), s)
-        last = load(load(plan, f.OFFSETS), s + 1)
+    twin = load(plan, fields.TWIN)
+    order = load(plan, fields.ORDER)
+    for s in range(load(plan, fields.SORTS)):
+        for e in range(
+            load(load(plan, fields.OFFSETS), s), load(load(plan, fields.OFFSETS), s + 1)
+        ):
+            store(load(plan, fields.PERM), e, e - load(load(plan, fields.OFFSETS), s))
+    for s in range(load(plan, fields.SORTS)):
+        offset = load(load(plan, fields.OFFSETS), s)
+        last = load(load(plan, fields.OFFSETS), s + 1)
         first = offset
         while first < last:
             end = cell_end(plan, ZERO, first, last)
@@ -145,19 +146,19 @@ def find_twins(plan, row):
             first = end
 
 
-@njit(**CALLED)
+@called
 def choose_cell(plan, depth):
     """Chooses the target cell of this node: the first smallest cell that is not all twins.
 
     False if the node is a leaf.
     """
-    n = load(plan, f.ELEMENTS)
-    best = load(plan, f.ELEMENTS) + 1
-    order = load(plan, f.ORDER) + 8 * n * depth
-    twin = load(plan, f.TWIN)
-    for s in range(load(plan, f.SORTS)):
-        first = load(load(plan, f.OFFSETS), s)
-        last = load(load(plan, f.OFFSETS), s + 1)
+    n = load(plan, fields.ELEMENTS)
+    best = load(plan, fields.ELEMENTS) + 1
+    order = load(plan, fields.ORDER) + 8 * n * depth
+    twin = load(plan, fields.TWIN)
+    for s in range(load(plan, fields.SORTS)):
+        first = load(load(plan, fields.OFFSETS), s)
+        last = load(load(plan, fields.OFFSETS), s + 1)
         while first < last:
             end = cell_end(plan, depth, first, last)
             all_twins = True
@@ -165,9 +166,9 @@ def choose_cell(plan, depth):
                 all_twins &= get(twin, load(order, i)) == get(twin, load(order, first))
             if not all_twins and end - first < best:
                 best = end - first
-                store(load(plan, f.FIRST), depth, first)
-                store(load(plan, f.NEXT), depth, first)
-                store(load(plan, f.LAST), depth, end)
+                store(load(plan, fields.FIRST), depth, first)
+                store(load(plan, fields.NEXT), depth, first)
+                store(load(plan, fields.LAST), depth, end)
             first = end
     return best <= n
 
@@ -175,53 +176,53 @@ def choose_cell(plan, depth):
 # orbits: at each depth, a forest of elements known to be equivalent with the choices above fixed
 
 
-@njit(**INLINED)
+@inlined
 def find_root(orbit, e):
     while load(orbit, e) != e:
         e = load(orbit, e)
     return e
 
 
-@njit(**CALLED)
+@called
 def seen_before(plan, depth, i):
     """Is the element at position i of the target cell equivalent to one before it?"""
-    n = load(plan, f.ELEMENTS)
-    order = load(plan, f.ORDER) + 8 * n * depth
-    orbit = load(plan, f.ORBIT) + 8 * n * depth
+    n = load(plan, fields.ELEMENTS)
+    order = load(plan, fields.ORDER) + 8 * n * depth
+    orbit = load(plan, fields.ORBIT) + 8 * n * depth
     root = find_root(orbit, load(order, i))
-    j = load(load(plan, f.FIRST), depth)
+    j = load(load(plan, fields.FIRST), depth)
     while j < i and find_root(orbit, load(order, j)) != root:
         j += 1
     return j < i
 
 
-@njit(**CALLED)
+@called
 def join_orbits(plan, depth, leaf):
     """Records the automorphism between the current leaf and a stored one with the same image.
 
     Returns the depth at which the search continues.
     """
-    n = load(plan, f.ELEMENTS)
-    perm = load(plan, f.PERM)
-    inverse = load(plan, f.INVERSE)
-    stored = load(plan, f.LEAF_PERM) + 8 * n * leaf
-    for s in range(load(plan, f.SORTS)):
-        offset = load(load(plan, f.OFFSETS), s)
-        end = load(load(plan, f.OFFSETS), s + 1)
+    n = load(plan, fields.ELEMENTS)
+    perm = load(plan, fields.PERM)
+    inverse = load(plan, fields.INVERSE)
+    stored = load(plan, fields.LEAF_PERM) + 8 * n * leaf
+    for s in range(load(plan, fields.SORTS)):
+        offset = load(load(plan, fields.OFFSETS), s)
+        end = load(load(plan, fields.OFFSETS), s + 1)
         for e in range(offset, end):
             store(inverse, offset + load(stored, e), e)
         # from here on `perm` holds the automorphism, on the numbers of all elements
         for e in range(offset, end):
             store(perm, e, load(inverse, offset + load(perm, e)))
     for d in range(depth):
-        orbit = load(plan, f.ORBIT) + 8 * n * d
+        orbit = load(plan, fields.ORBIT) + 8 * n * d
         for e in range(n):
             a = find_root(orbit, e)
             b = find_root(orbit, load(perm, e))
             store(orbit, a if a > b else b, a if a < b else b)
-        if seen_before(plan, d, load(load(plan, f.NEXT), d) - 1):
+        if seen_before(plan, d, load(load(plan, fields.NEXT), d) - 1):
             return d
-        chosen = load(load(plan, f.CHOSEN), d)
+        chosen = load(load(plan, fields.CHOSEN), d)
         if load(perm, chosen) != chosen:
             break
     return depth - 1
@@ -230,40 +231,40 @@ def join_orbits(plan, depth, leaf):
 # the tree
 
 
-@njit(**CALLED)
+@called
 def set_permutation(plan, order):
     """Sets PERM to the permutation that puts the elements in this order.
 
     False if that is the identity.
     """
     moved = 0
-    for s in range(load(plan, f.SORTS)):
-        first = load(load(plan, f.OFFSETS), s)
-        for i in range(first, load(load(plan, f.OFFSETS), s + 1)):
-            store(load(plan, f.PERM), load(order, i), i - first)
+    for s in range(load(plan, fields.SORTS)):
+        first = load(load(plan, fields.OFFSETS), s)
+        for i in range(first, load(load(plan, fields.OFFSETS), s + 1)):
+            store(load(plan, fields.PERM), load(order, i), i - first)
             moved |= load(order, i) ^ i
     return moved != 0
 
 
-@njit(**CALLED)
+@called
 def store_leaf(plan, leaf):
-    n = load(plan, f.ELEMENTS)
-    words = load(plan, f.WORDS)
-    copy_words(load(plan, f.PERM), load(plan, f.LEAF_PERM) + 8 * n * leaf, n)
-    copy_words(load(plan, f.IMAGE), load(plan, f.LEAF_IMAGE) + 8 * words * leaf, words)
+    n = load(plan, fields.ELEMENTS)
+    words = load(plan, fields.WORDS)
+    copy_words(load(plan, fields.PERM), load(plan, fields.LEAF_PERM) + 8 * n * leaf, n)
+    copy_words(load(plan, fields.IMAGE), load(plan, fields.LEAF_IMAGE) + 8 * words * leaf, words)
 
 
-@njit(**CALLED)
+@called
 def visit_leaf(plan, row, depth, leaves):
     """Compares a leaf with the stored ones, and returns the depth at which the search continues.
 
     `leaves` is the number of earlier leaves.
     """
-    words = load(plan, f.WORDS)
-    image = load(plan, f.IMAGE)
-    stored = load(plan, f.LEAF_IMAGE)
-    set_permutation(plan, load(plan, f.ORDER) + 8 * load(plan, f.ELEMENTS) * depth)
-    call_at(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
+    words = load(plan, fields.WORDS)
+    image = load(plan, fields.IMAGE)
+    stored = load(plan, fields.LEAF_IMAGE)
+    set_permutation(plan, load(plan, fields.ORDER) + 8 * load(plan, fields.ELEMENTS) * depth)
+    call_at(load(plan, fields.PERMUTE), row, load(plan, fields.PERM), image)
     if leaves == 0:
         store_leaf(plan, ZERO)
         store_leaf(plan, ONE)
@@ -278,59 +279,61 @@ def visit_leaf(plan, row, depth, leaves):
     return depth - 1
 
 
-@njit(**CALLED)
+@called
 def descend(plan, row, depth):
     """Individualises the next element of the target cell that is equivalent to no earlier one.
 
     Returns False if none is left.
     """
-    n = load(plan, f.ELEMENTS)
-    i = load(load(plan, f.NEXT), depth)
-    while i < load(load(plan, f.LAST), depth) and seen_before(plan, depth, i):
+    n = load(plan, fields.ELEMENTS)
+    i = load(load(plan, fields.NEXT), depth)
+    while i < load(load(plan, fields.LAST), depth) and seen_before(plan, depth, i):
         i += 1
-    store(load(plan, f.NEXT), depth, i + 1)
-    if i >= load(load(plan, f.LAST), depth):
+    store(load(plan, fields.NEXT), depth, i + 1)
+    if i >= load(load(plan, fields.LAST), depth):
         return False
-    colours = load(plan, f.COLOURS) + 8 * n * depth
-    order = load(plan, f.ORDER) + 8 * n * depth
+    colours = load(plan, fields.COLOURS) + 8 * n * depth
+    order = load(plan, fields.ORDER) + 8 * n * depth
     copy_words(colours, colours + 8 * n, n)
     copy_words(order, order + 8 * n, n)
-    copy_words(load(plan, f.TWIN), load(plan, f.ORBIT) + 8 * n * (depth + 1), n)
+    copy_words(load(plan, fields.TWIN), load(plan, fields.ORBIT) + 8 * n * (depth + 1), n)
     chosen = load(order, i)
-    store(load(plan, f.CHOSEN), depth, chosen)
+    store(load(plan, fields.CHOSEN), depth, chosen)
     put(colours + 8 * n, chosen, mix_bits(get(colours, chosen) ^ SEED))
     cells = sort_cells(plan, colours + 8 * n, order + 8 * n)
     refine(plan, row, colours + 8 * n, order + 8 * n, cells)
     return True
 
 
-@njit(**INLINED)
+@inlined
 def colour_root(plan, row):
     """Colours the elements by sort, and refines them once."""
-    colours = load(plan, f.COLOURS)
-    for s in range(load(plan, f.SORTS)):
+    colours = load(plan, fields.COLOURS)
+    for s in range(load(plan, fields.SORTS)):
         colour = mix_bits(np.uint64(s + 1))
-        for e in range(load(load(plan, f.OFFSETS), s), load(load(plan, f.OFFSETS), s + 1)):
+        for e in range(
+            load(load(plan, fields.OFFSETS), s), load(load(plan, fields.OFFSETS), s + 1)
+        ):
             put(colours, e, colour)
     recolour(plan, row, colours)
 
 
-@njit(**INLINED)
+@inlined
 def rank_root(plan):
     """Sets PERM to the rank of each element's colour, if they all differ. Has no branch that
     depends on the colours, so for a few elements it is faster than sorting.
 
     Returns -1 for a tie or for many elements, else whether PERM moves an element.
     """
-    if load(plan, f.ELEMENTS) > MAX_RANKED:
+    if load(plan, fields.ELEMENTS) > MAX_RANKED:
         return -1
-    colours = load(plan, f.COLOURS)
-    perm = load(plan, f.PERM)
+    colours = load(plan, fields.COLOURS)
+    perm = load(plan, fields.PERM)
     moved = 0
     missing = 0  # the sum of the ranks is smaller if there are ties
-    for s in range(load(plan, f.SORTS)):
-        first = load(load(plan, f.OFFSETS), s)
-        last = load(load(plan, f.OFFSETS), s + 1)
+    for s in range(load(plan, fields.SORTS)):
+        first = load(load(plan, fields.OFFSETS), s)
+        last = load(load(plan, fields.OFFSETS), s + 1)
         for e in range(first, last):
             rank = 0
             for other in range(first, last):
@@ -341,24 +344,24 @@ def rank_root(plan):
     return -1 if missing else np.int64(moved != 0)
 
 
-@njit(**CALLED)
+@called
 def refine_root(plan, row):
     """Sorts and refines the root, after `colour_root`. Returns the number of cells."""
-    colours = load(plan, f.COLOURS)
-    order = load(plan, f.ORDER)
-    for e in range(load(plan, f.ELEMENTS)):
+    colours = load(plan, fields.COLOURS)
+    order = load(plan, fields.ORDER)
+    for e in range(load(plan, fields.ELEMENTS)):
         store(order, e, e)
     return refine(plan, row, colours, order, sort_cells(plan, colours, order))
 
 
-@njit(**CALLED)
+@called
 def search_tree(plan, row):
     """Searches depth first from the root.
 
     Afterwards the second stored leaf has the least image.
     """
     find_twins(plan, row)
-    copy_words(load(plan, f.TWIN), load(plan, f.ORBIT), load(plan, f.ELEMENTS))
+    copy_words(load(plan, fields.TWIN), load(plan, fields.ORBIT), load(plan, fields.ELEMENTS))
     depth = ZERO
     leaves = ZERO
     if not choose_cell(plan, depth):
@@ -377,40 +380,42 @@ def search_tree(plan, row):
 @kernel("int64(int64, int64, int64)")
 def canonical(row, out, plan):
     """Writes the canonical form of `row` to `out`."""
-    words = load(plan, f.WORDS)
-    image = load(plan, f.IMAGE)
-    if load(plan, f.FORGET):
-        call_at(load(plan, f.FORGET), row, load(plan, f.REDUCED), load(plan, f.TABLES))
-        row = load(plan, f.REDUCED)
-    if load(plan, f.SORTS) == 0:
+    words = load(plan, fields.WORDS)
+    image = load(plan, fields.IMAGE)
+    if load(plan, fields.FORGET):
+        call_at(
+            load(plan, fields.FORGET), row, load(plan, fields.REDUCED), load(plan, fields.TABLES)
+        )
+        row = load(plan, fields.REDUCED)
+    if load(plan, fields.SORTS) == 0:
         copy_words(row, out, words)
         return 0
-    n = load(plan, f.ELEMENTS)
-    if load(plan, f.KEY):
+    n = load(plan, fields.ELEMENTS)
+    if load(plan, fields.KEY):
         for e in range(n):
-            store(load(plan, f.ORDER), e, e)
-        call_at(load(plan, f.KEY), row, load(plan, f.COLOURS))
-        sort_cells(plan, load(plan, f.COLOURS), load(plan, f.ORDER))
+            store(load(plan, fields.ORDER), e, e)
+        call_at(load(plan, fields.KEY), row, load(plan, fields.COLOURS))
+        sort_cells(plan, load(plan, fields.COLOURS), load(plan, fields.ORDER))
         moves = -1
     else:
         colour_root(plan, row)
         moves = rank_root(plan)
         if moves < 0 and refine_root(plan, row) < n:
             search_tree(plan, row)
-            copy_words(load(plan, f.LEAF_PERM) + 8 * n, load(plan, f.PERM), n)
-            copy_words(load(plan, f.LEAF_IMAGE) + 8 * words, out, words)
+            copy_words(load(plan, fields.LEAF_PERM) + 8 * n, load(plan, fields.PERM), n)
+            copy_words(load(plan, fields.LEAF_IMAGE) + 8 * words, out, words)
             return 0
     if moves < 0:
-        moves = np.int64(set_permutation(plan, load(plan, f.ORDER)))
+        moves = np.int64(set_permutation(plan, load(plan, fields.ORDER)))
     if moves:
-        call_at(load(plan, f.PERMUTE), row, load(plan, f.PERM), image)
+        call_at(load(plan, fields.PERMUTE), row, load(plan, fields.PERM), image)
         row = image
     if row != out:
         copy_words(row, out, words)
     return 0
 
 
-@njit(**CALLED)
+@called
 def last_permutation(plan):
     """The address of the permutation that `canonical` applied last."""
-    return load(plan, f.PERM)
+    return load(plan, fields.PERM)

@@ -6,47 +6,46 @@ can still use. Messages that no process can use are removed. The tables are buil
 """
 
 import numpy as np
-from numba import njit
 
 from ..event_fields import CUT
 from ..fields import ARENA, CANON, CAP, EXPAND, HALT, OUT, PLAN, WORDS
 from ..instructions import call_at, get, load, put
 from ..kernel_code import kernel
-from ..table import HALF, INLINED, differ
-from . import forget_fields as f
+from ..table import HALF, differ, inlined
+from . import forget_fields as fields
 
-_MULTIPLIER = np.uint64(f.MULTIPLIER)
+_MULTIPLIER = np.uint64(fields.MULTIPLIER)
 _ALL = np.uint64(0xFFFFFFFFFFFFFFFF)
 _NONE = np.uint64(0)
 
 
-@njit(**INLINED)
+@inlined
 def mix(hashed, word):
     hashed = (hashed ^ word) * _MULTIPLIER
     return hashed ^ hashed >> HALF
 
 
-@njit(**INLINED)
+@inlined
 def locate_element(record, k):
     """The word and the shift at which element k of a list begins."""
-    per_word = load(record, f.PER_WORD)
+    per_word = load(record, fields.PER_WORD)
     if per_word == 0:
-        return load(record, f.FIRST_WORD) + k * load(record, f.ELEMENT_WORDS), _NONE
-    shift = load(record, f.FIRST_SHIFT) + k % per_word * load(record, f.ELEMENT_BITS)
-    return load(record, f.FIRST_WORD) + k // per_word, np.uint64(shift)
+        return load(record, fields.FIRST_WORD) + k * load(record, fields.ELEMENT_WORDS), _NONE
+    shift = load(record, fields.FIRST_SHIFT) + k % per_word * load(record, fields.ELEMENT_BITS)
+    return load(record, fields.FIRST_WORD) + k // per_word, np.uint64(shift)
 
 
-@njit(**INLINED)
+@inlined
 def find_message(record, words, shift, mask):
     """The number of the message whose words are at this address; -1 if it has none."""
-    size = load(record, f.ELEMENT_WORDS)
+    size = load(record, fields.ELEMENT_WORDS)
     hashed = _MULTIPLIER
     for w in range(size):
         hashed = mix(hashed, get(words, w) >> shift & mask)
-    slots = load(record, f.MESSAGE_SLOTS)
+    slots = load(record, fields.MESSAGE_SLOTS)
     slot = np.int64(hashed & np.uint64(slots - 1))
     while True:
-        entry = load(record, f.MESSAGE_TABLE) + 8 * (1 + size) * slot
+        entry = load(record, fields.MESSAGE_TABLE) + 8 * (1 + size) * slot
         number = load(entry, 0) - 1
         same = True
         for w in range(size):
@@ -56,16 +55,18 @@ def find_message(record, words, shift, mask):
         slot = (slot + 1) & (slots - 1)
 
 
-@njit(**INLINED)
+@inlined
 def filter_list(out, kept, record):
     """Removes the messages without a bit in `kept` from a network that is stored as a list."""
-    size = load(record, f.ELEMENT_WORDS)
+    size = load(record, fields.ELEMENT_WORDS)
     mask = (
-        _ALL >> np.uint64(64 - load(record, f.ELEMENT_BITS)) if load(record, f.PER_WORD) else _ALL
+        _ALL >> np.uint64(64 - load(record, fields.ELEMENT_BITS))
+        if load(record, fields.PER_WORD)
+        else _ALL
     )
-    length_word = load(record, f.LENGTH_WORD)
-    length_shift = load(record, f.LENGTH_SHIFT)
-    length = load(out, length_word) >> length_shift & (1 << load(record, f.LENGTH_BITS)) - 1
+    length_word = load(record, fields.LENGTH_WORD)
+    length_shift = load(record, fields.LENGTH_SHIFT)
+    length = load(out, length_word) >> length_shift & (1 << load(record, fields.LENGTH_BITS)) - 1
     new_length = 0
     for k in range(length):
         word, shift = locate_element(record, k)
@@ -84,19 +85,19 @@ def filter_list(out, kept, record):
     put(out, length_word, get(out, length_word) - np.uint64(length - new_length << length_shift))
 
 
-@njit(**INLINED)
+@inlined
 def find_local_state(record, row):
     """The address of the entry for the local state of a process; an empty one if it has none."""
-    n = load(record, f.KEY_SIZE)
-    key_words = load(record, f.KEY_WORDS)
-    masks = load(record, f.KEY_MASKS)
+    n = load(record, fields.KEY_SIZE)
+    key_words = load(record, fields.KEY_WORDS)
+    masks = load(record, fields.KEY_MASKS)
     hashed = _MULTIPLIER
     for k in range(n):
         hashed = mix(hashed, get(row, load(key_words, k)) & get(masks, k))
-    slots = load(record, f.LOCAL_SLOTS)
+    slots = load(record, fields.LOCAL_SLOTS)
     slot = np.int64(hashed & np.uint64(slots - 1))
     while True:
-        entry = load(record, f.LOCAL_TABLE) + 8 * (1 + 2 * n) * slot
+        entry = load(record, fields.LOCAL_TABLE) + 8 * (1 + 2 * n) * slot
         same = True
         for k in range(n):
             same = same and get(entry, 1 + k) == get(row, load(key_words, k)) & get(masks, k)
@@ -108,16 +109,16 @@ def find_local_state(record, row):
 @kernel("int64(int64, int64, int64)")
 def forget(row, out, tables):
     """Writes the representative of `row` to `out`, which is followed by scratch for a mask."""
-    words = load(tables, f.WIDTH)
+    words = load(tables, fields.WIDTH)
     kept = out + 8 * words
-    mask_words = load(tables, f.MASK_WORDS)
+    mask_words = load(tables, fields.MASK_WORDS)
     for w in range(words):
         put(out, w, get(row, w))
     for w in range(mask_words):
         put(kept, w, _NONE)
     all_known = True
-    for i in range(load(tables, f.PROCESSES)):
-        record = load(tables, f.PROCESS_RECORDS) + 8 * f.PROCESS_FIELDS * i
+    for i in range(load(tables, fields.PROCESSES)):
+        record = load(tables, fields.PROCESS_RECORDS) + 8 * fields.PROCESS_FIELDS * i
         entry = find_local_state(record, row)
         mask_number = load(entry, 0)
         if mask_number == 0:  # not a state that the process can be in: keep everything
@@ -125,42 +126,44 @@ def forget(row, out, tables):
                 put(kept, w, _ALL)
             all_known = False
             continue
-        n = load(record, f.KEY_SIZE)
+        n = load(record, fields.KEY_SIZE)
         for k in range(n):
-            word = load(load(record, f.KEY_WORDS), k)
+            word = load(load(record, fields.KEY_WORDS), k)
             put(out, word, get(out, word) ^ get(entry, 1 + n + k))
-        useful = load(tables, f.USEFUL_MASKS) + 8 * mask_words * (mask_number - 1)
+        useful = load(tables, fields.USEFUL_MASKS) + 8 * mask_words * (mask_number - 1)
         for w in range(mask_words):
             put(kept, w, get(kept, w) | get(useful, w))
     for w in range(words):
-        put(out, w, get(out, w) & (get(kept, w) | ~get(load(tables, f.REMOVABLE), w)))
-    for i in range(load(tables, f.LISTS) if all_known else 0):
-        filter_list(out, kept + 8 * words, load(tables, f.LIST_RECORDS) + 8 * f.LIST_FIELDS * i)
+        put(out, w, get(out, w) & (get(kept, w) | ~get(load(tables, fields.REMOVABLE), w)))
+    for i in range(load(tables, fields.LISTS) if all_known else 0):
+        filter_list(
+            out, kept + 8 * words, load(tables, fields.LIST_RECORDS) + 8 * fields.LIST_FIELDS * i
+        )
     return 0
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64)")
-def first_stuck(p, first, last, terminal, stats, event):
+def first_stuck(search, first, last, terminal, stats, event):
     """The first of the states first..last-1 that no step changes and that is not terminal.
 
     Returns -1 if there is none, and -2 if the search was halted. The state is only a candidate for
     a deadlock: the reduction may have removed a stuttering step. `stats` and `event` are scratch
     for `expand`.
     """
-    words = p[WORDS]
-    out = p[OUT]
-    form = p[OUT] + 8 * p[WORDS] * p[CAP]
+    words = search[WORDS]
+    out = search[OUT]
+    form = search[OUT] + 8 * search[WORDS] * search[CAP]
     for state in range(first, last):
-        if load(p[HALT], 0):
+        if load(search[HALT], 0):
             return -2
-        row = p[ARENA] + 8 * words * state
+        row = search[ARENA] + 8 * words * state
         cut = load(event, CUT)
-        n = call_at(p[EXPAND], row, out, p[CAP], stats, event)
+        n = call_at(search[EXPAND], row, out, search[CAP], stats, event)
         has_step = load(event, CUT) != cut
         for k in range(n):
             if has_step:
                 break
-            call_at(p[CANON], out + 8 * words * k, form, p[PLAN])
+            call_at(search[CANON], out + 8 * words * k, form, search[PLAN])
             has_step = differ(form, row, words) != 0
         if not has_step and call_at(terminal, row, 0, 1) == 0:
             return state

@@ -1,16 +1,15 @@
 """The inner loops of ../../searching/records.py and keyset.py.
 
-Record i is the bytes from `bounds[i]` to `bounds[i + 1]` at the address `data`. `q` has the fields
-of key_fields.py, and `buffer` is the address of room for any of the keys with its number.
+Record i is the bytes from `bounds[i]` to `bounds[i + 1]` at the address `data`. `keyset` has the
+fields of key_fields.py, and `buffer` is the address of room for any of the keys with its number.
 """
 
 import numpy as np
-from numba import njit
 
 from ..instructions import acquire, call_at, fetch_add, load, prefetch, put_unaligned, store
 from ..kernel_code import kernel
-from ..table import INLINED
-from . import key_fields as f
+from ..table import inlined
+from . import key_fields as fields
 from .bytestrings import are_equal, copy_bytes, hash_bytes
 
 AHEAD = 8  # keys whose slots are prefetched
@@ -32,74 +31,85 @@ def select_records(data, bounds, chosen, out, out_bounds):
     return 0
 
 
-@njit(**INLINED)
+@inlined
 def locate(table, bits, hashed):
-    return table + f.ENTRY_BYTES * (hashed >> f.HASH_BITS - bits)
+    return table + fields.ENTRY_BYTES * (hashed >> fields.HASH_BITS - bits)
 
 
-@njit(**INLINED)
+@inlined
 def filter_bits(hashed):
     return 1 << (hashed >> 1 & 63) | 1 << (hashed >> 7 & 63)
 
 
-@njit(**INLINED)
-def is_stored_at(q, offset, key, size, buffer):
+@inlined
+def is_stored_at(keyset, offset, key, size, buffer):
     """If so, the buffer starts with the key's number. No key is a prefix of another."""
-    read = call_at(q[f.READ], q[f.KEY_FILE], buffer, f.NUMBER_BYTES + size, offset)
+    read = call_at(
+        keyset[fields.READ], keyset[fields.KEY_FILE], buffer, fields.NUMBER_BYTES + size, offset
+    )
     if read < 0:
-        q[f.FAILED] = 1
-    return read == f.NUMBER_BYTES + size and are_equal(key, buffer + f.NUMBER_BYTES, size)
+        keyset[fields.FAILED] = 1
+    return read == fields.NUMBER_BYTES + size and are_equal(key, buffer + fields.NUMBER_BYTES, size)
 
 
-@njit(**INLINED)
-def find_free_slot(q, hashed, key, size, buffer):
+@inlined
+def find_free_slot(keyset, hashed, key, size, buffer):
     """The address of the slot for a key; 0 if the table has the key."""
-    slot = locate(q[f.TABLE], q[f.TABLE_BITS], hashed)
+    slot = locate(keyset[fields.TABLE], keyset[fields.TABLE_BITS], hashed)
     while True:
         found = acquire(slot, 0)
         if found == 0:
             return slot
-        if found == hashed and is_stored_at(q, load(slot, 1), key, size, buffer):
+        if found == hashed and is_stored_at(keyset, load(slot, 1), key, size, buffer):
             return np.int64(0)
-        slot += f.ENTRY_BYTES
-        if slot == q[f.TABLE] + (f.ENTRY_BYTES << q[f.TABLE_BITS]):
-            slot = q[f.TABLE]
+        slot += fields.ENTRY_BYTES
+        if slot == keyset[fields.TABLE] + (fields.ENTRY_BYTES << keyset[fields.TABLE_BITS]):
+            slot = keyset[fields.TABLE]
 
 
-@njit(**INLINED)
-def is_in_index(q, hashed, key, size, buffer, entries):
-    bucket = locate(q[f.BUCKETS], q[f.BUCKET_BITS], hashed)
+@inlined
+def is_in_index(keyset, hashed, key, size, buffer, entries):
+    bucket = locate(keyset[fields.BUCKETS], keyset[fields.BUCKET_BITS], hashed)
     if filter_bits(hashed) & ~load(bucket, 1):
         return False
-    end = load(bucket + f.ENTRY_BYTES, 0)
-    for first in range(load(bucket, 0), end, f.READ_ENTRIES):
-        wanted = f.ENTRY_BYTES * min(end - first, f.READ_ENTRIES)
-        if call_at(q[f.READ], q[f.INDEX_FILE], entries, wanted, f.ENTRY_BYTES * first) != wanted:
-            q[f.FAILED] = 1
+    end = load(bucket + fields.ENTRY_BYTES, 0)
+    for first in range(load(bucket, 0), end, fields.READ_ENTRIES):
+        wanted = fields.ENTRY_BYTES * min(end - first, fields.READ_ENTRIES)
+        if (
+            call_at(
+                keyset[fields.READ],
+                keyset[fields.INDEX_FILE],
+                entries,
+                wanted,
+                fields.ENTRY_BYTES * first,
+            )
+            != wanted
+        ):
+            keyset[fields.FAILED] = 1
             return False
-        for entry in range(entries, entries + wanted, f.ENTRY_BYTES):
-            if load(entry, 0) == hashed and is_stored_at(q, load(entry, 1), key, size, buffer):
+        for entry in range(entries, entries + wanted, fields.ENTRY_BYTES):
+            if load(entry, 0) == hashed and is_stored_at(keyset, load(entry, 1), key, size, buffer):
                 return True
     return False
 
 
 @kernel("int64(int64[::1], int64, int64[::1], int64[::1], int64, int64, int64[::1])")
-def find_keys(q, data, bounds, hashes, buffer, entries, numbers):
+def find_keys(keyset, data, bounds, hashes, buffer, entries, numbers):
     """Writes the numbers of the keys that are stored. `entries` has room for READ_ENTRIES."""
     for i in range(len(hashes)):
         if i + AHEAD < len(hashes):
-            prefetch(locate(q[f.TABLE], q[f.TABLE_BITS], hashes[i + AHEAD]))
-            prefetch(locate(q[f.BUCKETS], q[f.BUCKET_BITS], hashes[i + AHEAD]))
+            prefetch(locate(keyset[fields.TABLE], keyset[fields.TABLE_BITS], hashes[i + AHEAD]))
+            prefetch(locate(keyset[fields.BUCKETS], keyset[fields.BUCKET_BITS], hashes[i + AHEAD]))
         key = data + bounds[i]
         size = bounds[i + 1] - bounds[i]
-        is_in_table = find_free_slot(q, hashes[i], key, size, buffer) == 0
-        if is_in_table or is_in_index(q, hashes[i], key, size, buffer, entries):
+        is_in_table = find_free_slot(keyset, hashes[i], key, size, buffer) == 0
+        if is_in_table or is_in_index(keyset, hashes[i], key, size, buffer, entries):
             numbers[i] = load(buffer, 0)
     return 0
 
 
 @kernel("int64(int64[::1], int64, int64[::1], int64[::1], int64, int64, int64, int64, uint8[::1])")
-def add_keys(q, data, bounds, hashes, buffer, number, offset, out, is_new):
+def add_keys(keyset, data, bounds, hashes, buffer, number, offset, out, is_new):
     """Enters the keys that the table lacks, and numbers them from `number` on.
 
     Writes to `out` what the file must get at `offset`, and returns its size.
@@ -107,16 +117,16 @@ def add_keys(q, data, bounds, hashes, buffer, number, offset, out, is_new):
     written = np.int64(0)
     for i in range(len(hashes)):
         if i + AHEAD < len(hashes):
-            prefetch(locate(q[f.TABLE], q[f.TABLE_BITS], hashes[i + AHEAD]))
+            prefetch(locate(keyset[fields.TABLE], keyset[fields.TABLE_BITS], hashes[i + AHEAD]))
         key = data + bounds[i]
         size = bounds[i + 1] - bounds[i]
-        slot = find_free_slot(q, hashes[i], key, size, buffer)
+        slot = find_free_slot(keyset, hashes[i], key, size, buffer)
         if slot:
             store(slot, 1, offset + written)
             fetch_add(slot, 0, hashes[i])  # atomically and last, for the threads that read
             put_unaligned(out + written, np.uint64(number))
-            copy_bytes(key, out + written + f.NUMBER_BYTES, size)
-            written += f.NUMBER_BYTES + size
+            copy_bytes(key, out + written + fields.NUMBER_BYTES, size)
+            written += fields.NUMBER_BYTES + size
             number += 1
             is_new[i] = 1
     return written
@@ -126,7 +136,7 @@ def add_keys(q, data, bounds, hashes, buffer, number, offset, out, is_new):
 def count_entries(entries, buckets, bits):
     """Adds entries to the filters of their buckets, and counts them in the following buckets."""
     for i in range(len(entries)):
-        bucket = entries[i, 0] >> f.HASH_BITS - bits
+        bucket = entries[i, 0] >> fields.HASH_BITS - bits
         buckets[bucket, 1] |= filter_bits(entries[i, 0])
         buckets[bucket + 1, 0] += 1
     return 0

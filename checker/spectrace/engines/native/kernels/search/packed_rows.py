@@ -7,10 +7,9 @@ threads write them without synchronisation and within the processor's cache.
 """
 
 import numpy as np
-from numba import njit
 
 from ..instructions import get, get_unaligned, load
-from ..table import INLINED
+from ..table import inlined
 from .packed_fields import (
     ADDRESSES,
     BLOCK_BITS,
@@ -22,7 +21,7 @@ from .packed_fields import (
 )
 
 
-@njit(**INLINED)
+@inlined
 def locate_row(directory, state):
     """The addresses of a state's block, and of its row."""
     bits = load(directory, BLOCK_BITS)
@@ -30,7 +29,7 @@ def locate_row(directory, state):
     return block, block + load(block, ROWS) + (state & (1 << bits) - 1) * load(block, ROW_BYTES)
 
 
-@njit(**INLINED)
+@inlined
 def read_word(block, row, column):
     descriptor = load(block, COLUMNS + column)
     bits = descriptor & (1 << POSITION_SHIFT) - 1
@@ -39,7 +38,7 @@ def read_word(block, row, column):
     return get(block, (descriptor >> DICTIONARY_SHIFT) + code)
 
 
-@njit(**INLINED)
+@inlined
 def equals_packed(directory, state, row, words):
     """Does a compressed state have the first words of this row?"""
     block, packed = locate_row(directory, state)

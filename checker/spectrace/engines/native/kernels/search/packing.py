@@ -1,16 +1,15 @@
 """Compresses rows to the blocks of packed_rows.py, and restores them."""
 
 import numpy as np
-from numba import njit
 
 from ..instructions import fetch_add, get, get_unaligned, load, put, put_unaligned, store
 from ..kernel_code import kernel
-from ..table import CALLED, copy, mix_bits
-from . import packed_fields as b
+from ..table import called, copy, mix_bits
+from . import packed_fields as fields
 from .packed_rows import locate_row, read_word
 
 
-@njit(**CALLED)
+@called
 def encode_column(column, words, dictionary, codes, slots):
     """Lists the values of the column at an address, and the code of each row. Returns their number.
 
@@ -43,7 +42,7 @@ def pack(directory, arena, first, last, buffer, codes, slots):
     words, n = codes.shape
     head = np.int64(buffer.ctypes.data)
     for number in range(first, last):
-        size = b.COLUMNS + words
+        size = fields.COLUMNS + words
         position = 0
         for column in range(words):
             values = arena + 8 * (number * n * words + column)
@@ -51,20 +50,20 @@ def pack(directory, arena, first, last, buffer, codes, slots):
             bits = 0
             while 1 << bits < count:
                 bits += 1
-            descriptor = size << b.DICTIONARY_SHIFT | position << b.POSITION_SHIFT | bits
-            store(head, b.COLUMNS + column, descriptor)
+            descriptor = size << fields.DICTIONARY_SHIFT | position << fields.POSITION_SHIFT | bits
+            store(head, fields.COLUMNS + column, descriptor)
             size += count
             position += bits
         row_bytes = position + 7 >> 3
-        store(head, b.ROW_BYTES, row_bytes)
-        store(head, b.ROWS, 8 * size)
+        store(head, fields.ROW_BYTES, row_bytes)
+        store(head, fields.ROWS, 8 * size)
         # with a spare word, as the last row is read and written in whole words
-        block = fetch_add(directory, b.TOP, 8 * size + (n * row_bytes + 15 & -8))
-        store(directory, b.ADDRESSES + number, block)
+        block = fetch_add(directory, fields.TOP, 8 * size + (n * row_bytes + 15 & -8))
+        store(directory, fields.ADDRESSES + number, block)
         copy(head, block, size)
         for column in range(words):
-            descriptor = load(head, b.COLUMNS + column)
-            position = (descriptor & (1 << b.DICTIONARY_SHIFT) - 1) >> b.POSITION_SHIFT
+            descriptor = load(head, fields.COLUMNS + column)
+            position = (descriptor & (1 << fields.DICTIONARY_SHIFT) - 1) >> fields.POSITION_SHIFT
             for i in range(n):
                 at = block + 8 * size + i * row_bytes + (position >> 3)
                 code = np.uint64(codes[column, i]) << np.uint64(position & 7)

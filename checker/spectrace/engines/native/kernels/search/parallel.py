@@ -10,9 +10,8 @@ chunk. So its caches of recent rows only drop steps that come after an equal one
 """
 
 import numpy as np
-from numba import njit
 
-from .. import fields as f
+from .. import fields
 from ..event_fields import CUT
 from ..instructions import (
     acquire,
@@ -28,8 +27,8 @@ from ..instructions import (
     store,
 )
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED, copy, differ, hash_row, home_group
-from . import round_fields as s
+from ..table import called, copy, differ, hash_row, home_group, inlined
+from . import round_fields
 from .expansion import expand_batch
 from .insertion import (
     MASK_ROWS,
@@ -48,54 +47,58 @@ TAG = ~NUMBER
 AHEAD = 16  # records, for prefetches
 
 
-@njit(**INLINED)
-def copy_store_fields(p, r):
-    for field in range(f.WANT, f.QUOTA + 1):
-        p[field] = load(load(r, s.STORE), field)
+@inlined
+def copy_store_fields(search, shared):
+    for field in range(fields.WANT, fields.QUOTA + 1):
+        search[field] = load(load(shared, round_fields.STORE), field)
 
 
-@njit(**INLINED)
-def page_of(r, record):
-    return load(r, s.PAGE_TABLE) + 8 * s.PAGE_WORDS * (record >> load(r, s.PAGE_BITS))
+@inlined
+def page_of(shared, record):
+    return load(shared, round_fields.PAGE_TABLE) + 8 * round_fields.PAGE_WORDS * (
+        record >> load(shared, round_fields.PAGE_BITS)
+    )
 
 
-@njit(**INLINED)
-def next_slot(p, slot):
-    return p[f.TABLE] + (slot + 8 - p[f.TABLE] & (f.GROUP_BYTES << p[f.BITS]) - 1)
+@inlined
+def next_slot(search, slot):
+    return search[fields.TABLE] + (
+        slot + 8 - search[fields.TABLE] & (fields.GROUP_BYTES << search[fields.BITS]) - 1
+    )
 
 
-@njit(**INLINED)
-def update_max_probe(p, slot, tag):
-    offset = slot - p[f.TABLE] - home_group(np.uint64(tag), p[f.BITS])
-    distance = (offset & (f.GROUP_BYTES << p[f.BITS]) - 1) // f.GROUP_BYTES
-    p[f.MAX_PROBE] = max(p[f.MAX_PROBE], distance)
+@inlined
+def update_max_probe(search, slot, tag):
+    offset = slot - search[fields.TABLE] - home_group(np.uint64(tag), search[fields.BITS])
+    distance = (offset & (fields.GROUP_BYTES << search[fields.BITS]) - 1) // fields.GROUP_BYTES
+    search[fields.MAX_PROBE] = max(search[fields.MAX_PROBE], distance)
 
 
 # staging
 
 
-@njit(**CALLED)
-def prefetch_candidates(p, r, n):
+@called
+def prefetch_candidates(search, shared, n):
     """As `prefetch_rows`, but a row may also be in a record; then its address in PLACES is odd."""
-    arena = p[f.ARENA]
-    table = p[f.TABLE]
-    hashes = p[f.HASHES]
-    places = p[f.PLACES]
-    slots = p[f.SLOTS]
-    bits = p[f.BITS]
-    compressed = p[f.COMPRESSED]
-    count = p[f.COUNT]
-    width = 8 * p[f.WORDS]
-    first_staged = load(r, s.RECORDS) + 8 + 1
+    arena = search[fields.ARENA]
+    table = search[fields.TABLE]
+    hashes = search[fields.HASHES]
+    places = search[fields.PLACES]
+    slots = search[fields.SLOTS]
+    bits = search[fields.BITS]
+    compressed = search[fields.COMPRESSED]
+    count = search[fields.COUNT]
+    width = 8 * search[fields.WORDS]
+    first_staged = load(shared, round_fields.RECORDS) + 8 + 1
     for j in range(n):
         hashed = get(hashes, j)
         group = table + home_group(hashed, bits)
-        position = lowest_bit(match_tag_or_vacant(group, hashed) | 1 << f.GROUP)
+        position = lowest_bit(match_tag_or_vacant(group, hashed) | 1 << fields.GROUP)
         prefetch(group + 8 * position)
-        slot = group + 8 * (position - position // f.GROUP)  # the last, if none was found
+        slot = group + 8 * (position - position // fields.GROUP)  # the last, if none was found
         number = acquire(slot, 0) & NUMBER
         stored = arena + (number - 1 & mask_if_less(compressed, number)) * width
-        staged = first_staged + (number - s.FIRST_RECORD) * (width + 8)
+        staged = first_staged + (number - round_fields.FIRST_RECORD) * (width + 8)
         row = stored ^ (staged ^ stored) & mask_if_less(count, number)
         store(slots, j, slot)
         store(places, j, row)
@@ -104,48 +107,52 @@ def prefetch_candidates(p, r, n):
         prefetch(row + width - 8)
 
 
-@njit(**CALLED)
-def claim_slot(p, r, slot, record, entry):
+@called
+def claim_slot(search, shared, slot, record, entry):
     """Enters a record at this slot or a later one. False if an earlier step has its state."""
     while True:
         found = acquire(slot, 0)
         number = found & NUMBER
-        put32(record, 1, slot - p[f.TABLE] >> 3)
+        put32(record, 1, slot - search[fields.TABLE] >> 3)
         if found == 0:
             if compare_and_swap(slot, 0, 0, entry) == 0:
-                update_max_probe(p, slot, entry)
+                update_max_probe(search, slot, entry)
                 return True
             continue
         if (found ^ entry) & TAG == 0:
-            rival = load(r, s.RECORDS) + 8 * (p[f.WORDS] + 1) * (number - s.FIRST_RECORD)
-            if number < s.FIRST_RECORD:
-                if is_state(p, number - 1, record + 8):
+            rival = load(shared, round_fields.RECORDS) + 8 * (search[fields.WORDS] + 1) * (
+                number - round_fields.FIRST_RECORD
+            )
+            if number < round_fields.FIRST_RECORD:
+                if is_state(search, number - 1, record + 8):
                     return False
-            elif not differ(rival + 8, record + 8, p[f.COMPARED]):
+            elif not differ(rival + 8, record + 8, search[fields.COMPARED]):
                 if get32(rival, 0) <= get32(record, 0):
                     return False
                 if compare_and_swap(slot, 0, found, entry) != found:
                     continue
-                put32(rival, 0, f.NO_PARENT)
-                fetch_add(page_of(r, number - s.FIRST_RECORD), s.REPLACED, 1)
+                put32(rival, 0, fields.NO_PARENT)
+                fetch_add(
+                    page_of(shared, number - round_fields.FIRST_RECORD), round_fields.REPLACED, 1
+                )
                 return True
-        slot = next_slot(p, slot)
+        slot = next_slot(search, slot)
 
 
-@njit(**INLINED)
-def stage(p, r, words, compared):
+@inlined
+def stage(search, shared, words, compared):
     """Stages the rows of the batch that no earlier step has reached, as far as is known."""
-    arena = p[f.ARENA]
-    rows = p[f.BATCH_BUFFER]
-    parents = p[f.BATCH_PARENTS]
-    places = p[f.PLACES]
-    records = load(r, s.RECORDS)
-    page_rows = 1 << load(r, s.PAGE_BITS)
+    arena = search[fields.ARENA]
+    rows = search[fields.BATCH_BUFFER]
+    parents = search[fields.BATCH_PARENTS]
+    places = search[fields.PLACES]
+    records = load(shared, round_fields.RECORDS)
+    page_rows = 1 << load(shared, round_fields.PAGE_BITS)
     width = 8 * words
-    number = p[f.NEXT_RECORD]  # -1 without a page
-    for start in range(0, p[f.BATCH_FILL], MASK_ROWS):
+    number = search[fields.NEXT_RECORD]  # -1 without a page
+    for start in range(0, search[fields.BATCH_FILL], MASK_ROWS):
         unknown = 0
-        for j in range(start, min(start + MASK_ROWS, p[f.BATCH_FILL])):
+        for j in range(start, min(start + MASK_ROWS, search[fields.BATCH_FILL])):
             is_staged = load(places, j) & 1
             candidate = load(places, j) - is_staged
             is_earlier = is_staged & (get32(parents, j) < get32(candidate - 8 * is_staged, 0))
@@ -155,97 +162,99 @@ def stage(p, r, words, compared):
             j = start + lowest_bit(unknown)
             unknown &= unknown - 1
             if number < 0:
-                number = fetch_add(r, s.PAGES, 1) * page_rows
-                store(page_of(r, number), s.FIRST_PARENT, get32(parents, j))
-            tag = load(p[f.HASHES], j) & TAG
+                number = fetch_add(shared, round_fields.PAGES, 1) * page_rows
+                store(page_of(shared, number), round_fields.FIRST_PARENT, get32(parents, j))
+            tag = load(search[fields.HASHES], j) & TAG
             record = records + number * (width + 8)
-            slot = load(p[f.SLOTS], j)
+            slot = load(search[fields.SLOTS], j)
             prefetch(record + AHEAD * (width + 8))  # a compare-and-swap waits for earlier stores
-            store(record, 0, (slot - p[f.TABLE] >> 3) << 32 | get32(parents, j))
+            store(record, 0, (slot - search[fields.TABLE] >> 3) << 32 | get32(parents, j))
             copy(rows + j * width, record + 8, words)
-            entry = tag | s.FIRST_RECORD + number
+            entry = tag | round_fields.FIRST_RECORD + number
             is_new = acquire(slot, 0) == 0 and compare_and_swap(slot, 0, 0, entry) == 0
-            if is_new or claim_slot(p, r, slot, record, entry):
+            if is_new or claim_slot(search, shared, slot, record, entry):
                 number += 1
                 if number & page_rows - 1 == 0:
-                    store(page_of(r, number - 1), s.FILL, page_rows)
+                    store(page_of(shared, number - 1), round_fields.FILL, page_rows)
                     number = -1
     if number >= 0:
-        store(page_of(r, number), s.FILL, number & page_rows - 1)
-    p[f.NEXT_RECORD] = number
+        store(page_of(shared, number), round_fields.FILL, number & page_rows - 1)
+    search[fields.NEXT_RECORD] = number
 
 
-@njit(**CALLED)
-def stage_batch(p, r):
-    prefetch_candidates(p, r, p[f.BATCH_FILL])
-    if p[f.COMPRESSED]:
-        match_compressed(p, p[f.BATCH_BUFFER], p[f.BATCH_FILL])
-    if p[f.WORDS] > 3 or p[f.COMPARED] < p[f.WORDS]:
-        stage(p, r, p[f.WORDS], p[f.COMPARED])
-    elif p[f.WORDS] == 1:
-        stage(p, r, W1, W1)
-    elif p[f.WORDS] == 2:
-        stage(p, r, W2, W2)
+@called
+def stage_batch(search, shared):
+    prefetch_candidates(search, shared, search[fields.BATCH_FILL])
+    if search[fields.COMPRESSED]:
+        match_compressed(search, search[fields.BATCH_BUFFER], search[fields.BATCH_FILL])
+    if search[fields.WORDS] > 3 or search[fields.COMPARED] < search[fields.WORDS]:
+        stage(search, shared, search[fields.WORDS], search[fields.COMPARED])
+    elif search[fields.WORDS] == 1:
+        stage(search, shared, W1, W1)
+    elif search[fields.WORDS] == 2:
+        stage(search, shared, W2, W2)
     else:
-        stage(p, r, W3, W3)
+        stage(search, shared, W3, W3)
 
 
 @kernel("int64(int64[::1], int64)")
-def expand_chunks(p, r):
+def expand_chunks(search, shared):
     """Expands the rest of this thread's chunk, SOURCE to END, and then further ones.
 
     Returns RUNNING if none is left to begin, or else why it has stopped within one.
     """
-    copy_store_fields(p, r)
+    copy_store_fields(search, shared)
     while True:
-        if p[f.SOURCE] == p[f.END]:
-            if acquire(r, s.PAGES) > load(r, s.ENOUGH_PAGES):
-                return f.RUNNING
-            chunk = fetch_add(r, s.NEXT_CHUNK, 1)
-            if chunk >= load(r, s.CHUNKS):
-                return f.RUNNING
-            p[f.SOURCE] = load(load(r, s.BOUNDS), chunk)
-            p[f.END] = load(load(r, s.BOUNDS), chunk + 1)
-            p[f.NEXT_RECORD] = -1
-        if acquire(r, s.PAGES) > load(r, s.MAX_PAGES):
-            return f.ARENA_FULL
-        status = expand_batch(p)
-        stage_batch(p, r)
-        if status != f.RUNNING:
+        if search[fields.SOURCE] == search[fields.END]:
+            if acquire(shared, round_fields.PAGES) > load(shared, round_fields.ENOUGH_PAGES):
+                return fields.RUNNING
+            chunk = fetch_add(shared, round_fields.NEXT_CHUNK, 1)
+            if chunk >= load(shared, round_fields.CHUNKS):
+                return fields.RUNNING
+            search[fields.SOURCE] = load(load(shared, round_fields.BOUNDS), chunk)
+            search[fields.END] = load(load(shared, round_fields.BOUNDS), chunk + 1)
+            search[fields.NEXT_RECORD] = -1
+        if acquire(shared, round_fields.PAGES) > load(shared, round_fields.MAX_PAGES):
+            return fields.ARENA_FULL
+        status = expand_batch(search)
+        stage_batch(search, shared)
+        if status != fields.RUNNING:
             return status
 
 
 # storing
 
 
-@njit(**CALLED)
-def find_record(p, record, number):
+@called
+def find_record(search, record, number):
     """The slot of a record, after the table was doubled."""
-    slot = p[f.TABLE] + home_group(hash_row(record + 8, p[f.COMPARED]), p[f.BITS])
-    while get32(slot, 0) != s.FIRST_RECORD + number:
-        slot = next_slot(p, slot)
+    slot = search[fields.TABLE] + home_group(
+        hash_row(record + 8, search[fields.COMPARED]), search[fields.BITS]
+    )
+    while get32(slot, 0) != round_fields.FIRST_RECORD + number:
+        slot = next_slot(search, slot)
     return slot
 
 
-@njit(**CALLED)
-def commit_page(p, r, first):
+@called
+def commit_page(search, shared, first):
     """Moves the rows of the page that begins at a record to the arena, and evaluates them."""
-    words = p[f.WORDS]
-    table = p[f.TABLE]
-    arena = p[f.ARENA]
-    parents = p[f.PARENTS]
-    quota = p[f.QUOTA]
-    records = load(r, s.RECORDS)
+    words = search[fields.WORDS]
+    table = search[fields.TABLE]
+    arena = search[fields.ARENA]
+    parents = search[fields.PARENTS]
+    quota = search[fields.QUOTA]
+    records = load(shared, round_fields.RECORDS)
     width = 8 * (words + 1)
-    live = p[f.PLACES]
-    page = page_of(r, first)
+    live = search[fields.PLACES]
+    page = page_of(shared, first)
     n = 0
-    for number in range(first, first + load(page, s.FILL)):
+    for number in range(first, first + load(page, round_fields.FILL)):
         store(live, n, number)
-        n += get32(records + width * number, 0) != f.NO_PARENT
+        n += get32(records + width * number, 0) != fields.NO_PARENT
     for i in range(min(n, AHEAD)):
         prefetch(table + 8 * get32(records + width * load(live, i), 1))
-    target = load(page, s.TARGET)
+    target = load(page, round_fields.TARGET)
     for i in range(n):
         if i + AHEAD < n:
             prefetch(table + 8 * get32(records + width * load(live, i + AHEAD), 1))
@@ -253,67 +262,72 @@ def commit_page(p, r, first):
         number = load(live, i)
         record = records + width * number
         slot = table + 8 * get32(record, 1)
-        if get32(slot, 0) != s.FIRST_RECORD + number:
-            slot = find_record(p, record, number)
+        if get32(slot, 0) != round_fields.FIRST_RECORD + number:
+            slot = find_record(search, record, number)
         if state < quota:
             put32(slot, 0, state + 1)
             copy(record + 8, arena + 8 * words * state, words)
             put32(parents, state, get32(record, 0))
         else:  # a vacant slot would hide those behind it, but any other state does no harm
             put32(slot, 0, 1)
-    if p[f.WANT] and not load(p[f.HALT], 0):
-        evaluate(p, target, min(target + n, quota))
+    if search[fields.WANT] and not load(search[fields.HALT], 0):
+        evaluate(search, target, min(target + n, quota))
 
 
 @kernel("int64(int64[::1], int64)")
-def commit_chunks(p, r):
+def commit_chunks(search, shared):
     """Stores the staged rows, also after a halt. A chunk is a range of ORDER."""
-    copy_store_fields(p, r)
-    bounds = load(r, s.BOUNDS)
+    copy_store_fields(search, shared)
+    bounds = load(shared, round_fields.BOUNDS)
     while True:
-        chunk = fetch_add(r, s.NEXT_CHUNK, 1)
-        if chunk >= load(r, s.CHUNKS):
-            return f.RUNNING
+        chunk = fetch_add(shared, round_fields.NEXT_CHUNK, 1)
+        if chunk >= load(shared, round_fields.CHUNKS):
+            return fields.RUNNING
         for position in range(load(bounds, chunk), load(bounds, chunk + 1)):
-            commit_page(p, r, load(load(r, s.ORDER), position) << load(r, s.PAGE_BITS))
+            commit_page(
+                search,
+                shared,
+                load(load(shared, round_fields.ORDER), position)
+                << load(shared, round_fields.PAGE_BITS),
+            )
 
 
 @kernel("int64(int64[::1], int64, int64, int64, int64, int64)")
-def append(p, r, rows, parents, first, last):
+def append(search, shared, rows, parents, first, last):
     """Stores the rows first..last-1 of an array of distinct new states that follow COUNT."""
-    copy_store_fields(p, r)
-    words = p[f.WORDS]
-    for start in range(first, last, p[f.BATCH_ROWS]):
-        n = min(p[f.BATCH_ROWS], last - start)
-        state = p[f.COUNT] + start
-        hash_all(p, rows + 8 * words * start, n, words, p[f.COMPARED])
-        copy(rows + 8 * words * start, p[f.ARENA] + 8 * words * state, n * words)
+    copy_store_fields(search, shared)
+    words = search[fields.WORDS]
+    for start in range(first, last, search[fields.BATCH_ROWS]):
+        n = min(search[fields.BATCH_ROWS], last - start)
+        state = search[fields.COUNT] + start
+        hash_all(search, rows + 8 * words * start, n, words, search[fields.COMPARED])
+        copy(rows + 8 * words * start, search[fields.ARENA] + 8 * words * state, n * words)
         for j in range(n):
-            put32(p[f.PARENTS], state + j, get32(parents, start + j))
-            hashed = get(p[f.HASHES], j)
+            put32(search[fields.PARENTS], state + j, get32(parents, start + j))
+            hashed = get(search[fields.HASHES], j)
             entry = np.int64(hashed) & TAG | state + j + 1
-            slot = p[f.TABLE] + home_group(hashed, p[f.BITS])
+            slot = search[fields.TABLE] + home_group(hashed, search[fields.BITS])
             while acquire(slot, 0) or compare_and_swap(slot, 0, 0, entry):
-                slot = next_slot(p, slot)
-            update_max_probe(p, slot, entry)
-    return f.RUNNING
+                slot = next_slot(search, slot)
+            update_max_probe(search, slot, entry)
+    return fields.RUNNING
 
 
-@njit(**INLINED)
+@inlined
 def move_count(source, target, index):
     store(target, index, load(target, index) + load(source, index))
     store(source, index, 0)
 
 
 @kernel("int64(int64[::1], int64[::1])")
-def collect_counters(first, p):
+def collect_counters(first, search):
     """Moves the counters of a thread to the first one."""
-    for field in (f.TRANSITIONS, f.COMPRESSED_READS):
-        first[field] += p[field]
-        p[field] = 0
-    first[f.MAX_PROBE] = max(first[f.MAX_PROBE], p[f.MAX_PROBE])
-    p[f.MAX_PROBE] = 0
-    move_count(p[f.EVENT], first[f.EVENT], CUT)
-    for action in range(p[f.ACTIONS]):
-        move_count(p[f.STATS], first[f.STATS], action)
+    for field in (fields.TRANSITIONS, fields.COMPRESSED_READS):
+        first[field] += search[field]
+        search[field] = 0
+    first[fields.MAX_PROBE] = max(first[fields.MAX_PROBE], search[fields.MAX_PROBE])
+    search[fields.MAX_PROBE] = 0
+    move_count(search[fields.EVENT], first[fields.EVENT], CUT)
+    for action in range(search[fields.ACTIONS]):
+        move_count(search[fields.STATS], first[fields.STATS], action)
     return 0

@@ -4,68 +4,66 @@ In Python, each thread would take the GIL before and after its call, one at a ti
 threads that takes as long as a round of the search.
 """
 
-from numba import njit
-
 from ..instructions import call_at, fetch_add, load, store
 from ..kernel_code import kernel
-from ..table import CALLED
-from . import pool_fields as d
+from ..table import called
+from . import pool_fields as fields
 
 BLOCKING = 1
 
 
-@njit(**CALLED)
-def run_share(b, thread):
+@called
+def run_share(pool, thread):
     """A function ignores the arguments beyond its own."""
-    for task in range(thread, load(b, d.COUNT), load(b, d.THREADS)):
-        t = load(b, d.TASKS) + 8 * d.TASK_WORDS * task
+    for task in range(thread, load(pool, fields.COUNT), load(pool, fields.THREADS)):
+        t = load(pool, fields.TASKS) + 8 * fields.TASK_WORDS * task
         first = load(t, 0), load(t, 1), load(t, 2), load(t, 3), load(t, 4), load(t, 5)
         last = load(t, 6), load(t, 7), load(t, 8), load(t, 9), load(t, 10), load(t, 11)
-        store(t, 0, call_at(load(b, d.FUNCTION), *first, *last))
+        store(t, 0, call_at(load(pool, fields.FUNCTION), *first, *last))
 
 
-@njit(**CALLED)
-def wake_others(b):
-    store(b, d.RUNNING, load(b, d.THREADS) - 1)
-    store(b, d.IS_STARTED, load(b, d.THREADS) > 1)
-    for thread in range(1, load(b, d.THREADS)):
-        call_at(load(b, d.RELEASE), load(b, d.LOCKS + thread))
+@called
+def wake_others(pool):
+    store(pool, fields.RUNNING, load(pool, fields.THREADS) - 1)
+    store(pool, fields.IS_STARTED, load(pool, fields.THREADS) > 1)
+    for thread in range(1, load(pool, fields.THREADS)):
+        call_at(load(pool, fields.RELEASE), load(pool, fields.LOCKS + thread))
 
 
-@njit(**CALLED)
-def wait_for_others(b):
-    if load(b, d.IS_STARTED):
-        call_at(load(b, d.ACQUIRE), load(b, d.LOCKS), BLOCKING)
-        store(b, d.IS_STARTED, 0)
+@called
+def wait_for_others(pool):
+    if load(pool, fields.IS_STARTED):
+        call_at(load(pool, fields.ACQUIRE), load(pool, fields.LOCKS), BLOCKING)
+        store(pool, fields.IS_STARTED, 0)
 
 
 @kernel("int64(int64, int64)")
-def serve(b, thread):
+def serve(pool, thread):
     """The life of each thread but the first."""
     while True:
-        call_at(load(b, d.ACQUIRE), load(b, d.LOCKS + thread), BLOCKING)
-        if load(b, d.FUNCTION) == 0:
+        call_at(load(pool, fields.ACQUIRE), load(pool, fields.LOCKS + thread), BLOCKING)
+        if load(pool, fields.FUNCTION) == 0:
             return 0
-        run_share(b, thread)
-        if fetch_add(b, d.RUNNING, -1) == 1:
-            call_at(load(b, d.RELEASE), load(b, d.LOCKS))
+        run_share(pool, thread)
+        if fetch_add(pool, fields.RUNNING, -1) == 1:
+            call_at(load(pool, fields.RELEASE), load(pool, fields.LOCKS))
 
 
 @kernel("int64(int64)")
-def run(b):
-    wake_others(b)
-    run_share(b, 0)
-    wait_for_others(b)
+def run(pool):
+    wake_others(pool)
+    run_share(pool, 0)
+    wait_for_others(pool)
     return 0
 
 
 @kernel("int64(int64)")
-def start(b):
-    wake_others(b)
+def start(pool):
+    wake_others(pool)
     return 0
 
 
 @kernel("int64(int64)")
-def wait(b):
-    wait_for_others(b)
+def wait(pool):
+    wait_for_others(pool)
     return 0

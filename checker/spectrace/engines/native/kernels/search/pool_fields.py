@@ -1,4 +1,4 @@
-"""The words that the threads of a pool share (pool.py); `b` there is their address."""
+"""The words that the threads of a pool share (pool.py), at the address `pool`."""
 
 from itertools import count
 

@@ -1,4 +1,4 @@
-"""The words that the threads of parallel.py share during a round; `r` there is their address."""
+"""The words that the threads of parallel.py share during a round, at the address `shared`."""
 
 from itertools import count
 

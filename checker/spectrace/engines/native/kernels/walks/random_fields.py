@@ -1,6 +1,6 @@
 """Constants that the kernel in random_steps.py shares with its callers.
 
-The first ones are the indices of the fields of its array `q`.
+The first ones are the indices of the fields of its array `walker`.
 """
 
 from itertools import count

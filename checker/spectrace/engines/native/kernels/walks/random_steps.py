@@ -6,54 +6,53 @@ only on the seed and n.
 """
 
 import numpy as np
-from numba import njit
 
 from ..event_fields import CUT, ERROR_SITE, NO_DEADLOCK, VIOLATED
 from ..instructions import call_at, get, load, lowest_bit, put, store
 from ..kernel_code import kernel
-from ..table import CALLED, HALF, INLINED, LOW, copy, mix_bits
+from ..table import HALF, LOW, called, copy, inlined, mix_bits
 from ..table import SEED as GOLDEN
-from . import random_fields as f
+from . import random_fields as fields
 
 
-@njit(**INLINED)
+@inlined
 def random_below(bits, n):
     """A number from 0 to n - 1, from 32 random bits."""
     return np.int64((bits * np.uint64(n)) >> HALF)
 
 
-@njit(**CALLED)
-def record_reached(q, hits):
+@called
+def record_reached(walker, hits):
     """Records predicates that this walk has reached, and in how few steps."""
-    q[f.UNREACHED] &= ~hits
+    walker[fields.UNREACHED] &= ~hits
     while hits:
         k = lowest_bit(hits)
         hits &= hits - 1
-        if load(q[f.LEAST_STEPS], k) > q[f.AT]:
-            store(q[f.LEAST_STEPS], k, q[f.AT])
+        if load(walker[fields.LEAST_STEPS], k) > walker[fields.AT]:
+            store(walker[fields.LEAST_STEPS], k, walker[fields.AT])
     worst = np.int64(0)
-    rest = q[f.WATCH]
+    rest = walker[fields.WATCH]
     while rest:
         k = lowest_bit(rest)
         rest &= rest - 1
-        if load(q[f.LEAST_STEPS], k) > worst:
-            worst = load(q[f.LEAST_STEPS], k)
-    q[f.MAX_LEAST] = worst
+        if load(walker[fields.LEAST_STEPS], k) > worst:
+            worst = load(walker[fields.LEAST_STEPS], k)
+    walker[fields.MAX_LEAST] = worst
 
 
-@njit(**INLINED)
-def choose(q):
+@inlined
+def choose(walker):
     """Chooses a random successor, counts its step, and returns its index.
 
     Returns -1 if there is none, or if all have the weight 0.
 
     No branch depends on which actions are enabled: in a random walk it would be mispredicted.
     """
-    actions = q[f.ACTIONS]
-    stats = q[f.STATS]
-    weights = q[f.WEIGHTS]
-    sums = q[f.SUMS]
-    stats_union = q[f.STATS_UNION]
+    actions = walker[fields.ACTIONS]
+    stats = walker[fields.STATS]
+    weights = walker[fields.WEIGHTS]
+    sums = walker[fields.SUMS]
+    stats_union = walker[fields.STATS_UNION]
     # the sum of the weights in the upper half, of the successors in the lower one
     total = np.uint64(0)
     for i in range(actions):
@@ -63,76 +62,92 @@ def choose(q):
         total += steps | (get(weights, i) & ((np.uint64(0) - steps) >> HALF)) << HALF
     if total >> HALF == 0:
         return np.int64(-1)
-    drawn = mix_bits(np.uint64(q[f.RANDOM]) + GOLDEN)
-    q[f.RANDOM] = np.int64(drawn)
+    drawn = mix_bits(np.uint64(walker[fields.RANDOM]) + GOLDEN)
+    walker[fields.RANDOM] = np.int64(drawn)
     point = np.uint64(random_below(drawn >> HALF, total >> HALF)) << HALF | LOW
     action = np.int64(-1)
     for i in range(actions):
         action += np.int64(get(sums, i) <= point)
-    store(q[f.TAKEN], action, load(q[f.TAKEN], action) + 1)
+    store(walker[fields.TAKEN], action, load(walker[fields.TAKEN], action) + 1)
     return np.int64(get(sums, action) & LOW) + random_below(drawn & LOW, get(stats, action) & LOW)
 
 
 @kernel("int64(int64[::1], int64)")
-def run_walks(q, last):
+def run_walks(walker, last):
     """Continues the current walk, and runs the following ones before number `last`.
 
     Returns a status.
     """
-    words = q[f.WORDS]
-    row = q[f.ROW]
-    out = q[f.OUT]
-    event = q[f.EVENT]
-    stats = q[f.STATS]
+    words = walker[fields.WORDS]
+    row = walker[fields.ROW]
+    out = walker[fields.OUT]
+    event = walker[fields.EVENT]
+    stats = walker[fields.STATS]
     while True:
-        if load(q[f.HALT], 0):
-            return f.HALTED
-        if q[f.AT] < 0:
-            if q[f.WALK] == last:
-                return f.DONE
-            drawn = mix_bits(np.uint64(q[f.SEED]) + np.uint64(q[f.WALK] + 1) * GOLDEN)
-            copy(q[f.INITIAL] + 8 * words * random_below(drawn >> HALF, q[f.INITIALS]), row, words)
-            q[f.RANDOM] = np.int64(drawn)
-            q[f.AT] = 0
-        if q[f.RECORD]:
-            copy(row, q[f.RECORD] + 8 * words * q[f.AT], words)
-        if q[f.AT]:  # the wanted predicates were false in the previous state
-            wanted = q[f.STOP] | q[f.UNREACHED] if q[f.AT] < q[f.MAX_LEAST] else q[f.STOP]
-            hits = call_at(q[f.TOUCHED], row, q[f.BEFORE]) & wanted
-            hits = call_at(q[f.CHECK], row, q[f.BEFORE], hits) if hits else hits
+        if load(walker[fields.HALT], 0):
+            return fields.HALTED
+        if walker[fields.AT] < 0:
+            if walker[fields.WALK] == last:
+                return fields.DONE
+            drawn = mix_bits(
+                np.uint64(walker[fields.SEED]) + np.uint64(walker[fields.WALK] + 1) * GOLDEN
+            )
+            copy(
+                walker[fields.INITIAL]
+                + 8 * words * random_below(drawn >> HALF, walker[fields.INITIALS]),
+                row,
+                words,
+            )
+            walker[fields.RANDOM] = np.int64(drawn)
+            walker[fields.AT] = 0
+        if walker[fields.RECORD]:
+            copy(row, walker[fields.RECORD] + 8 * words * walker[fields.AT], words)
+        if walker[fields.AT]:  # the wanted predicates were false in the previous state
+            wanted = (
+                walker[fields.STOP] | walker[fields.UNREACHED]
+                if walker[fields.AT] < walker[fields.MAX_LEAST]
+                else walker[fields.STOP]
+            )
+            hits = call_at(walker[fields.TOUCHED], row, walker[fields.BEFORE]) & wanted
+            hits = call_at(walker[fields.CHECK], row, walker[fields.BEFORE], hits) if hits else hits
         else:
-            q[f.UNREACHED] = q[f.WATCH]
-            hits = call_at(q[f.CHECK], row, 0, q[f.STOP] | q[f.WATCH])
-        if hits & q[f.WATCH]:
-            record_reached(q, hits & q[f.WATCH])
-        if hits & q[f.STOP]:
-            q[f.WHICH] = lowest_bit(hits & q[f.STOP])
-            return f.PREDICATE
-        if q[f.AT] == q[f.DEPTH]:
-            q[f.AT] = -1
-            q[f.WALK] += 1
+            walker[fields.UNREACHED] = walker[fields.WATCH]
+            hits = call_at(walker[fields.CHECK], row, 0, walker[fields.STOP] | walker[fields.WATCH])
+        if hits & walker[fields.WATCH]:
+            record_reached(walker, hits & walker[fields.WATCH])
+        if hits & walker[fields.STOP]:
+            walker[fields.WHICH] = lowest_bit(hits & walker[fields.STOP])
+            return fields.PREDICATE
+        if walker[fields.AT] == walker[fields.DEPTH]:
+            walker[fields.AT] = -1
+            walker[fields.WALK] += 1
             continue
         store(event, CUT, 0)  # the other words are still 0, or are always written
-        n = call_at(q[f.EXPAND], row, out, q[f.CAP], stats, event)
-        if n > q[f.CAP]:
-            q[f.NEED] = n
-            return f.BUFFER_FULL
+        n = call_at(walker[fields.EXPAND], row, out, walker[fields.CAP], stats, event)
+        if n > walker[fields.CAP]:
+            walker[fields.NEED] = n
+            return fields.BUFFER_FULL
         if load(event, ERROR_SITE):
-            q[f.WHICH] = load(event, ERROR_SITE) - 1
-            return f.FAULT
+            walker[fields.WHICH] = load(event, ERROR_SITE) - 1
+            return fields.FAULT
         if load(event, VIOLATED):
-            q[f.WHICH] = lowest_bit(load(event, VIOLATED))
-            return f.STEP
-        if n == 0 and load(event, CUT) == 0 and load(event, NO_DEADLOCK) == 0 and q[f.DEADLOCK]:
-            return f.DEADLOCKED
-        chosen = choose(q)
+            walker[fields.WHICH] = lowest_bit(load(event, VIOLATED))
+            return fields.STEP
+        if (
+            n == 0
+            and load(event, CUT) == 0
+            and load(event, NO_DEADLOCK) == 0
+            and walker[fields.DEADLOCK]
+        ):
+            return fields.DEADLOCKED
+        chosen = choose(walker)
         if chosen < 0:
-            q[f.AT] = -1
-            q[f.WALK] += 1
+            walker[fields.AT] = -1
+            walker[fields.WALK] += 1
             continue
-        copy(row, q[f.BEFORE], words)
+        copy(row, walker[fields.BEFORE], words)
         copy(out + 8 * words * chosen, row, words)
-        q[f.AT] += 1
-        q[f.STEPS] += 1
-        if q[f.AT] > q[f.LONGEST]:
-            q[f.LONGEST] = q[f.AT]
+        walker[fields.AT] += 1
+        walker[fields.STEPS] += 1
+        if walker[fields.AT] > walker[fields.LONGEST]:
+            walker[fields.LONGEST] = walker[fields.AT]

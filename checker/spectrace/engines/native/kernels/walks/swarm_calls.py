@@ -1,66 +1,67 @@
 """What the kernels of swarm walks have in common: random numbers, and calls of the spec."""
 
 import numpy as np
-from numba import njit
 
 from ..instructions import call_at, load, store
-from ..table import HALF, INLINED, SEED, mix_bits
-from . import swarm_fields as f
+from ..table import HALF, SEED, inlined, mix_bits
+from . import swarm_fields as fields
 
 
-@njit(**INLINED)
+@inlined
 def mix(word):
     """`mix_bits` for signed words, without its fixed point at 0."""
     return np.int64(mix_bits(np.uint64(word) + SEED))
 
 
-@njit(**INLINED)
-def draw(q, generator):
+@inlined
+def draw(walker, generator):
     """The next 64 bits of the random generator in this field."""
-    q[generator] += np.int64(SEED)
-    return mix(q[generator])
+    walker[generator] += np.int64(SEED)
+    return mix(walker[generator])
 
 
-@njit(**INLINED)
-def draw_below(q, generator, n):
+@inlined
+def draw_below(walker, generator, n):
     """A number from 0 to n - 1, for n below 2**32."""
-    return np.int64(((np.uint64(draw(q, generator)) >> HALF) * np.uint64(n)) >> HALF)
+    return np.int64(((np.uint64(draw(walker, generator)) >> HALF) * np.uint64(n)) >> HALF)
 
 
-@njit(**INLINED)
-def expand(q, row):
-    status = call_at(q[f.EXPAND], np.int64(q.ctypes.data), len(q), row)
-    return f.HALTED if load(q[f.HALT], 0) else status
+@inlined
+def expand(walker, row):
+    status = call_at(walker[fields.EXPAND], np.int64(walker.ctypes.data), len(walker), row)
+    return fields.HALTED if load(walker[fields.HALT], 0) else status
 
 
-@njit(**INLINED)
-def judge(q, row, before):
+@inlined
+def judge(walker, row, before):
     """`before` is 0, or a predecessor that has been judged."""
-    status = call_at(q[f.JUDGE], np.int64(q.ctypes.data), len(q), row, before)
-    return f.HALTED if load(q[f.HALT], 0) else status
+    status = call_at(walker[fields.JUDGE], np.int64(walker.ctypes.data), len(walker), row, before)
+    return fields.HALTED if load(walker[fields.HALT], 0) else status
 
 
-@njit(**INLINED)
-def describe(q, row, features):
-    return call_at(q[f.DESCRIBE], np.int64(q.ctypes.data), len(q), row, features)
+@inlined
+def describe(walker, row, features):
+    return call_at(
+        walker[fields.DESCRIBE], np.int64(walker.ctypes.data), len(walker), row, features
+    )
 
 
-@njit(**INLINED)
-def compare(q, row, other):
-    return call_at(q[f.COMPARE], np.int64(q.ctypes.data), len(q), row, other)
+@inlined
+def compare(walker, row, other):
+    return call_at(walker[fields.COMPARE], np.int64(walker.ctypes.data), len(walker), row, other)
 
 
-@njit(**INLINED)
-def add_fact(q, n, place, hashed):
+@inlined
+def add_fact(walker, n, place, hashed):
     """Appends a fact to the n that there are, and returns their new number."""
-    if n == f.MAX_FACTS:
+    if n == fields.MAX_FACTS:
         return n
-    store(q[f.FACTS], 2 * n, place)
-    store(q[f.FACTS], 2 * n + 1, hashed)
+    store(walker[fields.FACTS], 2 * n, place)
+    store(walker[fields.FACTS], 2 * n + 1, hashed)
     return n + 1
 
 
-@njit(**INLINED)
-def find_successor(q, position):
+@inlined
+def find_successor(walker, position):
     """The row at this position among the successors, which are sorted by action."""
-    return q[f.OUT] + 8 * q[f.WORDS] * load(q[f.ORDER], position)
+    return walker[fields.OUT] + 8 * walker[fields.WORDS] * load(walker[fields.ORDER], position)

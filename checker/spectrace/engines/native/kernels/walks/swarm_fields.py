@@ -1,6 +1,6 @@
 """Constants that the kernels of swarm walks share with their callers (../../swarm/).
 
-The first ones are the indices of the fields of the array `q`, which describes one thread.
+The first ones are the indices of the fields of the array `walker`, which describes one thread.
 """
 
 from itertools import count
@@ -8,10 +8,10 @@ from itertools import count
 _index = count()
 
 # The spec, as the addresses of four kernels for its kind of rows (swarm_bits.py, swarm_ids.py).
-EXPAND = next(_index)  # (q, row): lists the steps that change a state; returns a status
-JUDGE = next(_index)  # (q, row, before): evaluates properties, sets HASH; returns a status
-DESCRIBE = next(_index)  # (q, row, features): lists facts about a state; returns their number
-COMPARE = next(_index)  # (q, row, other): the groups in which they differ; sets CHANGED
+EXPAND = next(_index)  # (walker, row): lists the steps that change a state; returns a status
+JUDGE = next(_index)  # (walker, row, before): evaluates properties, sets HASH; returns a status
+DESCRIBE = next(_index)  # (walker, row, features): lists facts about a state; returns their number
+COMPARE = next(_index)  # (walker, row, other): the groups in which they differ; sets CHANGED
 WORDS = next(_index)  # the words of a row
 ACTIONS = next(_index)  # the number of actions
 DEADLOCK = next(_index)  # whether a deadlock is a failure

@@ -7,133 +7,140 @@ A trial that fails in no more steps becomes the counterexample.
 """
 
 import numpy as np
-from numba import njit
 
 from ..instructions import count_bits, load, store
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED, copy, differ
-from . import swarm_fields as f
+from ..table import called, copy, differ, inlined
+from . import swarm_fields as fields
 from .swarm_calls import describe, draw_below, expand, find_successor, judge
 
 ANY_STEP = -1  # in a plan: a random step
 OTHER_GROUP = 1 << 10  # the distance if only one of two steps changes a group
 # The distances from which a trial imitates no step: mostly, the process must be the same.
-TOLERANCES = (1, *[OTHER_GROUP] * 6, f.NEVER)
+TOLERANCES = (1, *[OTHER_GROUP] * 6, fields.NEVER)
 NOISE = 3  # the random part of a distance is below this
 WINDOW = 8  # a trial lets fewer steps than this wait until they can be imitated
 
 
-@njit(**INLINED)
-def find_record(q, path, index):
+@inlined
+def find_record(walker, path, index):
     """Record 0 has the initial state."""
-    return q[path] + 8 * index * (f.RECORD_ROW + q[f.WORDS])
+    return walker[path] + 8 * index * (fields.RECORD_ROW + walker[fields.WORDS])
 
 
-@njit(**INLINED)
-def find_row(q, path, index):
-    return find_record(q, path, index) + 8 * f.RECORD_ROW
+@inlined
+def find_row(walker, path, index):
+    return find_record(walker, path, index) + 8 * fields.RECORD_ROW
 
 
-@njit(**CALLED)
-def sketch(q, row, words):
+@called
+def sketch(walker, row, words):
     """Writes a word for each group, in which each fact flips two bits.
 
     So the words of two states differ by the facts that only one of them has.
     """
-    for group in range(q[f.GROUPS]):
+    for group in range(walker[fields.GROUPS]):
         store(words, group, 0)
-    for index in range(describe(q, row, (1 << q[f.FEATURES]) - 1)):
-        group = load(q[f.FACTS], 2 * index) & (1 << f.GROUP_BITS) - 1
-        hashed = load(q[f.FACTS], 2 * index + 1)
+    for index in range(describe(walker, row, (1 << walker[fields.FEATURES]) - 1)):
+        group = load(walker[fields.FACTS], 2 * index) & (1 << fields.GROUP_BITS) - 1
+        hashed = load(walker[fields.FACTS], 2 * index + 1)
         store(words, group, load(words, group) ^ 1 << (hashed & 31) ^ 1 << (32 | hashed >> 5 & 31))
 
 
-@njit(**INLINED)
-def sketch_changes(q, row, changes):
+@inlined
+def sketch_changes(walker, row, changes):
     """What distinguishes a row from the state that the first of SKETCHES describes."""
-    sketch(q, row, changes)
-    for group in range(q[f.GROUPS]):
-        store(changes, group, load(changes, group) ^ load(q[f.SKETCHES], group))
+    sketch(walker, row, changes)
+    for group in range(walker[fields.GROUPS]):
+        store(changes, group, load(changes, group) ^ load(walker[fields.SKETCHES], group))
 
 
-@njit(**INLINED)
-def measure_distance(q, changes, others):
+@inlined
+def measure_distance(walker, changes, others):
     distance = 0
-    for group in range(q[f.GROUPS]):
+    for group in range(walker[fields.GROUPS]):
         distance += count_bits(load(changes, group) ^ load(others, group))
-        if group != f.COMMON and (load(changes, group) == 0) != (load(others, group) == 0):
+        if group != fields.COMMON and (load(changes, group) == 0) != (load(others, group) == 0):
             distance += OTHER_GROUP
     return distance
 
 
-@njit(**INLINED)
-def find_first(q, action):
+@inlined
+def find_first(walker, action):
     """The position of an action's first successor."""
     position = 0
     for earlier in range(action):
-        position += load(q[f.COUNTS], earlier)
+        position += load(walker[fields.COUNTS], earlier)
     return position
 
 
-@njit(**CALLED)
-def imitate(q, model, record, tolerance):
+@called
+def imitate(walker, model, record, tolerance):
     """Writes the record of the step that is nearest to a model, unless it is beyond a tolerance."""
-    action = load(model, f.RECORD_ACTION)
-    first = find_first(q, action)
-    changes = q[f.SKETCHES] + 8 * f.MAX_GROUPS
+    action = load(model, fields.RECORD_ACTION)
+    first = find_first(walker, action)
+    changes = walker[fields.SKETCHES] + 8 * fields.MAX_GROUPS
     least = tolerance
-    for position in range(first, first + load(q[f.COUNTS], action)):
-        sketch_changes(q, find_successor(q, position), changes)
-        distance = measure_distance(q, changes, model + 8 * f.RECORD_CHANGES)
+    for position in range(first, first + load(walker[fields.COUNTS], action)):
+        sketch_changes(walker, find_successor(walker, position), changes)
+        distance = measure_distance(walker, changes, model + 8 * fields.RECORD_CHANGES)
         if distance:
-            distance += draw_below(q, f.RANDOM, NOISE)
+            distance += draw_below(walker, fields.RANDOM, NOISE)
         if distance < least:
             least = distance
-            store(record, f.RECORD_ACTION, action)
-            copy(changes, record + 8 * f.RECORD_CHANGES, q[f.GROUPS])
-            copy(find_successor(q, position), record + 8 * f.RECORD_ROW, q[f.WORDS])
+            store(record, fields.RECORD_ACTION, action)
+            copy(changes, record + 8 * fields.RECORD_CHANGES, walker[fields.GROUPS])
+            copy(
+                find_successor(walker, position),
+                record + 8 * fields.RECORD_ROW,
+                walker[fields.WORDS],
+            )
         if distance == 0:
             break
     return least < tolerance
 
 
-@njit(**CALLED)
-def record_step(q, position, record):
+@called
+def record_step(walker, position, record):
     """Writes the record of the successor at a position."""
     action = 0
-    while position >= find_first(q, action + 1):
+    while position >= find_first(walker, action + 1):
         action += 1
-    store(record, f.RECORD_ACTION, action)
-    sketch_changes(q, find_successor(q, position), record + 8 * f.RECORD_CHANGES)
-    copy(find_successor(q, position), record + 8 * f.RECORD_ROW, q[f.WORDS])
+    store(record, fields.RECORD_ACTION, action)
+    sketch_changes(walker, find_successor(walker, position), record + 8 * fields.RECORD_CHANGES)
+    copy(find_successor(walker, position), record + 8 * fields.RECORD_ROW, walker[fields.WORDS])
 
 
 @kernel("int64(int64[::1])")
-def label_path(q):
+def label_path(walker):
     """Completes the records of a path that has only its rows. Returns a status."""
-    for index in range(q[f.LENGTH]):
-        status = expand(q, find_row(q, f.PATH, index))
-        if status != f.FINE:
+    for index in range(walker[fields.LENGTH]):
+        status = expand(walker, find_row(walker, fields.PATH, index))
+        if status != fields.FINE:
             return status
-        sketch(q, find_row(q, f.PATH, index), q[f.SKETCHES])
-        for position in range(find_first(q, q[f.ACTIONS])):
-            if not differ(find_successor(q, position), find_row(q, f.PATH, index + 1), q[f.WORDS]):
-                record_step(q, position, find_record(q, f.PATH, index + 1))
+        sketch(walker, find_row(walker, fields.PATH, index), walker[fields.SKETCHES])
+        for position in range(find_first(walker, walker[fields.ACTIONS])):
+            if not differ(
+                find_successor(walker, position),
+                find_row(walker, fields.PATH, index + 1),
+                walker[fields.WORDS],
+            ):
+                record_step(walker, position, find_record(walker, fields.PATH, index + 1))
                 break
-    return f.FINE
+    return fields.FINE
 
 
 # plans: the indices of the records to imitate
 
 
-@njit(**INLINED)
+@inlined
 def remove(plan, size, first, count):
     for index in range(first, size - count):
         store(plan, index, load(plan, index + count))
     return size - count
 
 
-@njit(**INLINED)
+@inlined
 def insert(plan, size, position, entry):
     for index in range(size, position, -1):
         store(plan, index, load(plan, index - 1))
@@ -141,39 +148,39 @@ def insert(plan, size, position, entry):
     return size + 1
 
 
-@njit(**INLINED)
-def find_process(q, index):
+@inlined
+def find_process(walker, index):
     """The first group of a process that a step of the path changes, or else COMMON."""
-    for group in range(1, q[f.GROUPS]):
-        if load(find_record(q, f.PATH, index), f.RECORD_CHANGES + group):
+    for group in range(1, walker[fields.GROUPS]):
+        if load(find_record(walker, fields.PATH, index), fields.RECORD_CHANGES + group):
             return group
-    return f.COMMON
+    return fields.COMMON
 
 
-@njit(**INLINED)
-def draw_length(q, most):
+@inlined
+def draw_length(walker, most):
     """A number from 1 to `most`. Small ones are more likely."""
     for _ in range(3):
-        most = 1 + draw_below(q, f.RANDOM, most)
+        most = 1 + draw_below(walker, fields.RANDOM, most)
     return most
 
 
-@njit(**CALLED)
-def mutate(q, size):
+@called
+def mutate(walker, size):
     """Changes the plan at random. Returns its new size."""
-    plan = q[f.PLAN]
-    position = draw_below(q, f.RANDOM, size)
+    plan = walker[fields.PLAN]
+    position = draw_below(walker, fields.RANDOM, size)
     entry = load(plan, position)
-    kind = draw_below(q, f.RANDOM, 8)
+    kind = draw_below(walker, fields.RANDOM, 8)
     if kind < 2 or entry == ANY_STEP:
         return remove(plan, size, position, 1)
     if kind == 2:
-        return remove(plan, size, position, draw_length(q, size - position))
+        return remove(plan, size, position, draw_length(walker, size - position))
     if kind == 3:  # drop consecutive steps of one process
-        count = draw_length(q, size - position)
+        count = draw_length(walker, size - position)
         while count and position < size:
             other = load(plan, position)
-            if other != ANY_STEP and find_process(q, other) == find_process(q, entry):
+            if other != ANY_STEP and find_process(walker, other) == find_process(walker, entry):
                 size = remove(plan, size, position, 1)
                 count -= 1
             else:
@@ -182,92 +189,102 @@ def mutate(q, size):
     size = remove(plan, size, position, 1)
     if kind == 4:
         return insert(plan, size, position, ANY_STEP)
-    target = draw_below(q, f.RANDOM, size + 1)
+    target = draw_below(walker, fields.RANDOM, size + 1)
     return insert(plan, size, target, ANY_STEP if kind == 5 else entry)
 
 
-@njit(**INLINED)
-def take_planned_step(q, record, first, size, tolerance):
+@inlined
+def take_planned_step(walker, record, first, size, tolerance):
     """Records the first step of the plan that can be imitated. Returns its position, or -1."""
-    successors = find_first(q, q[f.ACTIONS])
+    successors = find_first(walker, walker[fields.ACTIONS])
     for position in range(first, size if successors else first):
-        entry = load(q[f.PLAN], position)
+        entry = load(walker[fields.PLAN], position)
         if entry == ANY_STEP:
-            record_step(q, draw_below(q, f.RANDOM, successors), record)
+            record_step(walker, draw_below(walker, fields.RANDOM, successors), record)
             return position
-        if imitate(q, find_record(q, f.PATH, entry), record, tolerance):
+        if imitate(walker, find_record(walker, fields.PATH, entry), record, tolerance):
             return position
     return -1
 
 
-@njit(**CALLED)
-def follow_plan(q, at, size):
+@called
+def follow_plan(walker, at, size):
     """Extends the trial, which has `at` steps, by the plan from there on, until a state fails.
 
     Returns the status and the steps.
     """
-    tolerance = TOLERANCES[draw_below(q, f.RANDOM, len(TOLERANCES))]
-    window = draw_below(q, f.RANDOM, WINDOW)
+    tolerance = TOLERANCES[draw_below(walker, fields.RANDOM, len(TOLERANCES))]
+    window = draw_below(walker, fields.RANDOM, WINDOW)
     first = at
     before = np.int64(0)
     while True:
-        row = find_row(q, f.TRIAL, at)
-        status = judge(q, row, before)
-        if status == f.FINE:
-            status = expand(q, row)
-        q[f.STEPS] += 1
-        if status != f.FINE or at == q[f.LENGTH]:
+        row = find_row(walker, fields.TRIAL, at)
+        status = judge(walker, row, before)
+        if status == fields.FINE:
+            status = expand(walker, row)
+        walker[fields.STEPS] += 1
+        if status != fields.FINE or at == walker[fields.LENGTH]:
             return status, at
-        sketch(q, row, q[f.SKETCHES])
-        record = find_record(q, f.TRIAL, at + 1)
-        position = take_planned_step(q, record, first, size, tolerance)
+        sketch(walker, row, walker[fields.SKETCHES])
+        record = find_record(walker, fields.TRIAL, at + 1)
+        position = take_planned_step(walker, record, first, size, tolerance)
         if position < 0:
-            return f.FINE, at
-        size = remove(q[f.PLAN], size, position, 1)
+            return fields.FINE, at
+        size = remove(walker[fields.PLAN], size, position, 1)
         first = max(first, position - window)  # the steps before it are given up
         before = row
         at += 1
 
 
-@njit(**INLINED)
-def try_change(q):
+@inlined
+def try_change(walker):
     """Runs one trial, and keeps it if it fails too. Returns its status."""
-    size = q[f.LENGTH]
+    size = walker[fields.LENGTH]
     for index in range(size):
-        store(q[f.PLAN], index, index + 1)
-    size = mutate(q, size)
-    while size and draw_below(q, f.RANDOM, 3) == 0:
-        size = mutate(q, size)
+        store(walker[fields.PLAN], index, index + 1)
+    size = mutate(walker, size)
+    while size and draw_below(walker, fields.RANDOM, 3) == 0:
+        size = mutate(walker, size)
     kept = 0
-    while kept < size and load(q[f.PLAN], kept) == kept + 1:
+    while kept < size and load(walker[fields.PLAN], kept) == kept + 1:
         kept += 1
-    start = find_row(q, f.PATH, kept)
-    if q[f.INITIALS] > 1 and draw_below(q, f.RANDOM, 8) == 0:
+    start = find_row(walker, fields.PATH, kept)
+    if walker[fields.INITIALS] > 1 and draw_below(walker, fields.RANDOM, 8) == 0:
         kept = 0
-        start = q[f.INITIAL] + 8 * q[f.WORDS] * draw_below(q, f.RANDOM, q[f.INITIALS])
-    copy(start, find_row(q, f.TRIAL, kept), q[f.WORDS])
-    status, length = follow_plan(q, kept, size)
-    if status >= f.PREDICATE:
-        copy(find_row(q, f.TRIAL, kept), find_row(q, f.PATH, kept), q[f.WORDS])
-        words = (length - kept) * (f.RECORD_ROW + q[f.WORDS])
-        copy(find_record(q, f.TRIAL, kept + 1), find_record(q, f.PATH, kept + 1), words)
-        q[f.LENGTH] = length
+        start = walker[fields.INITIAL] + 8 * walker[fields.WORDS] * draw_below(
+            walker, fields.RANDOM, walker[fields.INITIALS]
+        )
+    copy(start, find_row(walker, fields.TRIAL, kept), walker[fields.WORDS])
+    status, length = follow_plan(walker, kept, size)
+    if status >= fields.PREDICATE:
+        copy(
+            find_row(walker, fields.TRIAL, kept),
+            find_row(walker, fields.PATH, kept),
+            walker[fields.WORDS],
+        )
+        words = (length - kept) * (fields.RECORD_ROW + walker[fields.WORDS])
+        copy(
+            find_record(walker, fields.TRIAL, kept + 1),
+            find_record(walker, fields.PATH, kept + 1),
+            words,
+        )
+        walker[fields.LENGTH] = length
     return status
 
 
 @kernel("int64(int64[::1], int64)")
-def shorten(q, steps):
+def shorten(walker, steps):
     """Runs trials until they have taken this many steps. Returns a status."""
-    end = q[f.STEPS] + steps
-    while q[f.STEPS] < end and q[f.LENGTH]:
-        status = try_change(q)
-        if status == f.HALTED or status == f.BUFFER_FULL:
+    end = walker[fields.STEPS] + steps
+    while walker[fields.STEPS] < end and walker[fields.LENGTH]:
+        status = try_change(walker)
+        if status == fields.HALTED or status == fields.BUFFER_FULL:
             return status
-    return f.FINE
+    return fields.FINE
 
 
 @kernel("int64(int64[::1], int64)")
-def examine(q, row):
+def examine(walker, row):
     """The status of a state."""
-    status = judge(q, row, 0)
-    return expand(q, row) if status == f.FINE else status
+    status = judge(walker, row, 0)
+    return expand(walker, row) if status == fields.FINE else status

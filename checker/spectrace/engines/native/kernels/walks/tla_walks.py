@@ -5,7 +5,6 @@ instance calls `offer` with each successor, which checks it and keeps a random o
 """
 
 import numpy as np
-from numba import njit
 
 from ..heap import heap_fields, register_fields
 from ..heap.registers import draw_fraction
@@ -13,37 +12,37 @@ from ..heap.steps import begin, call_unit, holds, use_states
 from ..heap.values import from_number
 from ..instructions import acquire, call_at, load, put32, store
 from ..kernel_code import kernel
-from ..table import CALLED, INLINED, SEED, copy, differ, mix_bits
+from ..table import SEED, called, copy, differ, inlined, mix_bits
 from . import tla_fields as fields
 
 
-@njit(**INLINED)
+@inlined
 def add(address, word, amount):
     store(address, word, load(address, word) + amount)
 
 
-@njit(**INLINED)
+@inlined
 def draw_below(walker, bound):
     return np.int64(draw_fraction(walker, fields.RANDOM) * bound)
 
 
-@njit(**INLINED)
+@inlined
 def read_shared(walker, field):
     return acquire(load(load(walker, fields.CONTEXT), heap_fields.HEAP), field)
 
 
-@njit(**INLINED)
+@inlined
 def publish(walker, register, count):
     store(load(walker, register), 0, from_number(min(count, heap_fields.MAX_NUMBER)))
 
 
-@njit(**INLINED)
+@inlined
 def count_action(walker, steps):
     action = load(load(walker, fields.INSTANCE), fields.ACTION)
     add(load(load(walker, fields.COUNTERS), action), 0, 2 * steps)  # it holds an id
 
 
-@njit(**INLINED)
+@inlined
 def note_action(walker):
     """Makes the statistics describe the state that the current instance has reached."""
     instance = load(walker, fields.INSTANCE)
@@ -51,7 +50,7 @@ def note_action(walker):
     count_action(walker, 1)
 
 
-@njit(**INLINED)
+@inlined
 def check_successor(walker, state_formula, step_formula):
     """Evaluates two formulas, which are given as fields of the heap."""
     context = load(walker, fields.CONTEXT)
@@ -68,7 +67,7 @@ def check_successor(walker, state_formula, step_formula):
     return is_true and (step_formula == 0 or holds(context, read_shared(walker, step_formula)))
 
 
-@njit(**INLINED)
+@inlined
 def stop(walker, outcome):
     store(walker, fields.OUTCOME, outcome)
     store(load(walker, fields.CONTEXT), heap_fields.STATUS, heap_fields.STOPPED)
@@ -110,7 +109,7 @@ def offer(context):
     return stop(walker, fields.ENDED) if load(walker, fields.DRAWS_VALUES) or not source else 0
 
 
-@njit(**INLINED)
+@inlined
 def forget_offers(walker):
     context = load(walker, fields.CONTEXT)
     begin(context)
@@ -121,7 +120,7 @@ def forget_offers(walker):
     publish(walker, fields.GENERATED_REGISTER, load(walker, fields.GENERATED))
 
 
-@njit(**CALLED)
+@called
 def attempt(walker, number):
     """Runs an instance. The outcome is ENDED if it has no state that a walk may take."""
     context = load(walker, fields.CONTEXT)
@@ -153,7 +152,7 @@ def attempt(walker, number):
     return fields.MOVED if outcome == fields.ENDED and load(walker, fields.ALLOWED) else outcome
 
 
-@njit(**INLINED)
+@inlined
 def draw_stride(walker, size):
     """A random number without a common divisor with `size`."""
     while True:
@@ -165,7 +164,7 @@ def draw_stride(walker, size):
             return stride
 
 
-@njit(**CALLED)
+@called
 def attempt_group(walker, group):
     """Tries its instances as TLC does: from a random one, with a random stride."""
     first = load(load(walker, fields.GROUP_STARTS), group)
@@ -182,7 +181,7 @@ def attempt_group(walker, group):
     return fields.ENDED
 
 
-@njit(**INLINED)
+@inlined
 def choose_step(walker):
     groups = load(walker, fields.GROUPS)
     untried = load(walker, fields.UNTRIED)
@@ -212,7 +211,7 @@ def choose_step(walker):
     return fields.ENDED if load(walker, fields.GENERATED) > generated else fields.WRONG
 
 
-@njit(**INLINED)
+@inlined
 def prepare_step(walker):
     context = load(walker, fields.CONTEXT)
     state = load(context, heap_fields.SUCCESSOR)
@@ -227,7 +226,7 @@ def prepare_step(walker):
     store(walker, fields.ATTEMPT_COUNT, 0)
 
 
-@njit(**INLINED)
+@inlined
 def choose_start(walker):
     """Begins a walk, whose random numbers depend only on the seed and on its number."""
     number = load(walker, fields.WALK)

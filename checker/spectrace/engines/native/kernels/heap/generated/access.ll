@@ -1,4 +1,4 @@
-; made from bc31e140ddf777d1cff32e1e82d00cd34d60d684803e73ad439f551125065713
+; made from a5455cc12af65a22ea36aafd3c941815113dba6b137c18c6d98151860ceba8c7
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257

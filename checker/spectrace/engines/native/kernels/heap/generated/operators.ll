@@ -1,4 +1,4 @@
-; made from 1beb944f991d8fdc5e934288269cf36ee37a37f732feee8eaf3689044759aa43
+; made from 709e2215dffa3998e9970488bece04152e5c8acdb03c0d79403ef268d2318675
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8

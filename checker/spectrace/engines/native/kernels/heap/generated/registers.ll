@@ -1,4 +1,4 @@
-; made from 9b52a20a43c2d804da992cb71bf16d3fed43774e274222efec62c88bcae1fc7e
+; made from 1be90f69ef1268c39e8e317ebe5e2485287b6ca14dd7bb6f878e8b387613add1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1

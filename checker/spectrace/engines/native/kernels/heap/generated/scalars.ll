@@ -1,4 +1,4 @@
-; made from e33169458b0c1ad40c161b89a07edacb7bda825171cd3633dcab0f8601e64f09
+; made from dc3a006ec37f1994f5ffc895d909bc2fca36e7fbc6f6d99557e117bf00eb7b7e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8
 @1 = private constant [6 x i64] [i64 34, i64 92, i64 10, i64 9, i64 13, i64 12], align 8

@@ -1,4 +1,4 @@
-; made from add7434c28880c475985ae04530c53d76b8e73864c68e479b1718720d26db104
+; made from 80682a7faa4a87fe424493068b26d68743d492762ed6fd20f0ccbbf4ae37c620
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64

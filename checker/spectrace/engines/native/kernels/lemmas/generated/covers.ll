@@ -1,4 +1,4 @@
-; made from 21f0c4e0aa0cbd888d4ef7a2709cbecd8875faf06a6c4d622bbb4fc1b4e48e3a
+; made from 7703ebf72b6eed5f01bdfdfc387d037808b064fed24098454d20d52af23fb63a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @is_violated(ptr %0, i64 %1, i64 %2, ptr %3, i64 %4, ptr %5, i64 %6, i64 %7, ptr %8, i64 %9, i64 %10) nounwind {

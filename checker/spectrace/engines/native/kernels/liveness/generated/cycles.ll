@@ -1,4 +1,4 @@
-; made from 060dab54f44bf541988d98e72f39377a32914b847698770842c2c47fd3533837
+; made from 7f2678ec6e31421faf6c9bd2244c68796a2601cd35f6e1e36c6fcfd6f94e69a1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

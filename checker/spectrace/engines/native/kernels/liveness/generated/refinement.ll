@@ -1,4 +1,4 @@
-; made from 5d32e3347d39114b38770ec6ea5b7a61bb6687b20af27fede20ff1f4982d7559
+; made from 8f9d0eede7b5af4d4906456eaea633d3d7aa0bca41ad5d3bd459b5e3f2af5485
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72

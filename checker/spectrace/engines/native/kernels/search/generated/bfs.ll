@@ -1,4 +1,4 @@
-; made from 5f06f02cc4228d3ad082e8c7c9b00caed67ffd0d39493b1a511cc241b281ed07
+; made from 66d81e8be6d9c8ba821d1730b58d74eaa7a90ce2bea9ecf24acf032eaa2e4a5e
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4

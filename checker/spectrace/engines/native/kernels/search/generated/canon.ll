@@ -1,4 +1,4 @@
-; made from c99fc9768f778a7ee586f7308fa4333b2edeac79ce08a00364d6f43aa13852dc
+; made from 7f6bfb212ae69e00c0a99a196d60df9632e80da89b9aad8730c9ab3fc8bdd53c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = add i64 %1, 8

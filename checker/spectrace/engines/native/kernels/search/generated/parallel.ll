@@ -1,4 +1,4 @@
-; made from 6393c9217d68aab228aa0d9188adfe03a0581b878fd4f2e240e15023a1ab7ab8
+; made from 4d53021680e135c621ed24f7a96444b1289551a11b2412f6f6ee35da2527efb1
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, ptr %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

@@ -1,4 +1,4 @@
-; made from d0307f4304f04809e4bf98becd90d1f43f4c928655d3940f2f6e09d82ebd058e
+; made from 9a7b4569342000930ba6ccecd3d4d44f1354db8f029d67cfb6425a460fb40834
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @serve(i64 %0, i64 %1) nounwind {
   %3 = inttoptr i64 %0 to ptr

@@ -1,4 +1,4 @@
-; made from b72c9b0ba8863d4804bc762fa80b616870ecc2eba3c465c7ab23e9ad78c6c044
+; made from cb86d4e95ff86313ac33eda80314c780d287c7f8ea005b0d37a0232b5363a20c
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

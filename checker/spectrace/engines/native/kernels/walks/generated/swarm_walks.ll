@@ -1,4 +1,4 @@
-; made from 9d6433dd851efdbcea139ec1ab0395fc5eeddd0316324a9b8b4c09a868cbc6cf
+; made from dbb49dc736a64274ad2b1f82038030f1874712de0b25823aa2e65541b2f1aa9a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @begin_run(ptr initializes((344, 352), (424, 432), (440, 448), (496, 504)) %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 344
