@@ -94,3 +94,20 @@ def test_long_arguments_are_wrapped(count: int) -> None:
     lines = ["".join(text for _, text in line) for line in row.caption]
     assert lines[0] == "Append" and lines[1].startswith("(field0=0, field1=1,")
     assert len(lines) <= MAX_CAPTION_LINES
+
+
+@pytest.mark.parametrize(
+    ("lanes", "name", "expected"),
+    [
+        (4, "RenewTheLease", ["RenewTheLease"]),  # short details leave their room to the lanes
+        (12, "RenewTheLease", ["RenewThe", "Lease"]),
+        (12, "renew_lease", ["renew_", "lease"]),
+        (12, "RenewEveryOtherLease", ["RenewEve", "ryOtherL", "ease"]),
+    ],
+)
+def test_a_name_that_has_room_is_not_cut(lanes: int, name: str, expected: list[str]) -> None:
+    processes = [f"P{n}" for n in range(lanes)]
+    steps = [DrawnStep("a step", TraceEvent(process, "action", name)) for process in processes]
+    diagram = Diagram("", processes=processes, steps=steps)
+    row = DiagramLayout(diagram, screen_width=880).rows[1]
+    assert ["".join(text for _, text in line) for line in row.caption] == expected

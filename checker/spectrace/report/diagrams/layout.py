@@ -131,7 +131,9 @@ class DiagramLayout:
         captions = [display_width("".join(step.caption)) for step in self.diagram.steps]
         half_names = [display_width(lane) / 2 for lane in self.diagram.lanes]
         wanted = max([9, *captions, *half_names]) * SMALL_CHAR_WIDTH + 34
-        for_lanes = screen_width - GUTTER - MIN_WRAP_COLUMNS * CHAR_WIDTH - 30
+        widths = [_line_width(line) for row in self._wrap_details(MIN_WRAP_COLUMNS) for line in row]
+        columns = min(max([MIN_COLUMNS, *widths]), MIN_WRAP_COLUMNS)
+        for_lanes = screen_width - GUTTER - columns * CHAR_WIDTH - 30
         gaps = max(1, len(self.diagram.lanes)) + 0.6  # with the margins
         return round(min(wanted, max(for_lanes / gaps, MIN_LANE_GAP), MAX_LANE_GAP))
 
@@ -143,7 +145,7 @@ class DiagramLayout:
         if len(self.diagram.lanes) == 1:
             columns *= 2
         name, arguments = step.caption
-        name = truncate_middle(name, columns)
+        name = truncate_middle(name, MAX_NAME_LINES * columns)
         arguments = escape_invisible(truncate(arguments, MAX_CAPTION_LINES * columns))
         if display_width(name + arguments) <= columns:
             return [[("", name), ("d", arguments)]]
@@ -153,7 +155,8 @@ class DiagramLayout:
         if len(lines) >= MAX_CAPTION_LINES:
             *lines, last = lines[: MAX_CAPTION_LINES - 1]
             lines.append(chop_cells(last, columns - 1)[0] + "…")
-        return [[("", name)], *([("d", line)] for line in lines)]
+        name_lines = [[("", line)] for line in _wrap_name(name, columns)]
+        return name_lines + [[("d", line)] for line in lines if line]
 
     def _margin(self, lane: int, side: int) -> float:
         """The space outside the first or last lane, for its name and its captions."""
@@ -166,15 +169,17 @@ class DiagramLayout:
         half_name = max(map(display_width, self.names[lane])) * SMALL_CHAR_WIDTH / 2
         return max(half_name + 6, widest * SMALL_CHAR_WIDTH + 18)
 
+    def _wrap_details(self, columns: int) -> list[list[Line]]:
+        steps = [step_text(step, columns) for step in self.diagram.steps]
+        return [_first_state_text(self.diagram, columns), *steps]
+
     def _stack_rows(self, columns: int) -> list[StepRow]:
         diagram = self.diagram
         if not diagram.steps and not diagram.first:
             return []
-        details = [_first_state_text(diagram, columns)]
-        details += [step_text(step, columns) for step in diagram.steps]
         rows = []
         top = 0
-        for lines, caption in zip(details, self.captions, strict=True):
+        for lines, caption in zip(self._wrap_details(columns), self.captions, strict=True):
             text_height = max(max(1, len(lines)) * LINE_HEIGHT, len(caption) * SMALL_LINE_HEIGHT)
             height = text_height + 2 * ROW_PADDING
             rows.append(StepRow(top, height, lines, caption))
@@ -194,9 +199,11 @@ def _line_width(line: Line) -> int:
 
 
 def _wrap_name(name: str, columns: int) -> list[str]:
-    """The name of a lane, broken after spaces and punctuation."""
-    parts = re.findall(r"[^\s_./:-]*[\s_./:-]*", escape_invisible(name))
+    """The name of a lane or step, broken after spaces and punctuation, and before capitals."""
+    parts = re.split(r"(?<=[\s_./:-])(?![\s_./:-])|(?<=[a-z])(?=[A-Z])", escape_invisible(name))
     lines = _fill_lines(parts, columns)
+    if len(lines) > MAX_NAME_LINES:  # it may still fit if words are broken
+        lines = chop_cells("".join(parts), columns)
     if len(lines) > MAX_NAME_LINES:
         last = MAX_NAME_LINES - 1
         lines[last:] = [truncate_middle("".join(lines[last:]), columns)]
