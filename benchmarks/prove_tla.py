@@ -43,7 +43,6 @@ from spectrace.tla.semantics.terms import Kind, Level, walk
 
 Row = tuple[str, str]  # an outcome, and details
 BUGS = ("FALSE PROOF", "ERROR")
-WITHOUT_PROOF = ("Paxos", "firewall", "learning_switch", "peterson")  # not among endive's 26
 MAX_STATES = 3_000  # in each search that judges a variant
 CONSENSUS = """CONSTANTS Acceptor = {a1, a2, a3} Value = {v1, v2} Ballot = {0, 1, 2}
 Quorum = {{a1, a2}, {a1, a3}, {a2, a3}} None = None"""
@@ -115,9 +114,7 @@ def list_models(folder: Path, classics: bool) -> Iterator[Model]:
             name = path.name.partition(".")[0]
             data = json.loads(path.read_text("utf-8"))
             lines = [data["constants"]] if isinstance(data["constants"], str) else data["constants"]
-            if name == "learning_switch_i4":  # it pairs the nodes, so three have no initial state
-                lines = [line.replace("{n1,n2,n3}", "{n1,n2}") for line in lines]
-            if name not in WITHOUT_PROOF:
+            if path.with_name(f"{name}_IndProofs.tla").exists():
                 yield configure(path.with_name(f"{name}.tla"), "\n".join(lines), data["safety"])
     else:
         models = [Model(x.with_suffix(".tla"), x) for x in sorted(folder.rglob("*.cfg"))]
