@@ -159,7 +159,7 @@ class _Comparison:
         frozen: dict[Term, Value] = {}
         for term, variable in translation.frozen.items():
             frozen[variable] = evaluator.evaluate(self.tla.fill_in(term), bound=frozen)
-        starts = {}
+        starts: dict[State, TypedState] = {}
         for state in islice(evaluator.initial_states(), INITIAL_STATES):
             same = self._find_initial(frozen | dict(zip(translation.variables, state, strict=True)))
             if same is None:
@@ -213,7 +213,9 @@ class _Comparison:
             with suppress(ModelError):
                 holds = all(clause.holds(before, typed, 1) for clause in clauses)
                 terms = [formula.term for formula in formulas if formula.name == name]
-                if holds != all(self.tla.evaluator.holds(term, *states) for term in terms):
+                if holds != all(
+                    self.tla.evaluator.holds(term, states[0], states[-1]) for term in terms
+                ):
                     raise self._disagree(f"{name} is {str(holds).upper()} in it", states[0])
 
     def _disagree(self, difference: str, state: State) -> AuditError:

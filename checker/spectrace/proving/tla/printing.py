@@ -214,9 +214,10 @@ class _Printer:
         location = variable.data.location
         if location is None:
             return str(variable)
-        if self.constants.module.expression(location.definition).location is not location:
+        name = str(location.definition)
+        if self.constants.module.expression(name).location is not location:
             raise Unprintable
-        return str(location.definition)
+        return name
 
     def _print_type(self, type: Type) -> Printed:
         """The set of its values."""
