@@ -37,6 +37,7 @@ from spectrace.sizing.widening import with_unlimited_capacities
 from spectrace.spec.semantics.initial import NoInitialValue
 from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.spec.typed.instance import Instance
+from spectrace.spec.typed.ir import ErrorKind
 from spectrace.spec.typed.model import Model
 
 # The duration of a proof is estimated from its counts, so that the audit is the same in every run.
@@ -179,6 +180,9 @@ class ClaimSearch(ReferenceSearch):
         meter = Meter(units)
         # A proof for any size says that it ignores the capacity of the network.
         model = make_audited(instance, claim.deadlock, claim.any_size)
+        if claim.any_size:  # its numbers have no limit, but those of the interpreter do
+            limits = (ErrorKind.NETWORK_FULL, ErrorKind.OVERFLOW)
+            model = model._replace(excuses=lambda error: error.cause.kind in limits)
         super().__init__(model, meter, claim.max_depth)
         self.instance = instance
         self.walks = 0

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.base.errors import AssumptionFails, AuditError, UnsupportedError
+from spectrace.base.errors import AssumptionFails, AuditError, UnsupportedError, UsageError
 from spectrace.proving.tla.translation import formulas, statements, values
 
 slow = pytest.mark.slow  # a counterexample needs a compiled search
@@ -44,6 +44,7 @@ def test_a_constraint_and_a_view_hide_nothing(prove):
     assert result.theorem.ignored == ["CONSTRAINT Small", "VIEW Zero"]
     bounded = prove(module, "CONSTRAINT Small", unbounded=False)
     assert bounded.lines()[1].startswith("holds: in all reachable states within the constraint")
+    assert "not checked: the states that it cuts off" in " ".join(bounded.data()["scope"])
 
 
 @slow
@@ -156,6 +157,13 @@ def test_a_function_on_the_positions_of_a_tuple_is_a_sequence(prove):
     assert prove(state("x[2] = 2", r"[i \in DOMAIN <<7, 8>> |-> i]")).verdict == "holds"
 
 
+@pytest.mark.parametrize(
+    ("then", "claim"), [("1000 * x", "x > 0"), ("x", r"<<x, 0>> \in {<<n, 0>> : n \in Nat}")]
+)
+def test_the_limits_of_the_interpreters_refute_no_proof(prove, then, claim):
+    assert prove(state(claim, "1").replace("x' = x", f"x' = {then}")).exit == 0
+
+
 def test_a_set_with_a_named_element_stays_fixed(prove):
     module = state(r"x \notin Node", "Root", "CONSTANTS Node, Root")
     result = prove(module, f"{NODES} Root = a")
@@ -217,6 +225,13 @@ def test_assumptions_cannot_make_a_proof_vacuous(prove):
         prove(state("FALSE", "N", r"CONSTANT N ASSUME N > 3 /\ N < 3"), "CONSTANT N = 2")
     module = state("x > 2", r"N /\ N > 2", r"CONSTANT N ASSUME N \in Nat")
     assert prove(module, "CONSTANT N = 2").verdict == "unknown"
+
+
+def test_a_module_of_lemmas_adds_no_assumption(prove, tmp_path):
+    lemmas = "---- MODULE M_lemmas ----\nEXTENDS M\nASSUME \\A m, n \\in Node : m = n\n===="
+    (tmp_path / "M_lemmas.tla").write_text(lemmas)
+    with pytest.raises(UsageError, match=r"M_lemmas\.tla:3: .*ASSUME"):
+        prove(state("Cardinality(x) = 1", "Node", "CONSTANT Node ASSUME Node # {}"), NODES)
 
 
 def test_a_counterexample_must_satisfy_an_unused_assumption(prove):

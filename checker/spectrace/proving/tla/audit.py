@@ -21,7 +21,7 @@ from spectrace.checking.auditing.budget import Budget, deadline
 from spectrace.models.machine import ModelError
 from spectrace.models.spec.machine import SpecMachine
 from spectrace.proving.sizes import LEVELS, small_instances
-from spectrace.proving.tla.instances import Bridge, Counterexample, Decoder, TlaInstance
+from spectrace.proving.tla.instances import LIMITS, Bridge, Counterexample, Decoder, TlaInstance
 from spectrace.proving.tla.translation.bounds import TOP
 from spectrace.report.tla.display import TlaDisplay
 from spectrace.spec.instantiate.bind import bind
@@ -210,7 +210,7 @@ class _Comparison:
                 if self.translation.restore_names(clause.name) == name
                 and (clause.kind == "step") == (before is not None)
             ]
-            with suppress(ModelError):
+            with suppress(ModelError, *LIMITS):
                 holds = all(clause.holds(before, typed, 1) for clause in clauses)
                 terms = [formula.term for formula in formulas if formula.name == name]
                 if holds != all(

@@ -19,7 +19,12 @@ from spectrace.spec.typed import ir
 from spectrace.spec.typed.instance import Instance
 from spectrace.tla.language.constants import quote_value
 from spectrace.tla.replay import Behaviour, Failure, Inspector, silence
-from spectrace.tla.semantics.errors import EvaluationError, SetTooLarge, UnsupportedOperator
+from spectrace.tla.semantics.errors import (
+    EvaluationError,
+    NotComputable,
+    SetTooLarge,
+    UnsupportedOperator,
+)
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Formula, Model
 from spectrace.tla.semantics.operands import expand
@@ -29,6 +34,7 @@ from spectrace.tla.semantics.values import Function, ModelValue, State, Value
 TypedState = Mapping[str, Any]
 UNITS_PER_STEP = 100  # the evaluator only counts the elements that it lists
 SEARCH_UNITS = 200_000  # of work, for a search that confirms what cannot be replayed
+LIMITS = (NotComputable, SetTooLarge, UnsupportedOperator)  # of the evaluator, not of the module
 WITHOUT_ARITHMETIC = ("", "..", "Nat", "Int", *forms.COMPARISONS)
 
 
@@ -159,7 +165,7 @@ class TlaInstance:
 
     def _check(self, behaviour: Behaviour) -> Failure | None:
         failure = self.inspector.check_last(behaviour)
-        is_limit = failure and isinstance(failure.error, SetTooLarge | UnsupportedOperator)
+        is_limit = failure and isinstance(failure.error, LIMITS)
         return None if is_limit else failure
 
     def search(self) -> Failure | None:

@@ -39,6 +39,11 @@ def with_lemmas(module: LoadedSpec) -> tuple[LoadedSpec, list[str]]:
     if path.stem == module.model.name or not spec_files.probe_input(path):
         return module, []
     extended = module.reconfigure(module.assignments, path.stem)
+    known = {assumption.location.place for assumption in module.model.assumptions}
+    for place in (assumption.location.place for assumption in extended.model.assumptions):
+        if place not in known:
+            hint = f"move it to {module.model.name}, where the configuration must satisfy it"
+            raise UsageError(f"{place}: a module of lemmas cannot add an ASSUME", hint)
     return extended, [x for x in extended.names if x.startswith(PREFIX) and x not in module.names]
 
 

@@ -51,6 +51,7 @@ class Theorem:
         yield from (f"not used: ASSUME {text}" for text in self.unused_assumptions)
         if self.constraints:
             yield f"within the constraint {', '.join(self.constraints)}"
+            yield "not checked: the states that it cuts off, which `spectrace check` and TLC test"
         if self.ignored:
             yield f"not limited by: {', '.join(self.ignored)}"
         if self.left_out:

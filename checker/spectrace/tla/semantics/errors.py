@@ -54,6 +54,10 @@ class SetTooLarge(EvaluationError):
     """A set has more elements than the reference evaluator builds. Machine code builds more."""
 
 
+class NotComputable(EvaluationError):
+    """TLA+ defines the value, but it needs a number beyond 32 bits, or all of an infinite set."""
+
+
 class AssertionFailed(EvaluationError):
     """The condition of an `Assert` is false."""
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.tla.semantics.errors import EvaluationError, NotComputable
 from spectrace.tla.semantics.printing import describe
 from spectrace.tla.semantics.values import (
     FALSE,
@@ -84,7 +84,7 @@ def within_range(number: int) -> int:
 
 
 def overflow() -> EvaluationError:
-    return EvaluationError(
+    return NotComputable(
         "integer overflow", f"as in TLC, numbers lie between {MIN_INT} and {MAX_INT}"
     )
 

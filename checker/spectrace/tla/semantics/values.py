@@ -19,7 +19,7 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import islice
 from typing import Any, ClassVar, Final, TypeAlias
 
-from spectrace.tla.semantics.errors import EvaluationError, SetTooLarge
+from spectrace.tla.semantics.errors import NotComputable, SetTooLarge
 
 Value: TypeAlias = Any
 """A value of the table above. TLA+ is untyped, so every operator tests its operands."""
@@ -148,7 +148,7 @@ class LazySet:
 
     def require_finite(self) -> None:
         if not self.is_finite():
-            raise EvaluationError(
+            raise NotComputable(
                 f"cannot enumerate the infinite set {self.describe(_outline)}",
                 "use a finite set here, or replace the set in the configuration: `Nat <- MyNat`",
             )
