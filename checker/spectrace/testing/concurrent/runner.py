@@ -91,6 +91,9 @@ class ConcurrentRunner:
                 result.phases[phase] = result.phases.get(phase, 0) + len(run.calls)
                 if run.error is not None:
                     result.found_by = phase
+                    observer = self.player.observer
+                    if not observer.compared:  # no schedule has passed before this one
+                        observer.compared.update(observer.observed)
                     return run
                 if self.searcher.is_blocked:
                     return None
