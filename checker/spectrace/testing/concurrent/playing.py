@@ -130,6 +130,10 @@ class Run(ABC):
     def waiting(self) -> list[Call]:
         return [call for call in self.calls.values() if call.end is None]
 
+    @property
+    def has_requests(self) -> bool:
+        return any(event.kind == "request" for event in self.schedule.events)
+
     def describe_waiting(self) -> str:
         return " and ".join({f"`{call.input.text}`": 0 for call in self.waiting}) or "the driver"
 

@@ -120,10 +120,13 @@ class ConcurrentRunner:
     def _play_random(self) -> Iterator[Run]:
         remaining = self._schedules
         fruitless = 0
+        scenarios = self.searcher.scenarios
+        with_requests = 0  # scenarios so far; they are slow, so a run can afford only a few
         while remaining and fruitless < MAX_FRUITLESS_DRAWS:
             if self.graph.stored_edges > MAX_STORED_EDGES:
                 self.graph.forget_steps()
-            scenario = self.searcher.scenarios.draw(self._rng, self.options.depth)
+            draw = scenarios.draw_competing if with_requests % 2 else scenarios.draw
+            scenario = draw(self._rng, self.options.depth)
             fruitless = 0 if scenario else fruitless + 1
             count = min(remaining, SCHEDULES_PER_SCENARIO)
             for run in self.searcher.play_random(scenario, self._rng, count) if scenario else ():
@@ -131,6 +134,8 @@ class ConcurrentRunner:
                 yield run
                 if run.order is None:  # it breaks a precondition
                     break
+            if scenario and run.has_requests:
+                with_requests += 1
 
     def _count(self, run: Run) -> None:
         result = self.result
@@ -196,6 +201,11 @@ class ConcurrentRunner:
         result.observes_start = run.scenario.observes_start
         result.failure_switches = run.schedule.switches
         result.warnings += [text for text in run.warnings if text not in result.warnings]
+        if run.has_requests and not run.has_overlap:
+            result.warnings.append(
+                "no requests overlap in this failure; if the code and the spec are right, check "
+                "that `setup` resets everything, and that `observe` reads no cached objects"
+            )
         method = self.graph.methods.locate(calls[-1].input.signature if calls else None)
         result.failure = describe_failure(run.error, method, choose_frames(run.schedule.events))
 

@@ -14,6 +14,7 @@ from spectrace.testing.graph import AbstractInput, InputGraph, Node
 
 PREFIX_LENGTHS = (0, 0, 0, 1, 1, 2, 2, 3, 4, 6, 10, 20)
 MAX_OVERLAPPING = 8  # calls, unless there are more threads
+MAX_DRAWS = 100  # in search of calls that compete
 MAX_CONFIGURATIONS = 20_000  # that the orders of a scenario may lead to
 
 
@@ -74,7 +75,15 @@ class Scenarios:
         self.may_skip_observe = graph.methods.driver.observe is not Driver.observe
         self._observes_start = cycle((True, False, False))
 
-    def draw(self, rng: random.Random, depth: int) -> Scenario | None:
+    def draw_competing(self, rng: random.Random, depth: int) -> Scenario | None:
+        """Prefers a scenario in which two threads begin with calls that would change the state.
+
+        A spec with status codes also has all the requests that are refused, and those seldom race.
+        """
+        drawn = (self.draw(rng, depth, writers=2) for _ in range(MAX_DRAWS))
+        return next(filter(None, drawn), None) or self.draw(rng, depth)
+
+    def draw(self, rng: random.Random, depth: int, writers: int = 0) -> Scenario | None:
         """A walk in the spec, dealt out to the threads. None if it is not worth playing."""
         graph = self._graph
         start = rng.randrange(len(graph.starts))
@@ -112,6 +121,8 @@ class Scenarios:
                 last_change = last_change if node is before else position
         if len(calls) < prefix + 2:  # the walk has reached an end
             prefix = rng.randrange(max(len(calls) - 1, 1))
+        if writers and self._count_writers(fork, calls[prefix:]) < writers:
+            return None
         seed = rng.getrandbits(32)
         if 0 <= last_change < prefix:  # once the last seat is sold, few races are left
             seed, remainder = divmod(seed, 8)
@@ -124,6 +135,11 @@ class Scenarios:
                 return replace(scenario, observes_start=observes)
             scenario = scenario.without(len(scenario.calls) - 1)
         return None
+
+    def _count_writers(self, node: Node, calls: Sequence[tuple[int, AbstractInput]]) -> int:
+        edges = self._graph.expand(node)
+        first_calls = dict(reversed(calls)).values()
+        return sum(any(key != node.key for _, key in edges.get(x, ())) for x in first_calls)
 
     def _list_offered(
         self, node: Node, actors: dict[Any, int], active: Sequence[int]

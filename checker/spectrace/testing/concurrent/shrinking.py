@@ -11,10 +11,11 @@ from itertools import chain, combinations, count
 
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.scenarios import Scenario
-from spectrace.testing.concurrent.schedules import Point
+from spectrace.testing.concurrent.schedules import Point, Schedule
 from spectrace.testing.concurrent.searching import Searcher
 
 RANDOM_SCHEDULES = 40  # for each smaller scenario
+MAX_PAIRS = 12  # of requests that are tried on their own
 SYSTEMATIC_SCHEDULES = 500
 MAX_LENGTH_FOR_PAIRS = 12
 
@@ -26,6 +27,7 @@ class ScheduleShrinker:
         self.best = failure
         self._searcher = searcher
         self._end = time.perf_counter() + seconds
+        self._seconds = seconds
         self._rng = random.Random(0)
         self._tried: set[Scenario] = set()
 
@@ -34,16 +36,45 @@ class ScheduleShrinker:
         return self._search(self.best.scenario, self.best.schedule.taken)
 
     def shrink(self) -> None:
+        has_requests = self.best.has_requests
+        if has_requests:
+            self._accept(self._play_pairs())
         while any(self._try(*candidate) for candidate in self._list_smaller()):
             pass
-        has_requests = any(event.kind == "request" for event in self.best.schedule.events)
-        if has_requests and self._accept(self._list_single_switches()):
-            return
+        if has_requests and self._end:
+            # Even if the time is up: dozens of switches would make the report unreadable.
+            self._end = max(self._end, time.perf_counter() + self._seconds / 2)
+            if self._accept(self._list_single_switches()):
+                return
         self._remove_switches()
         self._accept(self._list_by_preemptions())
         self._remove_switches()
         if self.best.schedule.switches > self.best.schedule.preemptions == 1 and not has_requests:
-            self._accept(run for run in self._list_single_switches() if run.schedule.switches == 1)
+            runs = self._interrupt_first_thread(self.best.scenario)
+            self._accept(run for run in runs if run.schedule.switches == 1)
+
+    def _play_pairs(self) -> Iterator[Run]:
+        """Requests are too slow to remove one by one, and most races need only two in lockstep."""
+        best, searcher = self.best, self._searcher
+        distinct = {tuple(input for _, input in x.calls): x for x in self._list_pairs()}
+        smaller = [x for x in distinct.values() if len(x.calls) < len(best.scenario.calls)]
+        valid = [x for x in smaller if searcher.scenarios.explore(x, best.starts).is_valid]
+        for chance in (1.0, 0.7, 0.4):
+            for scenario in sorted(valid, key=lambda x: x.prefix)[:MAX_PAIRS]:
+                yield searcher.play(scenario, Schedule(rng=self._rng, chance=chance))
+
+    def _list_pairs(self) -> Iterator[Scenario]:
+        """Two calls that may overlap, after a short way to each state that the calls reach."""
+        graph, scenario = self.best.graph, self.best.scenario
+        ways = {self.best.starts[0]: scenario.calls[:0]}
+        for call in scenario.calls:
+            for node, way in list(ways.items())[:MAX_PAIRS]:
+                for label, key in graph.expand(node).get(call[1], ()):
+                    if not label.is_beyond:
+                        ways.setdefault(graph.node(key), (*way, call))
+        for one, other in combinations(scenario.calls[scenario.prefix :], 2):
+            for way in ways.values() if one[0] != other[0] else ():
+                yield replace(scenario, calls=(*way, one, other), prefix=len(way))
 
     def _remove_switches(self) -> None:
         while any(self._try_without(point) for point in self.best.schedule.taken):
@@ -54,8 +85,9 @@ class ScheduleShrinker:
             if run.error is not None and not run.is_hanging:
                 self.best = run
                 return True
-            if run.is_hanging or time.perf_counter() > self._end:
+            if run.is_hanging:
                 self._end = 0
+            if time.perf_counter() > self._end:
                 break
         return False
 
@@ -106,7 +138,14 @@ class ScheduleShrinker:
 
         A framework's threads and loops offer too many other choices for a systematic search.
         """
-        plain = self._searcher.repeat(self.best.scenario, {})
+        scenario = self.best.scenario
+        yield from self._interrupt_first_thread(scenario)
+        last = max((thread for thread, _ in scenario.calls), default=0)
+        mirrored = tuple((last + 1 - thread, input) for thread, input in scenario.calls)
+        yield from self._interrupt_first_thread(replace(scenario, calls=mirrored))
+
+    def _interrupt_first_thread(self, scenario: Scenario) -> Iterator[Run]:
+        plain = self._searcher.repeat(scenario, {})
         yield plain
         latest = {events: (point, others) for point, others, _, events in plain.schedule.options}
         for position, event in enumerate(plain.schedule.events):

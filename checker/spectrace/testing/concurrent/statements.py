@@ -15,7 +15,7 @@ from spectrace.testing.concurrent.tasks import is_controlled, switch, uncontroll
 PATCHED = ("psycopg", "psycopg2", "sqlite3")
 PLACEHOLDER = re.compile(
     r"(?P<quoted>'[^']*')|(%s|\?(?!\d)|%\((?P<name>\w+)\)s|\$(?P<number>\d+))"
-    r"(::(INTEGER|VARCHAR|BOOLEAN|UUID)\b)?"
+    r"(::(INTEGER|VARCHAR|BOOLEAN|UUID|DATE|TIMESTAMP WITH(OUT)? TIME ZONE)\b)?"
 )
 
 

@@ -18,6 +18,7 @@ from typing import Any, NoReturn
 from spectrace.testing.aio.background import OWN_MARK
 from spectrace.testing.aio.runtime import refuse_generator
 from spectrace.testing.aio.watchdog import Interrupted
+from spectrace.testing.concurrent.events import classify_file
 from spectrace.testing.concurrent.findings import Findings, Limit
 from spectrace.testing.concurrent.judge import Stall
 from spectrace.testing.concurrent.lines import LineTracer
@@ -39,7 +40,7 @@ from spectrace.testing.concurrent.tasks import (
 from spectrace.testing.driver import Input
 from spectrace.testing.errors import DriverError, Malfunction, Mismatch
 from spectrace.testing.player import Player
-from spectrace.testing.result import OWN_FOLDER
+from spectrace.testing.result import OWN_FOLDER, shorten_path
 
 _calls = itertools.count(1, 10**9)  # the watchdog must never see a number twice
 SHOWN_FRAMES = 8
@@ -141,7 +142,9 @@ class ThreadRun(Run):
             return Limit(
                 "uses a connection or a future on another event loop than its own",
                 "a test client has a loop for each request, unless it is entered once, as in "
-                "`with TestClient(app) as client`; with async actions, connect in `setup` or later",
+                "`with TestClient(app) as client`; with async actions, connect in `setup` or "
+                "later, or create the engine with `poolclass=NullPool`",
+                True,  # the connection is broken now
             )
         return scheduler.excuse
 
@@ -202,6 +205,8 @@ class ThreadRun(Run):
         except Stuck as stuck:
             self._raise_errors()
             name = getattr(function, "func", function).__name__
+            if function != self.driver.observe and self.error is None:
+                _refuse_locked_table(name, stuck)
             raise Stall(f"`{name}` waits for something that no thread will do") from stuck
 
     def _raise_errors(self) -> None:
@@ -248,6 +253,21 @@ class ThreadRun(Run):
             self._judge(observation)
         except Stall as stall:
             raise Stall(stall.text + self._describe_waits()) from None
+        except Mismatch:
+            if observation and not self.waiting and self._passes_with_fresh_objects():
+                raise DriverError(
+                    f"{type(self.driver).__name__}: `observe` gets stale objects, which its "
+                    "`Session` of SQLAlchemy has loaded before the calls",
+                    "begin `observe` with `session.expire_all()`, or open a new session there",
+                ) from None
+            raise
+
+    def _passes_with_fresh_objects(self) -> bool:
+        with self.transactions.hiding_loaded_objects() as has_objects, suppress(Exception):
+            if has_objects:
+                self._judge(self._observe())
+                return True
+        return False
 
     def _describe_waits(self) -> str:
         text = ""
@@ -352,6 +372,19 @@ class ThreadRun(Run):
             self._evaluate(self.driver.teardown)
             self._raise_errors()
             self._raise_unread()
+
+
+def _refuse_locked_table(method: str, stuck: Stuck) -> None:
+    """No call runs during `method`, so the lock is the driver's or a fixture's."""
+    frames = traceback.extract_tb(stuck.__traceback__)
+    if any(frame.name == "wait_for_answer" for frame in frames):
+        own = (frame for frame in frames if classify_file(frame.filename) == "project")
+        place = next((f" at {shorten_path(x.filename)}:{x.lineno}" for x in own), "")
+        raise DriverError(
+            f"`{method}` waits{place} for a lock of a transaction that was left open",
+            "even a SELECT blocks TRUNCATE and DROP, so end the transactions of `observe` and of "
+            "fixtures, for example with `session.rollback()`",
+        ) from None
 
 
 def _list_unread(scheduler: Scheduler) -> list[BaseException | None]:

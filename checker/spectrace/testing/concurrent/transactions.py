@@ -9,10 +9,12 @@ from __future__ import annotations
 
 import re
 import sys
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any
+from weakref import WeakKeyDictionary
 
 from spectrace.testing.concurrent.events import CALL, CallContext, find_origin
 from spectrace.testing.result import shorten_path
@@ -31,13 +33,27 @@ class OpenTransactions:
     """Has a call used one of these connections?"""
     is_setting_up: bool = True
     users: dict[object, CallContext] = field(default_factory=dict)
-    """The running call that has last used each session of SQLAlchemy."""
+    """The running call that has last used each session or connection of SQLAlchemy."""
+    sessions: WeakKeyDictionary[Any, bool] = field(default_factory=WeakKeyDictionary)
+    """For each session of SQLAlchemy, whether it was used only outside the calls."""
     problem: tuple[str, str] | None = None
     """What the adapter of an ORM has noticed, and the remedy."""
 
     def end_setup(self) -> None:
         self.is_setting_up = False
         self.places = {each: place for each, place in self.places.items() if _is_open(each)}
+
+    @contextmanager
+    def hiding_loaded_objects(self) -> Iterator[bool]:
+        """Makes the driver's own sessions load their objects anew. Yields whether they have any."""
+        maps = {each: each.identity_map for each, is_own in self.sessions.items() if is_own}
+        for session, objects in maps.items():
+            session.identity_map = type(objects)()
+        try:
+            yield any(maps.values())
+        finally:
+            for session, objects in maps.items():
+                session.identity_map = objects
 
     def describe(self) -> tuple[str, str] | None:
         """The problem and its remedy."""

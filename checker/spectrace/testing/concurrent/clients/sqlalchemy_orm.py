@@ -32,15 +32,20 @@ def patch(sqlalchemy: Any) -> Iterator[None]:
 
 def _use_session(original: Any, session: Any, bind: Any, *args: Any, **kwargs: Any) -> Any:
     call, transactions = CALL.get(None), TRANSACTIONS.get(None)
+    if transactions:
+        transactions.sessions[session] = not call and transactions.sessions.get(session, True)
     if call and call.has_request and transactions:
         if type(bind.engine.pool).__name__ == "StaticPool":
             text = "the requests share the one connection of a `StaticPool`"
             note_sharing(text, "give the engine a file or a server, and no `poolclass`")
-        if transactions.users.get(session, call) is not call and session.in_transaction():
-            text = "overlapping requests share one `Session` of SQLAlchemy"
-            note_sharing(text, "open one for each request, also in `dependency_overrides`")
-        transactions.users[session] = call
-        call.opened.callback(transactions.users.pop, session, None)
+        for name, used in (("Connection", bind), ("Session", session)):
+            if used is bind.engine:
+                continue
+            if transactions.users.get(used, call) is not call and used.in_transaction():
+                text = f"overlapping requests share one `{name}` of SQLAlchemy"
+                note_sharing(text, "open one for each request, also in `dependency_overrides`")
+            transactions.users[used] = call
+            call.opened.callback(transactions.users.pop, used, None)
     return original(session, bind, *args, **kwargs)
 
 
