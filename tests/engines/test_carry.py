@@ -14,7 +14,7 @@ from tiers import long
 import spectrace
 from spectrace.base.source import Source
 from spectrace.engines.native import carry
-from spectrace.engines.native.searching import converted, finished, search
+from spectrace.engines.native.searching import checkpoint, converted, finished, search
 from spectrace.engines.native.searching.external import DiskSearch
 from spectrace.engines.results import Limits, Result
 from spectrace.spec.instantiate.bind import bind
@@ -275,7 +275,7 @@ def test_a_crash_while_the_files_are_replaced(
         source.rename(target)
 
     with monkeypatch.context() as patched, pytest.raises(SystemExit):
-        patched.setattr(Path, "replace", move)
+        patched.setattr(checkpoint, "move", move)
         explore_text(LATE, save=tmp_path, disk=True)
     on_disk.clear()
     assert explore_text(LATE, resume=tmp_path, disk=True).property == "Little"

@@ -7,8 +7,9 @@ import random
 import pytest
 from random_effects import draw_model
 from tiers import chunks
-from tla_text import evaluator_for
+from tla_text import evaluator_for, module_text
 
+import spectrace
 from spectrace.engines.native.tla.run import TlaExploration
 from spectrace.engines.python.tla import TlaSearchOptions, search
 from spectrace.tla.semantics.sampling import SplitMix
@@ -30,3 +31,13 @@ def test_searches_agree(chunk: int) -> None:
         assert outcome.generated == expected.generated, texts[0]
         assert compiled.context.registers == reference.context.registers, texts[0]
         exploration.close()
+
+
+@pytest.mark.parametrize("engine", ["python", "compiled"])
+def test_a_search_that_draws_is_not_exhaustive(engine, tmp_path):
+    module = tmp_path / "Test.tla"
+    module.write_text(module_text("VARIABLE x Init == x = 0 Next == x' = RandomElement(0..9)"))
+    module.with_suffix(".cfg").write_text("INIT Init NEXT Next")
+    result = spectrace.check(module, engine=engine)
+    assert result.verdict == "holds" and not result.exhaustive
+    assert "not exhaustive" in str(result) and "only the values that were drawn" in str(result)

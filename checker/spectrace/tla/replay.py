@@ -155,6 +155,10 @@ class Inspector:
                 return f"`{term.data.partition('!')[2]}`{place}"
         return None
 
+    def name_draw(self) -> str | None:
+        """Likewise for an operator that draws at random."""
+        return self.name_effect(("RandomElement", "RandomSubset", "RandomSetOfSubsets"))
+
     def writes_files(self) -> bool:
         return any(_writes_file(term) for term in self.walk_terms() if term.kind is Kind.EFFECT)
 

@@ -269,7 +269,10 @@ def complete_search(
     is_whole = result.stopped_by is None
     result.symmetry = model.symmetry is not None
     result.viewed = model.view is not None
-    result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed)
+    draw = Inspector(model, evaluator).name_draw()
+    result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed or draw)
+    if is_whole and draw:
+        result.warnings.append(f"{draw}: only the values that were drawn are checked")
     if is_whole:
         result.warnings += _warn(result)
     has_passed = conclusion.failure is None and result.stopped_by in (None, "exit")

@@ -203,7 +203,7 @@ class TlaReport(SearchReport):
             return "the assumptions; the configuration names no behaviour"
         if result.cut or result.excluded:
             return f"in {self.format_states()} within the constraint {self.bound}"
-        if result.viewed:
+        if result.viewed or not result.exhaustive:
             return f"in {self.format_states()}, not exhaustive"
         return f"all {self.format_states('reachable state')}, exhaustive"
 
