@@ -562,3 +562,14 @@ def test_the_outline_of_a_driver_fits_its_module():
     names = {"__name__": "outline"}
     exec(text, names)
     assert "NotImplementedError" in spectrace.drive(names["LockDriver"], saved=False).failure.text
+
+
+def test_a_configuration_of_no_module_is_named(tmp_path):
+    folder = tmp_path / "unmatched"
+    folder.mkdir()
+    (folder / "MC.tla").write_text("---- MODULE MC ----\nASSUME TRUE\n====")
+    for name in ("MC.cfg", "Small.cfg", "setup.cfg"):
+        (folder / name).write_text("")
+    tests = spectrace.test(folder)
+    assert tests.data()["unmatched"] == [str(folder / "Small.cfg")]
+    assert "not tested: " in str(tests)

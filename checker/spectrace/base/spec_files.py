@@ -226,6 +226,8 @@ class SpecSelection:
 
     specs: list[str] = field(default_factory=list)
     others: list[str] = field(default_factory=list)
+    unmatched: list[str] = field(default_factory=list)
+    """The configurations beside TLA+ modules whose names match none of these."""
 
 
 def specs_to_test(specs: list[str]) -> SpecSelection:
@@ -240,6 +242,8 @@ def specs_to_test(specs: list[str]) -> SpecSelection:
         if os.path.isdir(spec or os.curdir) and spec not in shipped:
             os.scandir(spec or os.curdir).close()  # raises if it cannot be read
             inside = list(_find_specs_below(Path(spec)))
+            selection.unmatched += [str(path) for path in inside if path.suffix == ".cfg"]
+            inside = [path for path in inside if path.suffix != ".cfg"]
             ours = [path for path in inside if is_spec(path)]
             others = [str(path) for path in inside if path not in ours]
             if not ours:
@@ -282,8 +286,14 @@ def _find_specs_below(folder: Path) -> Iterator[Path]:
         if is_dir(path):
             if not path.is_symlink() and not _is_environment(path):
                 yield from _find_specs_below(path)
-        elif is_named_spec(path) or is_tla_model(path):
+        elif is_named_spec(path) or is_tla_model(path) or _is_unmatched_config(path):
             yield path
+
+
+def _is_unmatched_config(path: Path) -> bool:
+    if path.suffix != ".cfg" or path.name == "setup.cfg":
+        return False
+    return find_configured_module(path) is None and any(path.parent.glob("*.tla"))
 
 
 def _is_environment(folder: Path) -> bool:

@@ -26,15 +26,21 @@ class Tests(CommandResult):
 
     verdict: "as_expected", "unexpected", "unknown" (a limit was hit) or "interrupted".
     others: the files in the given folders that end in `.spec` but belong to other programs.
+    unmatched: the configurations there that were not tested, as they are named after no module.
     """
 
     __test__ = False  # keeps pytest from collecting this class
 
     def __init__(
-        self, cases: Sequence[Case], others: Sequence[str] = (), seconds: float = 0.0
+        self,
+        cases: Sequence[Case],
+        others: Sequence[str] = (),
+        seconds: float = 0.0,
+        unmatched: Sequence[str] = (),
     ) -> None:
         self.cases = list(cases)
         self.others = list(others)
+        self.unmatched = list(unmatched)
         self.total = seconds
 
     def _count(self, status: str) -> int:
@@ -81,6 +87,8 @@ class Tests(CommandResult):
             lines.append(
                 Text(f"left out: {files} that {verb} not begin with `protocol`, such as {example}")
             )
+        for config in map(ci_reports.one_line, self.unmatched):
+            lines.append(Text(f"not tested: {config}; its name must begin with that of its module"))
         return [*lines, Text(", ").join([*counts, Text(f"{self.total:.1f} s")])]
 
     def data(self) -> dict[str, Any]:
@@ -89,6 +97,7 @@ class Tests(CommandResult):
             "ok": not self.exit,
             "instances": [case.data() for case in self.cases],
             "left_out": self.others,
+            "unmatched": self.unmatched,
             "seconds": self.total,
         }
 
@@ -161,7 +170,7 @@ def run_tests(
         on_case(case)
         if case.interrupted:
             break
-    return Tests(cases, selection.others)
+    return Tests(cases, selection.others, unmatched=selection.unmatched)
 
 
 setattr(test, "__test__", False)  # else pytest runs it in files that import it
