@@ -1,8 +1,11 @@
 """Overlapping calls with event loops, older threads, sockets, files, processes and clocks."""
 
+import _thread
 import asyncio
+import copy
 import fcntl
 import logging
+import mmap
 import multiprocessing
 import os
 import queue
@@ -11,6 +14,7 @@ import socketserver
 import sqlite3
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -335,6 +339,97 @@ def test_files_and_their_locks_switch(check_race, tmp_path, guard, buffering):
     check_race(guard, add=add, file=tmp_path / "n", setup=lambda self: self.file.write_text("\0"))
 
 
+@pytest.mark.parametrize("is_buffered", [False, True])
+def test_a_file_that_was_opened_before_the_run_switches(check_race, is_buffered):
+    def write(n):
+        if is_buffered:
+            file.write(bytes([n]))
+            file.seek(0)
+        else:
+            os.pwrite(file.fileno(), bytes([n]), 0)
+
+    def add(self):
+        self.n = os.pread(file.fileno(), 1, 0)[0] + 1
+        write(self.n)
+
+    with tempfile.TemporaryFile() as file:
+        check_race(add=add, setup=lambda self: write(0))
+
+
+def test_the_status_of_a_changed_file_switches(check_race, tmp_path):
+    def add(self):
+        assert os.stat in os.supports_follow_symlinks
+        self.n += os.path.getsize(tmp_path / "one")
+
+    check_race(add=add, setup=lambda self: (tmp_path / "one").write_text("1"))
+
+
+def test_iterating_over_a_cursor_switches(check_race):
+    def add(self):
+        with closing(sqlite3.connect(":memory:")) as connection:
+            connection.row_factory = sqlite3.Row
+            cursor = connection.execute("select 1 as one")
+            self.n += next(cursor)["one"]
+
+    check_race(add=add)
+
+
+def test_shared_memory_needs_switches_at_lines(drive):
+    def add(self):
+        self.memory[0] = self.n = self.n + 1
+
+    with mmap.mmap(-1, 1) as memory:
+        members = {"add": add, "guard": locked, "memory": memory}
+        assert "uses `mmap`" in drive(**members).reason
+        assert drive(**members, switch_in=[__name__]).verdict == "accept"
+
+
+def test_a_pipe_of_multiprocessing_switches(check_race):
+    def add(self):
+        ours, theirs = multiprocessing.Pipe()
+        with ours, theirs:
+            ours.send(self.n)
+            self.n = theirs.recv() + 1
+
+    check_race(add=add)
+
+
+def test_a_raw_thread_is_scheduled(check_race):
+    def add(self):
+        done = threading.Event()
+        _thread.start_new_thread(lambda: (self.add_guarded(), done.set()), ())
+        done.wait()
+
+    check_race(Add=add)
+
+
+@pytest.mark.slow
+def test_a_client_may_read_its_answers_in_a_thread(drive):
+    def echo():
+        while data := theirs.recv(1):
+            time.sleep(0.01)
+            theirs.send(data)
+
+    def read():
+        while True:
+            answers.put(ours.recv(1))
+
+    def add(self):
+        ours.send(b"x")
+        self.n += answers.get(timeout=60) == b"x"
+
+    def setup(self):
+        threading.Thread(target=read).start()
+
+    answers = queue.Queue()
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        ours = socket.create_connection(listener.getsockname())
+        with listener.accept()[0] as theirs, ThreadPoolExecutor(1) as server, ours:
+            server.submit(echo)
+            result = drive(4, add=add, guard=locked, setup=setup)
+    assert result.verdict == "accept", result
+
+
 def test_a_lock_of_multiprocessing_is_scheduled(check_race):
     lock = multiprocessing.get_context("fork").Lock()
 
@@ -402,6 +497,30 @@ def test_all_clocks_agree_and_never_go_back(drive):
         self.n += 1
 
     assert drive(add=add, guard=locked).verdict == "accept"
+
+
+def test_clocks_that_were_kept_before_the_run_follow_and_are_restored(drive):
+    from time import monotonic as now
+    from time import sleep as pause
+
+    class Cache:
+        shared = time.time
+
+        def __init__(self):
+            self.own = time.time
+
+        def list_clocks(self, default=time.monotonic, *, keyword=time.perf_counter):
+            return [now, default, keyword, self.own, self.shared, copy.deepcopy(time.time)]
+
+    def add(self):
+        readings = [(clock, clock()) for clock in cache.list_clocks()]
+        pause(1000)
+        self.n += all(clock() > before + 999 for clock, before in readings)
+
+    cache = Cache()
+    originals = cache.list_clocks()
+    assert drive(add=add).verdict == "accept"
+    assert cache.list_clocks() == originals
 
 
 def test_earlier_schedules_let_no_token_expire(drive):

@@ -11,7 +11,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.testing.aio.patches import SharedContext
-from spectrace.testing.concurrent.patching import replacing_builtin
+from spectrace.testing.concurrent.patching import Replacement, replacing_builtin
 from spectrace.testing.concurrent.primitives import find_site
 from spectrace.testing.concurrent.tasks import local
 
@@ -70,9 +70,7 @@ def _shift_date(original: Any) -> object:
     return classmethod(read)
 
 
-@contextmanager
-def _wrapping_time() -> Iterator[None]:
-    SKIPPED.wall = 0.0
+def wrap_clocks() -> dict[str, Replacement]:
     wrappers: dict[str, Callable[..., Any]] = {"sleep": _sleep, "strftime": _format}
     wrappers |= dict.fromkeys(("gmtime", "localtime", "ctime"), _convert)
     wrappers |= dict.fromkeys(
@@ -80,9 +78,17 @@ def _wrapping_time() -> Iterator[None]:
     )
     for name in ("time", "monotonic", "perf_counter"):
         wrappers |= dict.fromkeys((name, f"{name}_ns"), partial(_read_clock, name == "time"))
-    originals = [getattr(time, name) for name in wrappers]
-    # A class may keep one as an attribute, which must not become a method.
-    patched = [staticmethod(partial(f, x)) for f, x in zip(wrappers.values(), originals)]
+    return {
+        name: Replacement(time, name, partial(wrapper, getattr(time, name)))
+        for name, wrapper in wrappers.items()
+    }
+
+
+@contextmanager
+def _wrapping_time() -> Iterator[None]:
+    SKIPPED.wall = 0.0
+    wrappers = wrap_clocks()
+    originals, patched = [getattr(time, name) for name in wrappers], wrappers.values()
     aliases = {*wrappers, *(f"_{name}" for name in wrappers)}
     try:
         _replace_in_modules(aliases, dict(zip(map(id, originals), patched)))

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import errno
 import io
+import mmap
 import os
 import stat
 import subprocess
@@ -18,6 +19,7 @@ from concurrent.futures import ProcessPoolExecutor, wait
 from contextlib import ExitStack, suppress
 from functools import cache, partial
 from importlib import import_module
+from multiprocessing.connection import Connection
 from multiprocessing.process import BaseProcess
 from multiprocessing.synchronize import SemLock
 from operator import attrgetter
@@ -27,18 +29,23 @@ from spectrace.testing.aio.patches import SharedContext
 from spectrace.testing.concurrent.events import CALL
 from spectrace.testing.concurrent.findings import AS_ONE_STEP, Limit
 from spectrace.testing.concurrent.patching import wrapping_all
-from spectrace.testing.concurrent.sockets import is_readable, is_unscheduled, wait_for_input
+from spectrace.testing.concurrent.sockets import (
+    ANSWER_SECONDS,
+    is_readable,
+    is_unscheduled,
+    wait_for_input,
+)
 from spectrace.testing.concurrent.tasks import Task, local, uncontrolled
 
 # For each audit event that changes files, how many of its arguments are paths.
 CHANGES = {"os.remove": 1, "os.mkdir": 1, "os.rmdir": 1, "os.truncate": 1, "os.utime": 1}
 CHANGES |= {"os.rename": 2, "os.link": 2, "os.symlink": 2}
 CHILDREN = {"os.system", "os.fork", "os.posix_spawn", "os.spawn"}
-AUDITED = {"open", "os.listdir", "os.scandir", *CHANGES, *CHILDREN}
+AUDITED = {"open", "os.listdir", "os.scandir", "mmap.__new__", *CHANGES, *CHILDREN}
 WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT
 POLL_SECONDS = 0.01
 CHILD_SECONDS = 1.0
-FILE_METHODS = "read readline readinto write truncate flush close"
+FILE_METHODS = "read readline readinto write seek truncate flush close"
 
 
 def _audit(event: str, args: tuple[Any, ...]) -> None:
@@ -46,6 +53,10 @@ def _audit(event: str, args: tuple[Any, ...]) -> None:
         return
     if event in CHILDREN:
         _switch_at_child(task, event)
+        return
+    if event == "mmap.__new__":
+        if args[0] >= 0 and args[2] in (mmap.ACCESS_DEFAULT, mmap.ACCESS_WRITE):
+            task.scheduler.findings.note_shared_memory()
         return
     changes = event in CHANGES or (event == "open" and args[2] & WRITING)
     _switch_at_paths(task, event.removeprefix("os."), args[: CHANGES.get(event, 1)], changes)
@@ -74,7 +85,7 @@ def _use_file(
     with suppress(AttributeError, ValueError):  # it is no file, or detached
         name = file.name
     if isinstance(name, int):
-        name = task.scheduler.findings.descriptors.get(_identify(name))
+        name = _name_descriptor(task, name)
     changes = verb in ("write", "truncate") and not str(name).startswith("<")  # as in <stdout>
     if name and _switch_at_paths(task, verb, [name], changes):
         return task.switch_after(uncontrolled()(operation))
@@ -88,6 +99,18 @@ def _identify(file: Any) -> object:
     return None
 
 
+def _name_descriptor(task: Task, fd: int) -> Any:
+    """None for a pipe, and for output that pytest captures."""
+    key = _identify(fd)
+    is_file = key and stat.S_ISREG(os.fstat(fd).st_mode) and key not in map(_identify, (1, 2))
+    return task.scheduler.findings.descriptors.get(key, "a file") if is_file else None
+
+
+def _stat(task: Task, original: Callable[..., Any], path: Any, **kwargs: Any) -> Any:
+    operation = partial(original, path, **kwargs)
+    return task.switch_after(operation) if _switch_at_paths(task, "stat", [path]) else operation()
+
+
 def _open(task: Task, original: Callable[..., int], path: Any, *args: Any, **kwargs: Any) -> int:
     fd = original(path, *args, **kwargs)
     task.scheduler.findings.descriptors[_identify(fd)] = path
@@ -96,11 +119,26 @@ def _open(task: Task, original: Callable[..., int], path: Any, *args: Any, **kwa
 
 def _use_descriptor(task: Task, original: Callable[..., Any], fd: int, /, *args: Any) -> Any:
     verb = original.__name__
-    if _switch_at_paths(task, verb, [task.scheduler.findings.descriptors.get(_identify(fd))]):
+    if _switch_at_paths(task, verb, [_name_descriptor(task, fd)], "write" in verb):
         return task.switch_after(partial(original, fd, *args))
     if verb == "read" and stat.S_ISFIFO(os.fstat(fd).st_mode) and os.get_blocking(fd):
         wait_for_input(task, [fd], partial(is_readable, fd), None)
     return original(fd, *args)
+
+
+def _send_message(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    if CALL.get(None) and not task.is_in_client:
+        task.switch("send (multiprocessing)")
+    return original(*args, **kwargs)
+
+
+def _receive_message(task: Task, original: Any, pipe: Any, /, *args: Any, **kwargs: Any) -> Any:
+    receive = partial(original, pipe, *args, **kwargs)
+    if not CALL.get(None) or task.is_in_client:
+        return receive()
+    if not is_readable(pipe, ANSWER_SECONDS):
+        wait_for_input(task, [pipe.fileno()], partial(is_readable, pipe), None)
+    return task.switch_after(receive)
 
 
 # locks
@@ -128,7 +166,7 @@ def _retry(task: Task, key: object, attempt: Callable[[], object], text: str, ti
     return True
 
 
-def _lock_file(task: Task, original: Callable[..., Any], file: Any, mode: int, *args: Any) -> Any:
+def lock_file(task: Task, original: Callable[..., Any], file: Any, mode: int, *args: Any) -> Any:
     fcntl, name = sys.modules["fcntl"], original.__name__
     if mode & fcntl.LOCK_UN:
         return task.switch_around(partial(original, file, mode, *args), f"{name} (unlock)")
@@ -231,8 +269,11 @@ def _patch() -> ExitStack:
     wrappers: list[tuple[Any, str, Callable[..., Any]]] = [
         *((kind, FILE_METHODS, _use_file) for kind in files),
         (os, "open", _open),
+        (os, "stat", _stat),
+        (Connection.__base__, "send send_bytes", _send_message),
+        (Connection.__base__, "recv recv_bytes", _receive_message),
         (os, "read pread write pwrite", _use_descriptor),
-        (locks, "flock lockf", _lock_file),
+        (locks, "flock lockf", lock_file),
         (semaphore, "acquire __enter__", partial(_acquire_semaphore, semaphore.acquire)),
         (semaphore, "release __exit__", _release_semaphore),
         (subprocess.Popen, "__init__", _start_child),

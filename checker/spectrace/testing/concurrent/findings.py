@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import inspect
+import mmap
 import os
 import re
 import sys
@@ -11,7 +13,7 @@ from importlib.machinery import EXTENSION_SUFFIXES
 from types import FrameType
 from typing import Any, NamedTuple
 
-from spectrace.testing.concurrent.events import CALL, Place, classify_file
+from spectrace.testing.concurrent.events import CALL, OWN_PACKAGE, Place, classify_file
 from spectrace.testing.concurrent.schedules import Event
 from spectrace.testing.concurrent.tasks import Task, local
 from spectrace.testing.result import STANDARD_FOLDER
@@ -101,6 +103,11 @@ class Findings:
         self.real_seconds -= seconds
         return True
 
+    def note_shared_memory(self) -> None:
+        if CALL.get(None) and local.task and not (self._traced or local.task.is_in_client):
+            remedy = "name the modules that use it in `switch_in`"
+            self.add_limit("uses `mmap`, whose reads and writes are no switch", remedy)
+
     def watch_native_calls(self) -> None:
         """Profiles this thread in the first schedules of each action."""
         if self.is_profiling and sys.getprofile() is None:
@@ -109,6 +116,8 @@ class Findings:
     def _note_native_call(self, frame: FrameType, event: str, function: Any) -> None:
         if not self.is_profiling:
             sys.setprofile(None)
+        if event == "call" and CALL.get(None) and _names_shared_memory(frame):
+            self.note_shared_memory()
         if event == "c_call":
             name = _find_extension(function.__module__ or type(function.__self__).__module__)
         elif event == "call" and find_package(frame.f_code.co_filename) in CYTHON_CLIENTS:
@@ -119,6 +128,19 @@ class Findings:
             self.extensions.add(name)
             if name in NATIVE_CLIENTS | CYTHON_CLIENTS and not _is_below_orm(frame):
                 self.add_limit(f"uses `{name}`, whose native I/O is no switch", AS_ONE_STEP)
+
+
+def _names_shared_memory(frame: FrameType) -> bool:
+    """Does a function of the user name a writable `mmap`, as a global or an attribute of `self`?"""
+    code = frame.f_code
+    if find_package(code.co_filename) or code.co_filename.startswith(OWN_PACKAGE):
+        return code.co_qualname == "SharedMemory.buf"
+    owner = frame.f_locals.get("self")
+    for name in code.co_names:
+        for value in (frame.f_globals.get(name), inspect.getattr_static(owner, name, None)):
+            if type(value) is mmap.mmap and not (value.closed or memoryview(value).readonly):
+                return True
+    return False
 
 
 def _is_below_orm(frame: FrameType | None) -> bool:

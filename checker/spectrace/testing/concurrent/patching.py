@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import ctypes
 import gc
+import os
+import pkgutil
 import platform
 import sys
 from collections.abc import Callable, Iterator
@@ -37,8 +39,27 @@ def wrapping_builtin(
     It is called only in controlled threads.
     """
     require_members(kind, name)
-    original = getattr(kind, name)
+    call = wrap_for_tasks(getattr(kind, name), wrapper)
+    if isinstance(kind, type):
+        return replacing_builtin(kind, name, call)
+    return _replacing_function(kind, name, Replacement(kind, name, call))
 
+
+class Replacement:
+    """Like a built-in function, it has a name, can be pickled, and becomes no method of a class."""
+
+    __call__ = property(lambda self: self.__wrapped__)  # adds no frame, since wrappers count them
+
+    def __init__(self, module: Any, name: str, function: Callable[..., Any]) -> None:
+        self.__wrapped__ = function
+        self.__module__ = module.__name__
+        self.__name__ = self.__qualname__ = name
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return pkgutil.resolve_name, (f"{self.__module__}:{self.__name__}",)
+
+
+def wrap_for_tasks(original: Any, wrapper: Callable[..., Any]) -> Callable[..., Any]:
     def call(*args: Any, **kwargs: Any) -> Any:
         task = local.task
         if (task or INVITED) and not ("coverage" in sys.modules and _is_for_coverage(args)):
@@ -49,9 +70,7 @@ def wrapping_builtin(
                 pass
         return original(*args, **kwargs)
 
-    if isinstance(kind, type):
-        return replacing_builtin(kind, name, call)
-    return _replacing_function(kind, name, staticmethod(call))  # a class may keep it
+    return call
 
 
 def _is_for_coverage(args: tuple[Any, ...]) -> bool:
@@ -64,13 +83,19 @@ def _is_for_coverage(args: tuple[Any, ...]) -> bool:
 
 
 @contextmanager
-def _replacing_function(module: object, name: str, replacement: object) -> Iterator[None]:
+def _replacing_function(module: object, name: str, replacement: Any) -> Iterator[None]:
     original = getattr(module, name)
+    abilities = (os.supports_fd, os.supports_dir_fd, os.supports_follow_symlinks)  # shutil asks
+    for functions in abilities:
+        if original in functions:
+            functions.add(replacement)
     setattr(module, name, replacement)
     try:
         yield
     finally:
         setattr(module, name, original)
+        for functions in abilities:
+            functions.discard(replacement)
 
 
 @contextmanager

@@ -206,6 +206,12 @@ def _start(original: Callable[..., Any], thread: threading.Thread) -> None:
     task.switch(None, place)
 
 
+def start_raw_thread(task: Task, original: Any, target: Any, args: Any, kwargs: Any = None) -> Any:
+    thread = threading.Thread(target=target, args=args, kwargs=kwargs)
+    thread.start()
+    return thread.ident
+
+
 def _find_task(thread: threading.Thread) -> Task | None:
     tasks = local.task.scheduler.tasks.values() if local.task else ()
     return next((task for task in tasks if task.thread is thread and not task.deliver), None)
@@ -303,7 +309,7 @@ def _patch() -> ExitStack:
     require_members(vars(importlib)["_bootstrap"], "_find_and_load")
     if not _is_free(threading.RLock()):
         raise describe_unknown_version("the `repr` of `RLock` has changed")
-    builtins: list[tuple[type, tuple[str, ...], Callable[..., Any]]] = [
+    builtins: list[tuple[Any, tuple[str, ...], Callable[..., Any]]] = [
         (_thread.LockType, ("acquire", "acquire_lock", "__enter__"), _acquire),
         (_thread.LockType, ("release", "release_lock", "__exit__"), _release),
         (RLock, ("acquire", "__enter__"), _acquire),
@@ -314,6 +320,7 @@ def _patch() -> ExitStack:
         (queue.SimpleQueue, ("get_nowait", "empty", "qsize"), _use),
         (_thread.LockType, ("locked", "locked_lock"), _use),
         (RLock, LOCKED, _use),
+        (_thread, ("start_new_thread",), start_raw_thread),
     ]
     functions: list[tuple[object, str, Callable[..., Any]]] = [
         (threading.Event, "is_set", _is_set),

@@ -306,6 +306,9 @@ class Scheduler:
     # time
 
     def _find_outside(self) -> str | None:
+        for channel in self.sockets.readers.values():
+            if channel and channel.is_asking:  # a call may wait for the thread that reads
+                return f"an answer from {channel.peer}"
         return next((task.outside for task in self.tasks.values() if task.outside), None)
 
     def _must_persist(self) -> bool:
@@ -338,6 +341,8 @@ class Scheduler:
         woken = self._pass_time(timed, is_awaited=True)
         if not woken and self._must_persist() and self.findings.has_server_timeout:
             return self._poll(seconds)
+        if not woken and self._must_persist() and self.sockets.readers:
+            return self._poll(OUTSIDE_SECONDS)
         return woken
 
     def _poll(self, seconds: float) -> Task | None:

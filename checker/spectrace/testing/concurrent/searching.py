@@ -11,6 +11,7 @@ from dataclasses import replace
 from types import ModuleType
 
 from spectrace.testing.concurrent.adoption import ADOPTION, list_other_threads, release_threads
+from spectrace.testing.concurrent.aliases import ALIASES
 from spectrace.testing.concurrent.async_calls import AsyncRun
 from spectrace.testing.concurrent.clients import CLIENTS
 from spectrace.testing.concurrent.clocks import CLOCKS, SKIPPED
@@ -97,7 +98,8 @@ class Searcher:
     def patching(self) -> Iterator[None]:
         runtime = self.player.runtime
         runtime.background.follows_threads = False
-        with runtime, ExitStack() as stack:
+        # The aliases come first, since the runtime hides all objects from the garbage collector.
+        with ALIASES, runtime, ExitStack() as stack:
             for context in (PRIMITIVES, ADOPTION, CLOCKS, SOCKETS, LOOPS, FILES, SQLITE, CLIENTS):
                 stack.enter_context(context)
             if self.tracer:

@@ -66,6 +66,8 @@ class Sockets:
         """The sockets whose other end is scheduled, by their descriptors."""
         self.listening: set[object] = set()
         """The ports and paths of scheduled servers."""
+        self.readers: dict[Task, Channel | None] = {}
+        """The background threads that wait for input from another program."""
         self.releases = 0
         """The answers after which a request that waits may go on."""
         self.slowest = 0.0
@@ -158,8 +160,13 @@ def wait_for_input(
     task.scheduler.moves += 1
     if is_needed:
         task.note("wait", source)
-    is_outside = is_needed and not sockets.inner.keys() >= set(fds)
-    return task.wait(ready, timeout, source if is_outside else None)
+    is_outside = not sockets.inner.keys() >= set(fds)
+    if is_outside and not is_needed:
+        sockets.readers[task] = channel
+    try:
+        return task.wait(ready, timeout, source if is_outside and is_needed else None)
+    finally:
+        sockets.readers.pop(task, None)
 
 
 def _send(task: Task, original: Callable[..., Any], socket: Any, data: Any, *args: Any) -> Any:

@@ -138,7 +138,23 @@ def _run_statement(
     statement = partial(original, owner, sql, *rest)
     if RETURNS_ROWS.match(str(sql)) and _commits_each_row(connection):
         statement = partial(_run_exclusively, connection, statement)
-    return _run(task, connection, text, statement)
+    cursor = _run(task, connection, text, statement)
+    _switch_after_first_row(cursor)
+    return cursor
+
+
+def _switch_after_first_row(cursor: sqlite3.Cursor) -> None:
+    """Iteration cannot be patched. The factory gets an only row after the lock was released."""
+    factory = cursor.row_factory
+
+    def make_row(cursor: sqlite3.Cursor, row: Any) -> Any:
+        cursor.row_factory = factory
+        if local.task:
+            local.task.switch(None)
+        return factory(cursor, row) if factory else row
+
+    if cursor.description and getattr(factory, "__code__", None) is not make_row.__code__:
+        cursor.row_factory = make_row
 
 
 def _run_exclusively(connection: sqlite3.Connection, statement: Callable[[], Any]) -> Any:

@@ -113,6 +113,7 @@ class ThreadRun(Run):
         self.has_parallel_jobs = scheduler.loops.has_parallel_jobs
         for task in left:
             setattr(task.thread, OWN_MARK, True)
+            scheduler.release_locks(task)  # or later tests would be blamed
             if task.stops > MAX_STOPS:
                 self.warnings.append(
                     "a thread catches `BaseException` in a loop, so it is left asleep; "
