@@ -150,7 +150,7 @@ def test_a_counterexample_must_not_depend_on_where_nat_ends(prove, value, claim,
 def test_a_guessed_range_does_not_decide_the_test_of_selectseq(prove):
     value = "SelectSeq(<<N * N>>, LAMBDA v : v > 3)"
     module = state(r"x \in Seq(0..3)", value, r"CONSTANT N ASSUME N \in Nat")
-    assert prove(module, "CONSTANT N = 1", audit=False).verdict == "violated"
+    assert prove(module, "CONSTANT N = 2", audit=False, timeout=0.3).verdict == "violated"
 
 
 def test_a_function_on_the_positions_of_a_tuple_is_a_sequence(prove):
