@@ -25,6 +25,7 @@ from spectrace.models.machine import Action, StateMachine, Type, Value
 from spectrace.models.plain.reader import UnreadableValue
 
 ARGUMENT_HINT = "name the field `value`, `arg`, `args` or `input`"
+PAIR_HINT = "all arguments are pairs, and were read as [key, value]; --whole keeps them together"
 
 Call = tuple[Action, dict[str, Value]]  # the action of an operation, and the known parameters
 
@@ -134,7 +135,8 @@ class CallReader(ABC):
             names = ", ".join(n for n, _ in parameters)
             raise UsageError(
                 f"{operation.at.place}: `{operation.f}` takes {len(parameters)} arguments "
-                f"({names}), not {value_text(given)}"
+                f"({names}), not {value_text(given)}",
+                PAIR_HINT if operation.has_paired_key else None,
             )
         return {n: self._read(operation, t, x) for (n, t), x in zip(parameters, given, strict=True)}
 
