@@ -98,5 +98,5 @@ def _find_placeholders(text: str, output: str) -> list[str]:
                 condition = lines[number - 2].removeprefix("when = ")[1:-1]
                 items.append(f"{place}: lines with {condition} take no step yet")
             else:
-                items.append(f"{place}: no field was found for `{name}` (optional)")
+                items.append(f"{place}: no field was found for `{name}`, so it is not checked")
     return items
