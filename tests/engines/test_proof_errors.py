@@ -270,3 +270,20 @@ def test_the_constraints_of_binding_are_assumed_for_any_size(case: str, tmp_path
     text = f"{declared}\nvar on_: bool = true\ninstance one: n = 3\ninvariant Known: {claim}"
     assert prove(write(tmp_path, text + "\n"), unbounded=True).verdict == "holds"
     assert prove(write(tmp_path, text + " and n > 3\n"), unbounded=True).verdict == "violated"
+
+
+def test_a_false_candidate_is_no_violation_of_the_spec(tmp_path, monkeypatch):
+    def keep_false_lemma(finder):
+        finder.names = {"Found1": None}
+        finder.result.lemmas = ["lemma Found1: x < 2"]
+
+    monkeypatch.setattr("spectrace.proving.lemmas.find.Finder._search", lambda _: "it gave up")
+    monkeypatch.setattr("spectrace.proving.lemmas.find.Finder._salvage", keep_false_lemma)
+    spec = tmp_path / "even.spec"
+    spec.write_text(
+        "protocol even\nvar x: 0..7 = 0\naction Add\n    x := (x + 2) % 8\n"
+        "invariant NotFive: x != 5\n"
+    )
+    for unbounded in (False, True):
+        result = spectrace.prove(spec, unbounded=unbounded, find_lemmas=True, jobs=1)
+        assert result.exit not in (0, 12) and "Found1" not in str(result)

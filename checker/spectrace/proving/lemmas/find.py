@@ -385,7 +385,10 @@ class Finder:
         return attempt.proof
 
     def explain_failure(self, end: float) -> Proof | None:
-        """The proof with the lemmas found so far, and its counterexample; None without time."""
+        """The proof with the lemmas found so far, and its counterexample.
+
+        None without time, or if one of these lemmas is false.
+        """
         halfway = (time.perf_counter() + end) / 2
         try:
             with enforce_deadline(halfway):
@@ -401,6 +404,10 @@ class Finder:
         if attempt.proof.status("refuted"):
             attempt.proof.stopped = False  # the rest of the time is for the counterexample
         proof = attempt.finish(end)
+        if proof.counterexample and proof.counterexample.result.property in self.names:
+            # That is no fault of the spec: the lemma holds only in the sampled instances.
+            self.result.lemmas = []
+            return None
         proof.counterexample = proof.counterexample or self.result.violation
         return proof
 
