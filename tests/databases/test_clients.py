@@ -166,6 +166,23 @@ def update_singly(db, rows):
         db.cursor().execute("UPDATE counts SET n = n + 1 WHERE id = %s", [row])
 
 
+def test_a_deadlock_between_two_libraries_is_a_limit(drive, counter, psycopg, postgresql) -> None:
+    libraries = (psycopg, pytest.importorskip("psycopg2"))
+
+    class Crossing(counter):
+        aborts = tuple(library.errors.DeadlockDetected for library in libraries)
+        orders = ((0, 1), (1, 0))
+
+        def Add(self, first):
+            with closing(libraries[first].connect(postgresql)) as db, db:
+                update_singly(db, self.orders[first])
+
+    result = drive(Crossing, threads=2)
+    assert result.verdict == "inconclusive" and "different clients" in result.reason, result
+    Crossing.orders = ((0, 1), (0, 1))
+    assert drive(Crossing, threads=2).verdict == "accept"
+
+
 def update_many(db, rows):
     db.cursor().executemany("UPDATE counts SET n = n + 1 WHERE id = %s", [[row] for row in rows])
 

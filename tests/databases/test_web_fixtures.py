@@ -7,6 +7,7 @@ import pytest
 import spectrace
 from spectrace.testing import Driver, DriverError, action
 from spectrace.testing.concurrent import switch
+from spectrace.testing.concurrent.clients import CLIENTS
 
 httpx = pytest.importorskip("httpx")
 sa = pytest.importorskip("sqlalchemy")
@@ -141,3 +142,22 @@ def test_a_race_is_found_although_most_requests_are_refused(drive, seed):
 
     result = drive(Codes, 11, seed, shrink=True)
     assert (result.verdict, result.failure_switches) == ("reject", 1)
+
+
+@pytest.mark.parametrize(
+    ("method", "missing"),
+    [
+        ("flask.testing.FlaskClient.__init__", "preserve_context"),
+        ("django.test.client.Client.__init__", "exc_info"),
+        ("django.db.transaction.Atomic.__init__", "_from_testcase"),
+        ("sqlalchemy.engine.Connection._execute_context", "_execute_context"),
+    ],
+)
+def test_an_unknown_version_of_a_framework_is_refused(monkeypatch, method, missing) -> None:
+    pytest.importorskip("django.db.backends.base.base")
+    with monkeypatch.context() as patch:
+        patch.setattr(method, lambda *args: None)
+        with pytest.raises(DriverError, match=f"this version .*`{missing}`"), CLIENTS:
+            pass
+    with CLIENTS:
+        pass

@@ -3,6 +3,7 @@
 import _thread
 import asyncio
 import copy
+import dis
 import fcntl
 import logging
 import mmap
@@ -27,7 +28,8 @@ import pytest
 
 import spectrace
 from spectrace.testing import Driver, DriverError, action
-from spectrace.testing.concurrent import switch, switch_at
+from spectrace.testing.aio.watchdog import Interrupted, Watchdog, deferring_interrupt
+from spectrace.testing.concurrent import Stop, on_exit, switch, switch_at
 
 SPEC = "protocol counter\nvar n: 0..7 = 0\naction Add\n    n := (n + 1) % 8\n"
 LOCK = threading.Lock()
@@ -482,7 +484,42 @@ def test_an_unknown_version_is_refused(drive, monkeypatch):
         drive()
 
 
+def test_an_unknown_opcode_of_raise_is_named(drive, monkeypatch):
+    monkeypatch.delitem(dis.opmap, "RAISE_VARARGS")
+    with pytest.raises(DriverError, match="no opcode `RAISE_VARARGS`"):
+        drive(observe=Driver.observe)
+
+
+def test_a_stop_that_arrives_late_is_not_printed(drive, monkeypatch):
+    def stop():
+        raise Stop
+
+    def guard(self):
+        on_exit("late", stop)
+        return LOCK
+
+    printed = []
+    monkeypatch.setattr(threading, "excepthook", printed.append)
+    assert drive(guard=guard).verdict == "accept" and not printed
+
+
 # time
+
+
+def test_an_interrupt_can_be_deferred():
+    has_finished = False
+    with Watchdog(0.01) as watchdog, pytest.raises(Interrupted), deferring_interrupt():
+        watchdog.call = watchdog.late_call = 1
+        watchdog._on_signal(0, None)
+        watchdog.call, has_finished = 0, True
+    assert has_finished
+
+
+def test_the_time_limit_applies_with_frozen_clocks(tmp_path, monkeypatch):
+    (tmp_path / "counter.spec").write_text(SPEC)
+    driver = type("Frozen", (Counter,), {"guard": locked}, spec=tmp_path / "counter.spec")
+    monkeypatch.setattr(time, "perf_counter", lambda: 1.0)
+    assert spectrace.drive(driver, threads=2, time_limit=0.001, saved=False).stopped_by == "time"
 
 
 def test_all_clocks_agree_and_never_go_back(drive):

@@ -4,7 +4,7 @@
 - pages.py: address space that costs memory only where it is used.
 - native.py: what machine code needs: C functions, the size of the stack, and a barrier.
 - files.py, folders.py: descriptors, locks and pipes; the user's folders, and who can write there.
-- signals.py: Ctrl-C and timers.
+- signals.py, clocks.py: Ctrl-C and timers; the real time.
 - processes.py, forks.py: child processes that end together with their own children.
 - shell.py: quotes and wildcards in command lines.
 - windows.py, windows.ll: the calls of the Windows API behind these.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import inspect
 import random
-import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
@@ -18,6 +17,7 @@ from spectrace.engines.results import Trace
 from spectrace.models.driving.machine import DrivenModel
 from spectrace.models.driving.opening import open_driven, open_origin
 from spectrace.models.driving.shapes import SCALARS
+from spectrace.system.clocks import perf_counter
 from spectrace.testing.aio.runtime import Runtime
 from spectrace.testing.driver import Driver
 from spectrace.testing.errors import DriverError
@@ -97,7 +97,7 @@ def drive(
 
     Raises what `bind` does, and UsageError if the driver does not fit the spec or compares nothing.
     """
-    started = time.perf_counter()
+    started = perf_counter()
     arguments.check_numbers(0, steps=steps, max_transitions=max_transitions)
     arguments.check_numbers(1, depth=depth, schedules=schedules)
     arguments.check_numbers(2, arguments.MAX_THREADS, threads=threads)

@@ -9,6 +9,7 @@ from contextlib import suppress
 from types import CodeType, FunctionType
 
 from spectrace.testing.driver import Driver
+from spectrace.testing.errors import DriverError
 from spectrace.testing.methods import list_members
 
 # The usual names of functions that fail a test, as `assertEqual`, `pytest.raises` or `check_order`.
@@ -32,6 +33,12 @@ def has_assertions(driver: type[Driver]) -> bool:
             return True
         todo += _list_nested(code, function)
         todo += _list_helpers(code, function)
+    if "RAISE_VARARGS" not in dis.opmap:
+        raise DriverError(
+            f"{driver.__name__} compares nothing, and its assertions cannot be found, since this "
+            "version of Python has no opcode `RAISE_VARARGS`",
+            "define `observe`, or set `checks_itself = True`",
+        )
     return False
 
 

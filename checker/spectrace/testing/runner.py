@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import math
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 
 from spectrace.base.stops import REPORTS_INTERRUPT
+from spectrace.system.clocks import perf_counter
 from spectrace.testing.errors import DriverError, describe_exception
 from spectrace.testing.graph import Plan
 from spectrace.testing.judging import Judge, add_evidence
@@ -63,12 +63,12 @@ class Stopwatch:
         self._end = self._clock + (math.inf if limit is None else limit)
 
     def end_phase(self, name: str) -> None:
-        now = time.perf_counter()
+        now = perf_counter()
         self._seconds[name] = now - self._clock
         self._clock = now
 
     def has_run_out(self) -> bool:
-        return time.perf_counter() > self._end
+        return perf_counter() > self._end
 
 
 class Runner:

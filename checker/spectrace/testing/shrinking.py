@@ -7,10 +7,10 @@ counters that they carry. So the nearest situations are searched as well, and sh
 from __future__ import annotations
 
 import random
-import time
 from collections.abc import Iterator, Sequence
 from itertools import combinations
 
+from spectrace.system.clocks import perf_counter
 from spectrace.testing.errors import DriverError
 from spectrace.testing.graph import AbstractInput, Plan, Situation
 from spectrace.testing.player import Behaviour, Chooser, Player
@@ -35,7 +35,7 @@ class Shrinker:
         self.player = player
         self.graph = player.graph
         self.best = failure
-        self._end = time.perf_counter() + seconds
+        self._end = perf_counter() + seconds
         self._tried: set[tuple[object, ...]] = set()
 
     @property
@@ -67,7 +67,7 @@ class Shrinker:
         return self._is_better(self._play(self.best.plan, _follow(inputs, is_lenient)))
 
     def _play(self, plan: Plan, choose: Chooser) -> Behaviour | None:
-        if time.perf_counter() > self._end:
+        if perf_counter() > self._end:
             raise _OutOfTime
         try:
             return self.player.play(plan, choose)

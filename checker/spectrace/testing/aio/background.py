@@ -21,10 +21,10 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
 from inspect import signature
 from multiprocessing.pool import ApplyResult
-from time import monotonic
 from types import CoroutineType
 from typing import Any
 
+from spectrace.system.clocks import perf_counter
 from spectrace.testing.aio.patches import SharedContext, wrapping
 from spectrace.testing.errors import DriverError, Malfunction, describe_exception
 
@@ -96,14 +96,14 @@ class Background:
         A behaviour may end before the step that would read the exception of a job. So only after
         the search is it known which ones the code never reads.
         """
-        began = monotonic()
+        began = perf_counter()
         waited = set()
         while left := [w for w in list(only.started if only else self.running) if w not in waited]:
             waited.update(left)
             for work in left:
                 seconds = IDLE_SECONDS if self.running.get(work) is None else GRACE_SECONDS
-                _wait_for(work, max(0, began + seconds - monotonic()))
-            if monotonic() > began + GRACE_SECONDS:
+                _wait_for(work, max(0, began + seconds - perf_counter()))
+            if perf_counter() > began + GRACE_SECONDS:
                 break
         self._forget_finished()
         gc.collect()

@@ -6,19 +6,42 @@ import ctypes
 import sys
 import threading
 import traceback
-from contextlib import ExitStack
-from time import monotonic
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 from types import FrameType
 
+from spectrace.system.clocks import perf_counter
 from spectrace.system.signals import WAKE_UP, handle_signal, wake_main_thread
 from spectrace.testing.aio.background import OWN_MARK
 
 POLL_SECONDS = 0.05
+DEFER_SECONDS = 5.0
 DEBUGGERS = ("bdb", "pdb", "_pydevd_bundle")
 
 
 class Interrupted(BaseException):
     """Raised in the code that hangs. `except Exception` does not catch it."""
+
+
+class _Deferral(threading.local):
+    end = 0.0
+    is_pending = False
+
+
+_deferral = _Deferral()
+
+
+@contextmanager
+def deferring_interrupt() -> Iterator[None]:
+    """The main thread is interrupted only after this block, unless the block itself hangs."""
+    _deferral.is_pending = False
+    _deferral.end = perf_counter() + DEFER_SECONDS
+    try:
+        yield
+    finally:
+        _deferral.end = 0.0
+    if _deferral.is_pending:
+        raise Interrupted
 
 
 class Watchdog:
@@ -62,15 +85,15 @@ class Watchdog:
     def _watch(self, watched: threading.Thread) -> None:
         assert self.seconds is not None
         seen = 0
-        since = monotonic()
+        since = perf_counter()
         while not self._stopped.wait(POLL_SECONDS):
             call = self.call
             if call != seen or not call:
                 if seen and seen != self.late_call:
-                    self._slowest = max(self._slowest, monotonic() - since)
+                    self._slowest = max(self._slowest, perf_counter() - since)
                 seen = call
-                since = monotonic()
-            elif monotonic() - since >= self._limit:
+                since = perf_counter()
+            elif perf_counter() - since >= self._limit:
                 self._interrupt(watched, call)
                 # Shrinking repeats the hang many times, so it waits less.
                 self._limit = min(self.seconds, max(self.seconds / 20, 10 * self._slowest, 0.25))
@@ -91,7 +114,9 @@ class Watchdog:
 
     def _on_signal(self, number: int, frame: FrameType | None) -> None:
         if self.call == self.late_call:
-            raise Interrupted
+            if perf_counter() >= _deferral.end:
+                raise Interrupted
+            _deferral.is_pending = True
 
 
 def _is_debugged(thread_id: int) -> bool:

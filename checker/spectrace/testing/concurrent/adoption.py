@@ -12,10 +12,11 @@ import sys
 import threading
 from collections.abc import Callable, Iterable
 from contextlib import ExitStack
-from time import monotonic, sleep
+from time import sleep
 from types import FrameType
 from typing import Any
 
+from spectrace.system.clocks import perf_counter
 from spectrace.testing.aio.background import OWN_MARK
 from spectrace.testing.aio.patches import SharedContext, wrapping
 from spectrace.testing.concurrent.tasks import (
@@ -71,8 +72,8 @@ def adopt(host: Task, idents: list[int], wake: Callable[[], object]) -> None:
     try:
         with uncontrolled():
             wake()
-        end = monotonic() + ARRIVAL_SECONDS
-        while task.thread is host.thread and (monotonic() < end or not _take(offer)):
+        end = perf_counter() + ARRIVAL_SECONDS
+        while task.thread is host.thread and (perf_counter() < end or not _take(offer)):
             sleep(MIN_DELAY)
     finally:
         for ident in idents:

@@ -24,6 +24,7 @@ from time import monotonic
 from types import SimpleNamespace
 from typing import Any
 
+from spectrace.system.clocks import perf_counter
 from spectrace.testing.aio.loop import INCARNATION, without_running_loop
 from spectrace.testing.aio.patches import SharedContext
 from spectrace.testing.concurrent.adoption import adopt
@@ -211,10 +212,10 @@ class Aside:
         if is_done() or loop.is_closed():
             return is_done()
         selector, hidden = loop._selector, _list_scheduled(self.scheduler, loop)
-        end = monotonic() + (60 * 60 if seconds is None else seconds)
+        end = perf_counter() + (60 * 60 if seconds is None else seconds)
 
         def select(timeout: float | None) -> list[Any]:
-            left = max(0, end - monotonic())
+            left = max(0, end - perf_counter())
             events = type(selector).select(
                 selector, left if timeout is None else min(timeout, left)
             )
@@ -231,7 +232,7 @@ class Aside:
                     ]:
                         loop._ready.remove(handle)  # a notification has woken a task of the code
                         usual.append(handle)
-                    if not loop._ready and (is_done() or monotonic() >= end):
+                    if not loop._ready and (is_done() or perf_counter() >= end):
                         return is_done()
             finally:
                 del selector.select

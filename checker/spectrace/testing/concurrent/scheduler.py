@@ -27,9 +27,10 @@ from concurrent.futures import Future
 from contextlib import suppress
 from functools import partial
 from itertools import count
-from time import monotonic, sleep
+from time import sleep
 from typing import Any
 
+from spectrace.system.clocks import perf_counter
 from spectrace.testing.aio.background import Scope
 from spectrace.testing.aio.watchdog import POLL_SECONDS, Interrupted, Watchdog
 from spectrace.testing.concurrent.adoption import list_other_threads
@@ -102,6 +103,8 @@ class Scheduler:
         """The locks that were taken, with their holders."""
         self.system_locks: set[object] = set()
         """Those of the operating system that were taken."""
+        self.database_waits: dict[Any, dict[int, set[int]]] = {}
+        """For each client of PostgreSQL, what its backends were last seen to wait for."""
         self.starting_children: set[Task] = set()
         self.children: list[tuple[object, Any]] = []
         """The child processes of calls."""
@@ -346,10 +349,10 @@ class Scheduler:
         return woken
 
     def _poll(self, seconds: float) -> Task | None:
-        end = monotonic() + seconds
+        end = perf_counter() + seconds
         self.is_idle = True
         try:
-            while not (ready := self._list_ready()) and monotonic() < end:
+            while not (ready := self._list_ready()) and perf_counter() < end:
                 sleep(MIN_DELAY)
                 self._watchdog.call += 1
         finally:
@@ -383,8 +386,8 @@ class Scheduler:
             return
         self.now = due
         if self.has_calls and self.findings.spend_real_time(seconds):
-            end = monotonic() + seconds
-            while (left := end - monotonic()) > 0:
+            end = perf_counter() + seconds
+            while (left := end - perf_counter()) > 0:
                 sleep(min(left, POLL_SECONDS))
                 self._watchdog.call += 1
         else:
@@ -464,15 +467,18 @@ def _run(task: Task, body: Callable[[], object]) -> None:
             scheduler.release_locks(task)
         elif not (is_clean_exit or isinstance(error, scheduler.allowed_errors)):
             scheduler.errors.append(error)
-    vars(task.thread).pop("run", None)
-    task.is_relaying = is_relaying
-    task.scheduler.leave(task)
+    try:
+        vars(task.thread).pop("run", None)
+        task.is_relaying = is_relaying
+        task.scheduler.leave(task)
+    except Stop:  # the one that `_unwind` sends can arrive after the body has ended
+        task.scheduler.leave(task)
 
 
 def _await_end(task: Task, seconds: float) -> bool:
-    end = monotonic() + seconds
+    end = perf_counter() + seconds
     while _is_alive(task.thread) and task.stops <= MAX_STOPS:
-        if monotonic() > end:
+        if perf_counter() > end:
             return False
         _join(task.thread, MIN_DELAY)
     return True

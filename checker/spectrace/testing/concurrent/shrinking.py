@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import heapq
 import random
-import time
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import chain, combinations, count
 
+from spectrace.system.clocks import perf_counter
 from spectrace.testing.concurrent.playing import Run
 from spectrace.testing.concurrent.scenarios import Scenario
 from spectrace.testing.concurrent.schedules import Point, Schedule
@@ -26,7 +26,7 @@ class ScheduleShrinker:
     def __init__(self, searcher: Searcher, failure: Run, seconds: float) -> None:
         self.best = failure
         self._searcher = searcher
-        self._end = time.perf_counter() + seconds
+        self._end = perf_counter() + seconds
         self._seconds = seconds
         self._rng = random.Random(0)
         self._tried: set[Scenario] = set()
@@ -43,7 +43,7 @@ class ScheduleShrinker:
             pass
         if has_requests and self._end:
             # Even if the time is up: dozens of switches would make the report unreadable.
-            self._end = max(self._end, time.perf_counter() + self._seconds / 2)
+            self._end = max(self._end, perf_counter() + self._seconds / 2)
             if self._accept(self._list_single_switches()):
                 return
         self._remove_switches()
@@ -87,7 +87,7 @@ class ScheduleShrinker:
                 return True
             if run.is_hanging:
                 self._end = 0
-            if time.perf_counter() > self._end:
+            if perf_counter() > self._end:
                 break
         return False
 
@@ -98,7 +98,7 @@ class ScheduleShrinker:
         return self._accept(chain([self._searcher.repeat(scenario, forced)], others))
 
     def _try(self, scenario: Scenario, forced: Mapping[Point, int]) -> bool:
-        if scenario in self._tried or time.perf_counter() > self._end:
+        if scenario in self._tried or perf_counter() > self._end:
             return False
         self._tried.add(scenario)
         is_valid = self._searcher.scenarios.explore(scenario, self.best.starts).is_valid
@@ -126,7 +126,7 @@ class ScheduleShrinker:
                 yield replace(scenario, calls=moved, prefix=prefix + 1), forced
 
     def _try_without(self, point: Point) -> bool:
-        if time.perf_counter() > self._end:
+        if perf_counter() > self._end:
             return False
         schedule = self.best.schedule
         forced = {other: chosen for other, chosen in schedule.taken.items() if other != point}

@@ -20,10 +20,10 @@ from collections.abc import Callable, Iterable
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass
 from functools import partial
-from time import monotonic
 from types import FrameType
 from typing import Any
 
+from spectrace.system.clocks import perf_counter
 from spectrace.testing.aio.patches import SharedContext
 from spectrace.testing.concurrent.events import CALL
 from spectrace.testing.concurrent.findings import AS_ONE_STEP
@@ -126,9 +126,9 @@ def await_answer(task: Task, channel: Channel, poll: Callable[[float], object]) 
     scheduler = task.scheduler
     sockets = scheduler.sockets
     seconds = HTTP_SECONDS if channel.is_http else min(ANSWER_SECONDS + 4 * sockets.slowest, 1)
-    began = monotonic()
+    began = perf_counter()
     if poll(seconds):
-        sockets.slowest = max(sockets.slowest, monotonic() - began)
+        sockets.slowest = max(sockets.slowest, perf_counter() - began)
         return None
     releases, has_come = sockets.releases, False
 

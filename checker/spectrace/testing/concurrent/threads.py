@@ -177,7 +177,7 @@ class ThreadRun(Run):
         if scheduler.running is scheduler.main:
             frames = self._watchdog.late_stack
             if cpu_seconds < MIN_BUSY_SHARE * (self._watchdog.seconds or 0):
-                scheduler.unanswered = "native code"
+                scheduler.unanswered = scheduler.unanswered or "native code"
         if any(
             frame.name in ("can_go_on", "_abort", "run_until", "_await_child") for frame in frames
         ):

@@ -6,8 +6,8 @@ import os
 import subprocess
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from time import monotonic
 
+from spectrace.system.clocks import perf_counter
 from spectrace.system.files import make_pipe, wait_for_pipes
 from spectrace.system.processes import ProcessTree, describe_exit
 from spectrace.system.shell import join_words
@@ -64,14 +64,14 @@ class Child:
 
     def exchange(self, request: bytes, seconds: float | None) -> bytes:
         """Writes a line, and returns the next line of the program. Raises NoAnswer."""
-        deadline = float("inf") if seconds is None else monotonic() + seconds
+        deadline = float("inf") if seconds is None else perf_counter() + seconds
         unwritten = self._write(request + b"\n")
         while (end := self._output.find(b"\n")) < 0:
             if len(self._output) > MAX_LINE_BYTES:
                 raise DriverError(f"the program writes a line of over {MAX_LINE_BYTES >> 20} MB")
             if self._stdout not in self._open:
                 raise self._ended()
-            if monotonic() > deadline:
+            if perf_counter() > deadline:
                 raise self._late()
             readable = wait_for_pipes(self._open, POLL_SECONDS, [self._stdin] if unwritten else [])
             if unwritten:

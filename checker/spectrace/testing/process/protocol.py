@@ -5,12 +5,12 @@ from __future__ import annotations
 import codecs
 import json
 from collections.abc import Callable, Sequence
-from time import monotonic
 from typing import Any, ClassVar, TypeVar
 
 import msgspec
 
 from spectrace.base.arguments import suggest_name
+from spectrace.system.clocks import perf_counter
 from spectrace.system.shell import join_words
 from spectrace.testing.driver import Driver, Input
 from spectrace.testing.errors import DriverError, Malfunction
@@ -125,7 +125,7 @@ class Program:
 
     def step(self, request: dict[str, Any]) -> Report:
         assert self._child is not None
-        started = monotonic()
+        started = perf_counter()
         try:
             report = self._ask(request, Report, self._step_seconds())
         except NoAnswer as silence:
@@ -134,7 +134,7 @@ class Program:
                 self._has_hung = True
                 text += f" within {self._timeout:g} s (the limit is --step-timeout)"
             raise Malfunction(text + self._child.stderr_tail()) from None
-        self._slowest = max(self._slowest, monotonic() - started)
+        self._slowest = max(self._slowest, perf_counter() - started)
         if report.error is not None:
             raise Malfunction(f"the program reports an error: {report.error}")
         if report.sent is not None:

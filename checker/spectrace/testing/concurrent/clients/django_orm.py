@@ -12,6 +12,7 @@ from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.concurrent.events import CALL, HIDDEN, CallContext
+from spectrace.testing.concurrent.patching import require_members
 from spectrace.testing.concurrent.statements import switch_unless_patched
 from spectrace.testing.concurrent.tasks import MAIN, local, on_exit
 from spectrace.testing.concurrent.transactions import note_sharing
@@ -21,6 +22,7 @@ from spectrace.testing.result import shorten_path
 
 @contextmanager
 def patch(base: Any) -> Iterator[None]:
+    require_members(sys.modules["django.db.transaction"].atomic(), "_from_testcase")
     database, cursor = base.BaseDatabaseWrapper, base.utils.CursorWrapper
     with (
         wrapping(database, "connect", _connect),

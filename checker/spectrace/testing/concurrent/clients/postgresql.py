@@ -23,6 +23,8 @@ from functools import partial
 from typing import Any
 from weakref import WeakKeyDictionary, WeakSet
 
+from spectrace.testing.aio.watchdog import deferring_interrupt
+from spectrace.testing.concurrent.findings import Limit
 from spectrace.testing.concurrent.statements import describe
 from spectrace.testing.concurrent.tasks import (
     FIRST_BACKGROUND,
@@ -59,6 +61,10 @@ WRITE = re.compile(
 )
 ENDS_TRANSACTION = re.compile(r"(?i);\s*(begin|start|commit|end|rollback|abort)\b")
 IMPLICIT_COMMIT = "COMMIT (autocommit)"
+MIXED_DEADLOCK = Limit(
+    "deadlocks in PostgreSQL between different clients, where the victim is not scheduled",
+    "take the locks in one order, or connect with one library to one address",
+)
 
 Waits = dict[int, set[int]]  # for each blocked backend, those that it waits for
 
@@ -188,7 +194,10 @@ class Server(ABC):
         if self._blocked_at.get(pid) == events and not scheduler.is_idle:
             return False
         self._blocked_at.pop(pid, None)
-        waits = self._settle()
+        waits = scheduler.database_waits[self] = self._settle()
+        if _has_mixed_deadlock(scheduler.database_waits):
+            scheduler.excuse = MIXED_DEADLOCK
+            scheduler.findings.add_limit(MIXED_DEADLOCK.reason, MIXED_DEADLOCK.remedy)
         is_blocked = pid in waits and pid not in self._find_victims(waits)
         if is_blocked and scheduler.loops.futures:
             self._blocked_at[pid] = events
@@ -201,14 +210,16 @@ class Server(ABC):
         """Returns when each pending statement has its answer or waits for one of the code's."""
         previous = None
         while True:
-            waits = self._read_waits()
+            with deferring_interrupt():  # asyncpg can crash if it is interrupted while it reads
+                waits = self._read_waits()
             # The backends are not read at one instant, so a reading of several has to repeat.
             is_stable = len(self.pending) == 1 or waits == previous
             previous = waits
             # The server ends a cycle without a victim, by reordering a queue.
             if waits is None or (_find_cycles(waits) and not self._find_victims(waits)):
-                silent = [each for each in self.pending.values() if not self._has_answer([each])]
-                self._has_answer(silent, POLL_MILLISECONDS)
+                with deferring_interrupt():
+                    silent = [x for x in self.pending.values() if not self._has_answer([x])]
+                    self._has_answer(silent, POLL_MILLISECONDS)
             elif is_stable:
                 return waits
 
@@ -264,6 +275,14 @@ class _SyncServer(Server):
     def _open_monitor(self, opened: ExitStack) -> Callable[[str], Any]:
         model = next(each for each in self.pending.values() if not each.closed)
         return self._library.open_monitor(model, opened)
+
+
+def _has_mixed_deadlock(readings: dict[Server, Waits]) -> bool:
+    """Is there a cycle of which each library sees only a part?"""
+    joined: Waits = {}
+    for server, waits in readings.items():
+        joined |= {pid: waits[pid] for pid in server.pending.keys() & waits}
+    return bool(_find_cycles(joined).difference(*map(_find_cycles, readings.values())))
 
 
 def _find_cycles(waits: Waits) -> set[int]:

@@ -14,6 +14,7 @@ from typing import Any
 
 from spectrace.testing.aio.loop import without_running_loop
 from spectrace.testing.aio.patches import wrapping
+from spectrace.testing.aio.watchdog import deferring_interrupt
 from spectrace.testing.concurrent.clients.postgresql import (
     DEADLOCK_TEXT,
     IMPLICIT_COMMIT,
@@ -122,6 +123,7 @@ class _AsyncServer(Server):
             del self.pending[pid]
             abort()
 
+    @deferring_interrupt()
     def _abort(self, trips: RoundTrips, pid: int, job: Job) -> None:
         if not job.done():  # it is the victim, or its caller is cancelled
             self.query(f"SELECT pg_cancel_backend({pid})")

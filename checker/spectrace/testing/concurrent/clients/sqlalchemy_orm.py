@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import inspect
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from functools import partial
@@ -10,12 +11,16 @@ from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.concurrent.events import CALL
+from spectrace.testing.concurrent.patching import describe_unknown_version
 from spectrace.testing.concurrent.statements import switch_unless_patched
 from spectrace.testing.concurrent.transactions import TRANSACTIONS, note_sharing
 
 
 @contextmanager
 def patch(sqlalchemy: Any) -> Iterator[None]:
+    parameters = list(inspect.signature(sqlalchemy.engine.Connection._execute_context).parameters)
+    if parameters[3:5] != ["statement", "parameters"]:
+        raise describe_unknown_version("SQLAlchemy's `_execute_context` has other parameters")
     # Its events would be simpler, but removing a listener does not restore the class.
     wrappers: dict[str, Callable[..., Any]] = {
         "_execute_context": _execute,

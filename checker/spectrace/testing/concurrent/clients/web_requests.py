@@ -13,6 +13,7 @@ from typing import Any
 
 from spectrace.testing.aio.patches import wrapping
 from spectrace.testing.concurrent.events import AWAITED_AT, CALL, find_origin
+from spectrace.testing.concurrent.patching import require_members
 from spectrace.testing.concurrent.schedules import Event
 from spectrace.testing.concurrent.tasks import uncontrolled
 
@@ -29,11 +30,14 @@ def _list_patches(module: Any) -> Iterator[AbstractContextManager[None]]:
     if module.__name__ == "asgiref.sync":
         yield wrapping(module.SyncToAsync, "__call__", _run_in_thread)
     elif module.__name__ == "flask.testing":
+        client = module.FlaskClient(None)
+        require_members(client, "preserve_context", "_new_contexts", "_context_stack")
         yield wrapping(module.Client, "run_wsgi_app", _send_wsgi)
         yield _keeping_per_call(module.FlaskClient, "preserve_context")
         yield _keeping_per_call(module.FlaskClient, "_new_contexts", lambda call: [])
         yield _keeping_per_call(module.FlaskClient, "_context_stack", lambda call: call.opened)
     elif module.__name__ == "django.test.client":
+        require_members(module.Client(), "exc_info", "extra")
         yield wrapping(module.ClientHandler, "__call__", _send_wsgi)
         yield wrapping(module.AsyncClientHandler, "__call__", _send_asgi)
         for name in ("exc_info", "extra", "headers"):
