@@ -215,5 +215,7 @@ def test_a_false_failure_in_tla(tmp_path, monkeypatch, mode, right, wrong, findi
         start(self, opened.model, opened.evaluator, *others)
 
     monkeypatch.setattr(Machine, "__init__", start_wrongly)
+    if mode == "simulate":  # the reference takes the last step itself, and finds a harmless one
+        finding = "nothing is wrong"
     with pytest.raises(spectrace.AuditError, match=finding):
         MODES[mode](tmp_path / "right" / "Grid.tla", monkeypatch, engine="compiled")

@@ -81,8 +81,8 @@ def isolate(optimised):
     run.Exploration.predicts_long_search = lambda _: optimised
     run.Exploration.is_long = property(lambda _: optimised, lambda *_: None)
     machine.Machine.optimise = lambda _: None
-    find_function = heap._find_c_function
-    heap._find_c_function = lambda name: find_function(name.replace("clock_gettime", "getpid"))
+    find_function = heap.find_c_function
+    heap.find_c_function = lambda name: find_function(name.replace("clock_gettime", "getpid"))
     audit.deadline = lambda *_: None
 
 

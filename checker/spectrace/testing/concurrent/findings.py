@@ -116,7 +116,7 @@ class Findings:
     def _note_native_call(self, frame: FrameType, event: str, function: Any) -> None:
         if not self.is_profiling:
             sys.setprofile(None)
-        if event == "call" and CALL.get(None) and _names_shared_memory(frame):
+        if event == "call" and CALL.get(None) is not None and _names_shared_memory(frame):
             self.note_shared_memory()
         if event == "c_call":
             name = _find_extension(function.__module__ or type(function.__self__).__module__)
