@@ -9,10 +9,6 @@ from spectrace.testing import Driver, DriverError, action
 from spectrace.testing.concurrent import switch
 from spectrace.testing.concurrent.clients import CLIENTS
 
-httpx = pytest.importorskip("httpx")
-sa = pytest.importorskip("sqlalchemy")
-orm = pytest.importorskip("sqlalchemy.orm")
-
 pytestmark = pytest.mark.slow
 
 CODES = """protocol codes
@@ -24,17 +20,8 @@ action Redeem(guess: 0..{last}, result: bool)
 """
 
 
-class Base(orm.DeclarativeBase):
-    pass
-
-
-class Voucher(Base):
-    __tablename__ = "vouchers"
-    id = sa.Column(sa.Integer, primary_key=True)
-    code = sa.Column(sa.Integer)
-
-
 def send_request(view, *arguments):
+    httpx = pytest.importorskip("httpx")
     transport = httpx.MockTransport(lambda _: httpx.Response(200, json=[view(*arguments)]))
     return httpx.Client(transport=transport).post("http://test/").json()[0]
 
@@ -53,6 +40,17 @@ def drive(tmp_path):
 
 @pytest.fixture
 def vouchers(postgresql):
+    sa = pytest.importorskip("sqlalchemy")
+    orm = pytest.importorskip("sqlalchemy.orm")
+
+    class Base(orm.DeclarativeBase):
+        pass
+
+    class Voucher(Base):
+        __tablename__ = "vouchers"
+        id = sa.Column(sa.Integer, primary_key=True)
+        code = sa.Column(sa.Integer)
+
     engine = sa.create_engine(postgresql.replace("postgresql:", "postgresql+psycopg:"))
     Base.metadata.create_all(engine)
 
@@ -96,11 +94,11 @@ def test_the_session_of_a_fixture_can_observe(drive, vouchers):
 
 
 @pytest.mark.parametrize(
-    "load", [lambda x: x.get(Voucher, 1), lambda x: x.scalar(sa.select(Voucher))]
+    "load", [lambda x, kind: x.get(kind, 1), lambda x, kind: x.query(kind).one()]
 )
 def test_stale_objects_are_no_fault_of_the_code(drive, vouchers, load):
     with pytest.raises(DriverError, match="`observe` gets stale objects"):
-        drive(vouchers, observe=lambda self: {"code": load(self.session).code})
+        drive(vouchers, observe=lambda self: {"code": load(self.session, type(self.voucher)).code})
 
 
 def test_a_failure_without_overlap_says_so(drive, vouchers):
@@ -113,7 +111,7 @@ def test_a_failure_without_overlap_says_so(drive, vouchers):
 def test_a_table_that_observe_has_locked_is_no_fault_of_the_code(drive, vouchers, method):
     def reset(self):
         with self.bind.begin() as connection:
-            connection.execute(sa.text("TRUNCATE vouchers; INSERT INTO vouchers VALUES (1, 0)"))
+            connection.exec_driver_sql("TRUNCATE vouchers; INSERT INTO vouchers VALUES (1, 0)")
 
     with pytest.raises(DriverError, match=r"`reset` waits at .*test_web_fixtures.py:\d+ for"):
         drive(vouchers, **{method: reset})

@@ -49,6 +49,8 @@ FILE_METHODS = "read readline readinto write seek truncate flush close"
 
 
 def _audit(event: str, args: tuple[Any, ...]) -> None:
+    if not (AUDITED and local):  # Python has cleared this module, and is about to exit
+        return
     if event not in AUDITED or (task := local.task) is None:
         return
     if event in CHILDREN:
