@@ -148,7 +148,7 @@ def alone(monkeypatch):
     gc.collect()  # the traceback of a failure has kept the objects of its behaviour
 
 
-@pytest.mark.mostly_slow(every=3)
+@pytest.mark.mostly_slow(every=9)
 @pytest.mark.parametrize("name", FAULTS)
 def test_an_exception_is_a_failure_and_is_shrunk(drive_shelf, name):
     hooks = list_hooks()

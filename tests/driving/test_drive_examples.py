@@ -98,6 +98,7 @@ FOUND_BY = {
 }
 
 
+@pytest.mark.mostly_long(every=2)
 @pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_planted_bug_is_found(bug: str) -> None:

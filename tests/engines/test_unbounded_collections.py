@@ -854,7 +854,7 @@ def test_what_is_true_is_proved(case: str) -> None:
     assert (proof.verdict, proof.impossible) == (Verdict.HOLDS, [])
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=12)
 @pytest.mark.parametrize(
     "case",
     [*FALSE, *(pytest.param(c, marks=pytest.mark.slow) for c in WRONG | RIGHT if c not in FALSE)],

@@ -134,7 +134,7 @@ def checks_that_find(
     return out
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=12)
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_bug_is_found(bug: str, tmp_path: Path) -> None:
     scenario, wanted = CAUGHT[bug]

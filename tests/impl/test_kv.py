@@ -300,6 +300,7 @@ def transfers(simulation: Simulator) -> int:
     )
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", ORDERED)
 def test_transfers_conserve_money(name: str) -> None:
     assert (

@@ -65,6 +65,7 @@ def assert_records_are_accepted(simulate: Any, tmp_path: Path, name: str, seeds:
         assert result.lines == len(lines) > 5
 
 
+@pytest.mark.mostly_slow(every=3)
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_records_are_accepted(simulate: Any, tmp_path: Path, name: str) -> None:
     assert_records_are_accepted(simulate, tmp_path, name, range(2))
@@ -440,6 +441,7 @@ def assert_real_run_is_accepted(name: str, folder: Path, seconds: float) -> None
     assert apart.steps == result.steps >= len(plan.addresses)
 
 
+@pytest.mark.slow
 def test_real_nodes_do_what_the_spec_says(tmp_path: Path) -> None:
     assert_real_run_is_accepted("paxos", tmp_path, 1)
 

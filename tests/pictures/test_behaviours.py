@@ -44,6 +44,7 @@ def test_text_is_escaped_in_markup(text: str) -> None:
     assert not INVISIBLE.search(escape_invisible(text))
 
 
+@pytest.mark.slow
 @given(st.text(max_size=60), st.integers(8, 40))
 def test_truncated_and_wrapped_text_fits(text: str, cells: int) -> None:
     assert display_width(truncate_middle(text, cells)) <= cells

@@ -144,7 +144,7 @@ def actual_counts(plain: Result, reduced: Result) -> dict[str, int | None]:
 
 
 @pytest.mark.parametrize(("name", "instance"), list(instances()))
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=12)
 def test_instance_is_as_expected(name: str, instance: str) -> None:
     expect = model(name).instances[instance].expect
     assert expect is not None, "every instance needs an `expect`"

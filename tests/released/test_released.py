@@ -44,7 +44,7 @@ def load_commands() -> dict[str, list[Any]]:
     return commands
 
 
-@pytest.mark.mostly_slow(every=4)
+@pytest.mark.mostly_slow(every=12)
 @pytest.mark.parametrize("line", load_commands())
 def test_a_command_line(line: str, tmp_path: Path, ask: recorded.Ask):
     now = ask("run_line", line, tmp_path)

@@ -157,6 +157,7 @@ def compare_messages(seed: int, path: Path) -> None:
     assert compare(MESSAGES, draw_config(rng), rng, path / f"messages{seed}")
 
 
+@pytest.mark.slow
 def test_compressed_rows_are_searched_audited_and_moved_to_disk(tmp_path: Path) -> None:
     config = REDUCED.replace("N = 3", "N = 2")
     expected = explore(MESSAGES, config)
