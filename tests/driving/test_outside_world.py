@@ -485,7 +485,8 @@ def test_an_unknown_version_is_refused(drive, monkeypatch):
 
 
 def test_an_unknown_opcode_of_raise_is_named(drive, monkeypatch):
-    monkeypatch.delitem(dis.opmap, "RAISE_VARARGS")
+    others = {name: code for name, code in dis.opmap.items() if name != "RAISE_VARARGS"}
+    monkeypatch.setattr(dis, "opmap", others)
     with pytest.raises(DriverError, match="no opcode `RAISE_VARARGS`"):
         drive(observe=Driver.observe)
 
