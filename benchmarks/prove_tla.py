@@ -3,6 +3,7 @@
     python benchmarks/prove_tla.py FOLDER [--translate | --mutants N] [--classics] [--only TEXT]
 
 FOLDER is a checkout of will62794/endive or tlaplus/Examples, or has modules with their `.cfg`.
+Of tlaplus/Examples it takes each module with an invariant that TLC confirms, in its smallest model.
 `--classics` selects five protocols of tlaplus/Examples and will62794/scimitar, with only their
 safety properties. The work is done on a copy. "With ASSUME" means that `prove` asks for one.
 The exit code is 1 after a false proof or an internal error.
@@ -12,6 +13,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import math
 import re
 import resource
 import shutil
@@ -80,6 +82,10 @@ class Model:
     module: Path
     config: Path
 
+    @property
+    def name(self) -> str:
+        return f"{self.config.parent.name}.{self.config.stem}"
+
     def append(self, line: str) -> None:
         text = self.module.read_text(encoding="utf-8")
         self.module.write_text(text.replace("\n====", f"\n{line}\n====", 1), encoding="utf-8")
@@ -106,9 +112,12 @@ def list_models(folder: Path, classics: bool) -> Iterator[Model]:
     if classics:
         yield from (configure(folder / x, *CLASSICS[x]) for x in CLASSICS if (folder / x).exists())
     elif listed := list(read_manifests(folder)):
-        for entry in listed:
-            if re.search(r"(?m)^\s*INVARIANT", (folder / entry.config).read_text("utf-8")):
-                yield Model(folder / entry.module, folder / entry.config)
+        smallest: dict[str, str] = {}
+        for entry in sorted(listed, key=lambda x: (x.module, x.recorded.distinct or math.inf)):
+            config = (folder / entry.config).read_text("utf-8")
+            if entry.recorded.verdict == "success" and re.search(r"(?m)^\s*INVARIANT", config):
+                smallest.setdefault(entry.module, entry.config)
+        yield from (Model(folder / name, folder / smallest[name]) for name in smallest)
     elif settings := sorted(folder.glob("benchmarks/*.config.json")):
         for path in settings:
             name = path.name.partition(".")[0]
@@ -124,7 +133,7 @@ def list_models(folder: Path, classics: bool) -> Iterator[Model]:
 def run_translation(model: Model, options: argparse.Namespace) -> Row:
     attempt = model.translate()
     if options.keep:
-        (options.keep / f"{model.config.stem}.spec").write_text(attempt.translation.text, "utf-8")
+        (options.keep / f"{model.name}.spec").write_text(attempt.translation.text, "utf-8")
     if not options.audit:
         return "translated", ""
     audit = with_deep_stack(audit_translation)(attempt.bridge, attempt.model, Budget(), None)
@@ -138,7 +147,7 @@ def run_proof(model: Model, options: argparse.Namespace) -> Row:
     data = result.data()
     missing = data["missing_assumptions"]
     if options.keep:
-        (options.keep / f"{model.config.stem}.txt").write_text(f"{result}\n", "utf-8")
+        (options.keep / f"{model.name}.txt").write_text(f"{result}\n", "utf-8")
     if result.verdict != "holds" and not missing:
         return str(result.verdict), result.lines()[1]
     if options.reuse and (missing or data["found_lemmas"] or data["warnings"]):
@@ -255,6 +264,17 @@ def measure_mutants(model: Model, options: argparse.Namespace) -> Iterator[str]:
         path.write_text(text, "utf-8")
 
 
+def summarise(counts: Counter[str]) -> str:
+    def count(pattern: str) -> int:
+        return sum(number for outcome, number in counts.items() if re.search(pattern, outcome))
+
+    return (
+        f"{counts.total()} models, {count('refused|not loaded')} refused, "
+        f"{count('^proved(?!, but)')} proved; of these, {count('only types')} only check types, "
+        f"and {count('ASSUME')} need an ASSUME"
+    )
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
     parser.add_argument("folder", type=Path)
@@ -281,8 +301,10 @@ def main() -> int:
                 counts.update(measure_mutants(model, options))
             else:
                 work = partial(run_translation if options.translate else run_proof, model, options)
-                counts[measure(model.config.stem, work, options.cpu_limit)] += 1
+                counts[measure(model.name, work, options.cpu_limit)] += 1
     print("; ".join(f"{outcome}: {count}" for outcome, count in counts.most_common()))
+    if not options.mutants:
+        print(summarise(counts))
     return int(any(counts[outcome] for outcome in BUGS))
 
 
