@@ -170,6 +170,10 @@ def _load_object(
     model = model_of(spec)
     with locating_errors(model, given=True):
         obj = TypedObject(model, operations, instance, initial.values)
+        if model.sorts and not (isinstance(spec, str) and spec in OBJECTS):
+            # Unlike the shipped objects, it may count the members of a sort, or choose among them.
+            members = obj.find_members(operations, initial.values)
+            obj = TypedObject(model, operations, instance, initial.values, members)
     for name, container in CONTAINERS.items():
         if (
             instance is None

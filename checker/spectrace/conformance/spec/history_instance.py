@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from itertools import pairwise
 from typing import Any
 
 from spectrace.base.arguments import suggest_name
-from spectrace.base.errors import UsageError
+from spectrace.base.errors import BindError, UsageError
 from spectrace.conformance.events.expressions import MISSING
 from spectrace.conformance.objects.fields import action_key, possible_actions
 from spectrace.conformance.objects.json_values import (
@@ -24,11 +26,12 @@ from spectrace.conformance.spec.values import Decoder
 from spectrace.models.plain.reader import Converter
 from spectrace.models.plain.scalars import ConversionError
 from spectrace.spec.instantiate.bind import bind
+from spectrace.spec.instantiate.sizes import sizes_of
 from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import base_name
 from spectrace.spec.typed.model import InstanceDecl, Model
-from spectrace.spec.typed.types import Bool, Int, Seq, Sort, Type
+from spectrace.spec.typed.types import Bool, Int, Seq, Sort, Type, sorts_in
 from spectrace.spec.typed.values import Id, Value
 
 # in the order in which they are tried
@@ -44,23 +47,30 @@ OBJECTS = (
 )
 
 
-class _HistoryDecoder(Decoder):
-    """Reads the values of a history, each of which is an identity of every sort."""
+Members = Mapping[str, set[str]]  # the values of each sort, as `identity_name` writes them
 
-    def __init__(
-        self, instance: Instance, ids: dict[str, int], split: Callable[[str], list[str]]
-    ) -> None:
+
+class _HistoryDecoder(Decoder):
+    """Reads the values of a history, and notes of which sorts they are."""
+
+    def __init__(self, instance: Instance, split: Callable[[str], list[str]]) -> None:
         super().__init__(instance, {})
-        self._ids = ids
+        self._ids = {
+            sort: {name: index for index, name in enumerate(names)}
+            for sort, names in instance.names.items()
+        }
         self._split = split
+        self.members: Members = defaultdict(set)
 
     def list_names(self, t: Type) -> Mapping[str, Value] | None:
         return None if isinstance(t, Sort) else super().list_names(t)
 
     def read_identity(self, t: Sort, given: Any) -> Id:
-        index = self._ids.get(identity_name(given))
+        name = identity_name(given)
+        index = self._ids[t.name].get(name)
         if index is None:
             raise ConversionError(given, "a value of the history")
+        self.members[t.name].add(name)
         return Id(t.name, index)
 
     def of(self, t: Type) -> Converter:
@@ -81,7 +91,10 @@ class _HistoryDecoder(Decoder):
 
 
 class HistoryInstance:
-    """The instance of a model for the values in some operations. Raises UsageError, BindError."""
+    """The instance of a model for the values in some operations. Raises UsageError, BindError.
+
+    Without `members`, every value is in every sort.
+    """
 
     def __init__(
         self,
@@ -89,6 +102,7 @@ class HistoryInstance:
         operations: list[ClientOperation],
         instance: str | None = None,
         initial: tuple[Any, ...] = (),
+        members: Members | None = None,
     ) -> None:
         self.model = model
         if not model.actions or any(a.process for a in model.actions):
@@ -104,8 +118,8 @@ class HistoryInstance:
         self.has_sequences = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
         self._pattern = self._make_splitter()
         self._collect_identities(operations, initial)
-        self.instance = self._bind_instance(instance)
-        self.decoder = _HistoryDecoder(self.instance, self.ids, self._split_text)
+        self.instance = self._bind_instance(instance, members)
+        self.decoder = _HistoryDecoder(self.instance, self._split_text)
         self.texts = False  # the history writes sequences as texts
 
     def _collect_identities(
@@ -140,8 +154,7 @@ class HistoryInstance:
             return re.compile(".", re.DOTALL)
         return re.compile("|".join(map(re.escape, pieces)) or r"\b\B")
 
-    def _bind_instance(self, name: str | None) -> Instance:
-        """The instance in which every sort contains the values of the history."""
+    def _bind_instance(self, name: str | None, members: Members | None) -> Instance:
         model = self.model
         if name is None:
             base = next(iter(model.instances.values()), InstanceDecl("history"))
@@ -150,19 +163,33 @@ class HistoryInstance:
         else:
             hint = suggest_name(name, model.instances)
             raise UsageError(f"{model.name} has no instance `{name}`", hint)
-        # An identity parameter may also be a value that does not occur in the history.
-        parameters = [var.name for var in model.vars.values() if var.constant]
-        unseen = [value_text(f"<another {parameter}>") for parameter in parameters]
-        identities = (*self.ids, *unseen) or ("null",)
+        declared = {}
+        if members is not None:
+            with suppress(BindError):  # the spec may leave all sizes to the history
+                declared = sizes_of(model, base, {})
+        names = {}
+        for sort in model.sorts:
+            seen = [x for x in self.ids if members is None or x in members[sort]]
+            least = declared.get(sort, 1) if name or not seen else 0
+            names[sort] = self._add_unseen(sort, seen, least)
         sizes = {
             key: size
             for key, size in base.sizes.items()
             if key not in model.sorts and (name or model.params[key].default is None)
         }
-        names = dict.fromkeys(model.sorts, identities)
         decl = replace(base, sizes=sizes, names=names, bound=None, expect=None)
         unlimited = replace(model, instances={decl.name: decl}, capacities=UNLIMITED_CAPACITIES)
-        return bind(unlimited, decl.name, dict.fromkeys(model.sorts, len(identities)))
+        return bind(unlimited, decl.name, {sort: len(names[sort]) for sort in names})
+
+    def _add_unseen(self, sort: str, seen: list[str], least: int) -> tuple[str, ...]:
+        """An identity parameter may also be a value that does not occur in the history."""
+        unseen = [
+            f"<another {var.name}>"
+            for var in self.model.vars.values()
+            if var.constant and any(t.name == sort for t in sorts_in(var.type))
+        ]
+        unseen += [f"<{sort}{n + 1}>" for n in range(len(seen) + len(unseen), least)]
+        return (*seen, *map(value_text, unseen))
 
     def _collect(self, value: Any) -> None:
         for x in parts_of(value):

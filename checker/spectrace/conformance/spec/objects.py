@@ -16,7 +16,7 @@ from spectrace.conformance.objects.json_values import (
 from spectrace.conformance.objects.operations import ClientOperation
 from spectrace.conformance.objects.spec_calls import Call
 from spectrace.conformance.objects.spec_object import SpecObject
-from spectrace.conformance.spec.history_instance import OBJECTS, HistoryInstance, is_text
+from spectrace.conformance.spec.history_instance import OBJECTS, HistoryInstance, Members, is_text
 from spectrace.conformance.spec.single_value import (
     OTHER,
     NamedValues,
@@ -50,9 +50,10 @@ class TypedObject(SpecObject):
         operations: list[ClientOperation],
         instance: str | None = None,
         initial: tuple[Any, ...] = (),
+        members: Members | None = None,
     ) -> None:
         self.model = model
-        self.history = HistoryInstance(model, operations, instance, initial)
+        self.history = HistoryInstance(model, operations, instance, initial, members)
         self.instance = self.history.instance
         self.decoder = self.history.decoder
         machine = CompiledMachine(self.instance)
@@ -86,6 +87,15 @@ class TypedObject(SpecObject):
                     "let it be chosen: `choose result in {…}`",
                 )
         return action, values
+
+    def find_members(self, operations: list[ClientOperation], initial: tuple[Any, ...]) -> Members:
+        """Which sort a value has shows only when it is read as an argument, result or variable."""
+        for operation in operations:
+            self.read_call(operation)
+        for value in initial:
+            with suppress(UsageError):  # reported later, if a key has this value
+                self.starting(value)
+        return self.decoder.members
 
     def read_value(self, t: Type, plain: Any) -> Value:
         return self.decoder.read(t, plain)
