@@ -6,6 +6,8 @@ FOLDER is a checkout of will62794/endive or tlaplus/Examples, or has modules wit
 Of tlaplus/Examples it takes each module with an invariant that TLC confirms, in its smallest model.
 `--classics` selects five protocols of tlaplus/Examples and will62794/scimitar, with only their
 safety properties. The work is done on a copy. "With ASSUME" means that `prove` asks for one.
+`--mutants` needs `INIT Init NEXT Next`. It puts each bug into up to four variants: they have it
+always, only at size 1, only at larger sizes, or only beyond a constraint.
 The exit code is 1 after a false proof or an internal error.
 """
 
@@ -25,7 +27,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
-from itertools import combinations
+from itertools import combinations, islice
 from pathlib import Path
 from random import Random
 
@@ -36,16 +38,19 @@ from spectrace.base.errors import AuditError, Error, UnsupportedError
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.base.workers import NoResult, run_in_workers
 from spectrace.checking.auditing.budget import Budget
+from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.proving.options import ProveArguments
 from spectrace.proving.tla.api import Attempt, open_request, translate
 from spectrace.proving.tla.audit import audit_translation
 from spectrace.proving.tla.translation.forms import Untranslatable
+from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.terms import Kind, Level, walk
 
 Row = tuple[str, str]  # an outcome, and details
 BUGS = ("FALSE PROOF", "ERROR")
-MAX_STATES = 3_000  # in each search that judges a variant
+MAX_STATES = 1_000  # in each search that judges a variant
+MAX_EDITS = 20  # that are tried on each model
 CONSENSUS = """CONSTANTS Acceptor = {a1, a2, a3} Value = {v1, v2} Ballot = {0, 1, 2}
 Quorum = {{a1, a2}, {a1, a3}, {a2, a3}} None = None"""
 CLASSICS = {  # a module, with its constants and its safety property
@@ -95,7 +100,7 @@ class Model:
         options = ProveArguments(self.module, unbounded=True)
         return translate(open_request(TlaOptions(self.module, self.config), (), options))
 
-    def prove(self, **options: bool) -> spectrace.Answer:
+    def prove(self, **options: float) -> spectrace.Answer:
         return spectrace.prove(
             self.module, config=self.config, unbounded=True, jobs=1, time_limit=3600, **options
         )
@@ -161,10 +166,10 @@ def run_proof(model: Model, options: argparse.Namespace) -> Row:
 
 
 def list_edits(attempt: Attempt) -> list[tuple[Path, int, str]]:
-    """Each is a file, the number of a line of Init or Next, and its new text."""
+    """Each is a file, the number of a line of Next, and its new text."""
     model = attempt.request.module.model
     edits = set()
-    for term in walk([model.init, model.next]):
+    for term in walk([model.next]):
         if term.location is None or term.location.generated:
             continue
         source = term.location.source
@@ -186,43 +191,89 @@ def list_edits(attempt: Attempt) -> list[tuple[Path, int, str]]:
     return sorted(edit for edit in edits if edit[0].is_file())
 
 
-def list_sizes(attempt: Attempt) -> Iterator[tuple[str, dict[str, str]]]:
-    """The configured constants, and others that the theorem covers. Families are majorities."""
+def make_constants(attempt: Attempt, sizes: dict[str, int]) -> dict[str, str]:
+    """The constants for other sizes. Families are majorities."""
     problem = attempt.translation.problem
-    yield "the configured size", {}
-    for size in () if problem.frozen else (1, 2, 4):
-        members = {sort: [f"{sort}{n}" for n in range(size)] for sort in problem.sorts}
-        for family, sort in problem.families.items():
-            majorities = combinations(members[sort], size // 2 + 1)
+    members = {x: [f"{x}{n}" for n in range(sizes[x])] for x in problem.sorts if x in sizes}
+    for family, sort in problem.families.items():
+        if sort in sizes:
+            majorities = combinations(members[sort], sizes[sort] // 2 + 1)
             members[family] = [f"{{{', '.join(subset)}}}" for subset in majorities]
-        numbers = [x for x in problem.sizes if type(attempt.constants.values.get(x)) is int]
-        sets = {name: f"{{{', '.join(items)}}}" for name, items in members.items()}
-        yield f"size {size}", sets | dict.fromkeys(numbers, str(size))
+    sets = {name: f"{{{', '.join(items)}}}" for name, items in members.items()}
+    return {name: str(size) for name, size in sizes.items()} | sets
 
 
-def run_mutant(model: Model, original: Attempt) -> Row:
+@with_deep_stack
+def is_broken(model: Model, constants: dict[str, str]) -> bool:
+    """Does a short random search with the TLA+ evaluator find a violation?"""
+    random = Random(0)
+    with suppress(Error, EvaluationError):
+        opened = OpenModel(TlaOptions(model.module, model.config, constants=constants))
+        opened.check_assumptions()
+        pending = list(islice(opened.evaluator.initial_states(), MAX_STATES // 10))
+        seen = set(pending)
+        while pending and len(seen) < MAX_STATES:
+            state = pending.pop(-1 if random.random() < 0.9 else random.randrange(len(pending)))
+            if not all(opened.evaluator.holds(x.term, state) for x in opened.model.invariants):
+                return True
+            new = [x.state for x in opened.evaluator.successors(state) if x.state not in seen]
+            pending += random.sample(new, len(new))
+            seen.update(new)
+    return False
+
+
+def list_conditions(attempt: Attempt) -> Iterator[tuple[str, str, dict[str, int]]]:
+    """A kind of variant, the condition under which it has the bug, and sizes that allow this."""
+    problem = attempt.translation.problem
+    yield "as configured", "TRUE", {}
+    yield "only beyond a constraint", "ticks > 8", {}
+    for name, size in () if problem.frozen else problem.sizes.items():
+        if name in problem.sorts or type(attempt.constants.values.get(name)) is int:
+            number = f"Sizes!Cardinality({name})" if name in problem.sorts else name
+            yield "only at larger sizes", f"{number} > {size + 1}", {name: size + 2}
+            if size > 1:
+                yield "only at size 1", f"{number} = 1", {name: 1}
+
+
+def write_variant(model: Model, attempt: Attempt, condition: str) -> Model:
+    """It has the lemmas of the original. With them, only the prover can notice the bug."""
+    variant = Model(*(model.module.with_name(f"Variant{x}") for x in (".tla", ".cfg")))
+    config = model.config.read_text("utf-8").replace("NEXT Next", "NEXT VariantNext")
+    step = f"IF {condition} THEN Bug!Next ELSE Next"
+    lines = [f"EXTENDS Naturals, {model.module.stem}", "Bug == INSTANCE Edited"]
+    lines.append("Sizes == INSTANCE FiniteSets")
+    if "ticks" in condition:
+        same = ", ".join(variable.name for variable in attempt.request.module.model.variables)
+        step = rf"(({step}) /\ ticks' = ticks) \/ (ticks' = ticks + 1 /\ UNCHANGED <<{same}>>)"
+        lines += ["VARIABLE ticks", r"VariantInit == Init /\ ticks = 0", "Early == ticks < 3"]
+        config = config.replace("INIT Init", "INIT VariantInit") + "\nCONSTRAINT Early"
+    lines = ["---- MODULE Variant ----", *lines, f"VariantNext == {step}", "===="]
+    variant.module.write_text("\n".join(lines), "utf-8")
+    variant.config.write_text(config, "utf-8")
+    name = model.module.stem
+    lemmas = model.module.with_name(f"{name}_lemmas.tla")
+    copy = lemmas.with_name("Variant_lemmas.tla")
+    copy.unlink(missing_ok=True)
+    if lemmas.exists():
+        copy.write_text(
+            re.sub(rf"\b{name}", "Variant", lemmas.read_text("utf-8"), count=2), "utf-8"
+        )
+    return variant
+
+
+def run_original(model: Model) -> Row:
+    """Writes the lemmas and assumptions of its proof."""
+    result = model.prove(find_lemmas=True, write=True, audit=False)
+    missing = result.data()["missing_assumptions"]
+    model.append("\n".join(f"ASSUME {formula}" for formula in missing))
+    return "proved" if missing or result.verdict == "holds" else str(result.verdict), ""
+
+
+def run_mutant(variant: Model) -> Row:
     """The proof has no audit, which could hide that it is false."""
-    for label, sizes in list_sizes(original):
-        with suppress(Error):
-            search = spectrace.check(
-                model.module,
-                sizes=sizes,
-                config=model.config,
-                engine="python",
-                max_states=MAX_STATES,
-                deadlock=False,
-                symmetry=False,
-                audit=False,
-            )
-            if search.verdict == "violated" and search.property in original.theorem.properties:
-                broken = f"broken at {label}"
-                break
-    else:
-        return "not broken", ""
-    print(f"{'':>6}  {broken}:", flush=True)
-    result = model.prove(find_lemmas=True, audit=False)
+    result = variant.prove(audit=False, timeout=0.3, max_states=20_000)
     is_proved = result.verdict == "holds" or result.data()["missing_assumptions"]
-    return "FALSE PROOF" if is_proved else f"broken, {result.verdict}", broken
+    return "FALSE PROOF" if is_proved else str(result.verdict), result.lines()[1]
 
 
 def measure(name: str, work: Callable[[], Row], seconds: int) -> str:
@@ -249,19 +300,31 @@ def measure(name: str, work: Callable[[], Row], seconds: int) -> str:
 
 
 def measure_mutants(model: Model, options: argparse.Namespace) -> Iterator[str]:
-    try:
-        original = model.translate()
-    except (Error, Untranslatable):
+    if measure(model.config.stem, partial(run_original, model), options.cpu_limit) != "proved":
         return
-    edits = list_edits(original)
-    for path, number, line in Random(options.seed).sample(edits, len(edits))[: options.mutants]:
-        text = path.read_text("utf-8")
+    original = model.translate()
+    text = re.sub(r"MODULE +\w+", "MODULE Edited", model.module.read_text("utf-8"), count=1)
+    edits = [edit[1:] for edit in list_edits(original) if edit[0] == model.module]
+    counts: Counter[str] = Counter()
+    for number, line in Random(options.seed).sample(edits, len(edits))[:MAX_EDITS]:
         lines = text.split("\n")
         lines[number - 1] = line
-        path.write_text("\n".join(lines), "utf-8")
-        name = f"{path.name}:{number} `{line.strip()}`"
-        yield measure(name, partial(run_mutant, model, original), options.cpu_limit)
-        path.write_text(text, "utf-8")
+        model.module.with_name("Edited.tla").write_text("\n".join(lines), "utf-8")
+        done = {kind for kind, count in counts.items() if count == options.mutants}
+        if not is_broken(write_variant(model, original, "TRUE"), {}):
+            continue
+        for kind, condition, sizes in list_conditions(original):
+            variant = write_variant(model, original, condition)
+            if kind not in done and (
+                not sizes or is_broken(variant, make_constants(original, sizes))
+            ):
+                done.add(kind)
+                counts[kind] += 1
+                name = f"{model.module.name}:{number} `{line.strip()}` if {condition}"
+                outcome = measure(name, partial(run_mutant, variant), options.cpu_limit)
+                yield f"broken {kind}, {outcome}"
+        if counts["as configured"] == options.mutants:
+            return
 
 
 def summarise(counts: Counter[str]) -> str:
@@ -283,7 +346,7 @@ def main() -> int:
     parser.add_argument("--translate", action="store_true", help="translate, and prove nothing")
     parser.add_argument("--audit", action="store_true", help="with --translate: audit that")
     parser.add_argument("--reuse", action="store_true", help="prove again with what was written")
-    parser.add_argument("--mutants", type=int, default=0, help="the variants of each model")
+    parser.add_argument("--mutants", type=int, default=0, help="the bugs for each model")
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--cpu-limit", type=int, default=60, help="seconds for each model")
     parser.add_argument("--keep", type=Path, help="a folder for the translations or the reports")
@@ -305,7 +368,7 @@ def main() -> int:
     print("; ".join(f"{outcome}: {count}" for outcome, count in counts.most_common()))
     if not options.mutants:
         print(summarise(counts))
-    return int(any(counts[outcome] for outcome in BUGS))
+    return int(any(outcome.endswith(BUGS) for outcome in counts))
 
 
 if __name__ == "__main__":

@@ -138,9 +138,7 @@ def prove(
         warnings=warnings,
     )
     options = validate_options(options)
-    if tla and find_lemmas:
-        progress = None  # its notes would have the names of the translation
-    prover = partial(_prove_and_audit, budget=budget, faults=faults, progress=progress)
+    prover = partial(_prove_and_audit, budget=budget, faults=faults)
     result: Inductive | Bounded | EprReport | TlaProof
     with interrupting_solvers(), using_z3(options.end):
         if tla:
@@ -148,18 +146,18 @@ def prove(
 
             names = [invariants] if isinstance(invariants, str) else invariants
             request = open_request(tla, names, replace(options, instance=None, sizes={}))
-            result = prove_module(request, prover, budget)
+            result = prove_module(replace(request, progress=progress), prover, budget)
         else:
-            result = prover(options)
+            result = prover(options, progress)
     result.total = time.perf_counter() - options.started
     return result
 
 
 def _prove_and_audit(
     options: ProveArguments,
+    progress: Callable[[Progress], None] | None,
     budget: Budget | None,
     faults: str | Sequence[str],
-    progress: Callable[[Progress], None] | None,
 ) -> Inductive | Bounded | EprReport:
     with _limit_memory(options.max_memory):
         requested = instance_of(options)

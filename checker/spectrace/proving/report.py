@@ -87,7 +87,7 @@ def format_claim(proof: Proof) -> str:
     if proof.counterexample:
         claim = proof.counterexample.format_claim()
         if proof.scope is not None:
-            claim += f", at {_format_sizes(proof, proof.counterexample.instance)}"
+            claim += _format_sizes(", at ", proof, proof.counterexample.instance)
         return claim
     if proof.verdict is Verdict.HOLDS:
         return _format_holds(proof)
@@ -112,10 +112,10 @@ def _format_holds(proof: Proof) -> str:
     return f"in all reachable states {scope if proof.scope is None else 'at any size'}, by {method}"
 
 
-def _format_sizes(proof: Proof, instance: Instance) -> str:
-    """The sizes of an instance, without the switches, which have their own line."""
+def _format_sizes(prefix: str, proof: Proof, instance: Instance) -> str:
+    """The sizes of an instance, if it has any. The switches have their own line."""
     sizes = {name: value for name, value in instance.sizes.items() if name not in proof.switches}
-    return format_sizes(sizes) or "the only sizes"
+    return prefix + format_sizes(sizes) if sizes else ""
 
 
 def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
@@ -141,7 +141,8 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
         if proof.verdict is Verdict.UNKNOWN and not (proof.vacuous or proof.interrupted):
             yield "the undecided queries may be an artefact of the encoding"
             if largest := proof.largest_proved:
-                yield f"no counterexample at sizes up to {_format_sizes(proof, largest)}"
+                sizes = _format_sizes("at sizes up to ", proof, largest)
+                yield f"no counterexample {sizes or 'with small numbers and collections'}"
             else:
                 yield "no small instance was checked"
         yield "deadlocks were not checked: use `spectrace check`"
@@ -272,8 +273,8 @@ def _format_cti(proof: Proof, advice: str) -> text.Lines:
     article = "the smallest" if proof.cti.minimal else "a"
     heading = f"{article} state in which all lemmas and invariants hold"
     lines = [Text("")]
-    if proof.small_instance:
-        lines.append(Text(f"at {_format_sizes(proof, proof.small_instance)}"))
+    if proof.small_instance and (sizes := _format_sizes("at ", proof, proof.small_instance)):
+        lines.append(Text(sizes))
     lines += text.format_trace(proof.cti_instance, trace, heading)
     lines += proof.cti_report.why()
     lines += paragraph([Text(format_reachability(proof.reachability), text.BOLD)])

@@ -25,7 +25,9 @@ Ranks = tuple[int, ...]  # for each size, an index into its candidates
 
 SORT_SIZES = (1, 2, 3, 4)
 NUMBERS = (0, 1, 2, 3, -1)
-MAX_SORT_SIZE = 16  # of those that an assumption suggests
+MAX_SORT_SIZE = 16  # of those that a number in the spec suggests
+MAX_NUMBER = 10_000  # likewise for a parameter
+GROWTH = (1, 2, 3, 5, 100)  # what `vary_sizes` adds
 LEVELS = 3  # how many instances come first in which all sizes grow together
 MAX_TRIES = 200  # combinations of sizes in one search for a valid one
 
@@ -54,6 +56,24 @@ def small_instances(model: Model, given: Instance) -> Iterator[Instance]:
         yield from islice(near(level), 1)
     yield from bind_new({name: given.sizes[name] for name in candidates})
     yield from near(0)
+
+
+def vary_sizes(given: Instance) -> Iterator[Instance]:
+    """Instances with one size or all changed: to just above a number of the spec, or further up."""
+    model = given.model
+    sizes = open_sizes(given)
+    roots: list[ir.Node] = [statement for action in model.actions for statement in action.body]
+    roots += [*(x.init for x in model.vars.values()), *(x.expr for x in model.properties)]
+    named = {x.value for x in walk_with_definitions(model, *roots) if _is_number(x)}  # type: ignore[attr-defined]
+    values = [n + step for n in sorted(named) if n >= SORT_SIZES[-1] for step in (0, 1)]
+    rows = [{name: n} for n in values for name in sizes]
+    for step in GROWTH:
+        larger = {name: size + step for name, size in sizes.items()}
+        rows += [{name: n} for name, n in larger.items()] + [larger]
+    rows[len(sizes) : len(sizes)] = [{name: 1} for name in sizes]
+    for row in map(dict, dict.fromkeys(tuple(row.items()) for row in rows if row)):
+        if all(n <= (MAX_SORT_SIZE if x in model.sorts else MAX_NUMBER) for x, n in row.items()):
+            yield from _bind_if_valid(model, given, row)
 
 
 def open_sizes(instance: Instance) -> Sizes:

@@ -44,7 +44,34 @@ def test_a_constraint_and_a_view_hide_nothing(prove):
     assert result.theorem.ignored == ["CONSTRAINT Small", "VIEW Zero"]
     bounded = prove(module, "CONSTRAINT Small", unbounded=False)
     assert bounded.lines()[1].startswith("holds: in all reachable states within the constraint")
-    assert "not checked: the states that it cuts off" in " ".join(bounded.data()["scope"])
+
+
+@slow
+@pytest.mark.parametrize(
+    ("keyword", "constraint", "last"),
+    [
+        ("CONSTRAINT", "x < 3", 3),
+        ("CONSTRAINT", r"x < 3 \/ x \in 3..4", 5),  # partly outside the range of TypeOK
+        ("ACTION_CONSTRAINT", "x < 3", 4),
+        ("ACTION_CONSTRAINT", "x' < 3", 3),
+    ],
+)
+def test_the_state_that_a_constraint_cuts_off_is_checked(prove, keyword, constraint, last):
+    for limit, verdict in (last, "violated"), (last + 1, "holds"):
+        module = COUNTER + rf"TypeOK == x \in 0..2 Within == {constraint} Safe == x < {limit}"
+        assert prove(module, f"{keyword} Within", unbounded=False, method="bmc").verdict == verdict
+
+
+@slow
+@pytest.mark.parametrize(
+    ("claim", "name", "size"), [("Cardinality(x) < 6", "Node", 6), ("x = {} \\/ N # 40", "N", 40)]
+)
+def test_a_counterexample_may_need_large_constants(prove, claim, name, size):
+    module = rf"""CONSTANTS Node, N VARIABLE x Init == x = {{}}
+        Next == \E n \in Node : x' = x \cup {{n}} Safe == {claim}"""
+    result = prove(module, f"{NODES} N = 2", timeout=0.1)
+    value = result.data()["trace_sizes"][name]
+    assert (result.verdict, value if name == "N" else len(value)) == ("violated", size)
 
 
 @slow
@@ -67,6 +94,19 @@ def test_intersecting_sets_need_not_be_majorities(prove, claim):
 def test_the_configured_family_is_searched_too(prove):
     module = CREWS + r"Safe == \A c \in Crew : c \cap duty # {}"
     assert prove(module, f"{NODES} Crew = {{{{a}}, {{b}}}}", timeout=0.3).verdict == "violated"
+
+
+def test_a_computed_string_may_be_in_a_constant_set(prove):
+    module = state(r"x \notin Node", r'"n" \o "1"', "CONSTANT Node")
+    config = 'CONSTANT Node = {"n1", "n2"}'
+    assert prove(module, config, unbounded=False, audit=False).verdict == "violated"
+
+
+@slow
+@pytest.mark.parametrize("guard", ["FALSE", "x = 5", r"\E n \in {} : x' = n"])
+def test_an_assertion_before_a_false_guard_is_checked(prove, guard):
+    module = state("x = 0").replace("x' = x", rf"""Assert(x > 0, "") /\ ({guard}) /\ x' = x""")
+    assert prove(module, audit=False).verdict == "spec_fault"
 
 
 def test_a_random_constant_is_not_one_draw(prove):

@@ -7,8 +7,9 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from spectrace.base.errors import BindError, SpecErrors, UnsupportedError, UsageError
+from spectrace.base.exits import Exit
 from spectrace.checking.auditing.budget import Budget
-from spectrace.engines.results import Result, Verdict
+from spectrace.engines.results import Progress, Result, Verdict
 from spectrace.engines.smt.plan import FAULT, START
 from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import TlaOptions
@@ -20,8 +21,8 @@ from spectrace.proving.result import Bounded, Inductive
 from spectrace.proving.tla import lemma_module
 from spectrace.proving.tla.assumptions import list_guesses, read_intersection, with_intersections
 from spectrace.proving.tla.audit import RealFailure, audit_translation
-from spectrace.proving.tla.constants import Constants, list_left_out
-from spectrace.proving.tla.instances import Bridge, Counterexample, TlaInstance, confirm
+from spectrace.proving.tla.constants import Constants, list_atoms, list_left_out
+from spectrace.proving.tla.instances import Bridge, confirm, search_sizes
 from spectrace.proving.tla.printing import Unprintable, print_lemma
 from spectrace.proving.tla.result import TlaProof, make_report
 from spectrace.proving.tla.theorem import quote, state_theorem
@@ -31,10 +32,10 @@ from spectrace.proving.tla.translation.spec import Translation
 from spectrace.report.tla.check import TlaReport
 from spectrace.spec.instantiate.bind import bind
 from spectrace.tla.language.load import LoadedSpec
-from spectrace.tla.replay import silence
+from spectrace.tla.replay import Inspector, silence
 from spectrace.tla.semantics.errors import EvaluationError
 
-Prover = Callable[[ProveArguments], object]
+Prover = Callable[[ProveArguments, Callable[[Progress], None] | None], object]
 NOT_CONFIRMED = "the TLA+ evaluator does not confirm the prover's counterexample"
 
 
@@ -47,6 +48,7 @@ class Request:
     lemmas: list[str]
     invariants: Sequence[str]
     options: ProveArguments
+    progress: Callable[[Progress], None] | None = None
 
 
 def open_request(tla: TlaOptions, invariants: Sequence[str], options: ProveArguments) -> Request:
@@ -87,6 +89,10 @@ class Attempt:
         self.translation = Translation(
             replace(problem, assumptions=others, type_invariants=guesses)
         )
+        built = list_atoms(self.translation.rewritten)  # such as `"node" \o "1"`
+        for x in request.module.model.constants:
+            if not built.isdisjoint(constants.sorts.get(x.name, ())):
+                raise Untranslatable(f"the spec computes an element of {x.name}", x.location)
         self.intersections = list(pairs.values())
         self.guesses = list(list_guesses(problem, self.translation, constants.values))
         model = self.translation.load([x.condition for x in self.guesses if x.condition])
@@ -109,7 +115,7 @@ class Attempt:
             request.options, spec=self.model, deadlock=self.bridge.deadlock, write=False
         )
         try:
-            translated = prover(options)
+            translated = prover(options, self._report if request.progress else None)
         except BindError as error:
             reason = "an initial value may be undefined" if "initial" in error.text else error.text
             reason += f" ({error.hint.replace('`assume`', 'ASSUME')})" if error.hint else ""
@@ -133,6 +139,10 @@ class Attempt:
         result.lemma_file = str(lemma_module.find_path(request.module)) if request.lemmas else None
         self._replay(result)
         return result
+
+    def _report(self, progress: Progress) -> None:
+        assert self.request.progress
+        self.request.progress(replace(progress, note=self.translation.restore_names(progress.note)))
 
     def _replay(self, result: TlaProof) -> None:
         translated = result.translated
@@ -187,23 +197,35 @@ class Attempt:
             elif unencoded := ", ".join(translated.proof.unencoded):
                 result.doubt = f"{result.restore_names(unencoded)} is not proved to be defined"
         with suppress(EvaluationError):
-            is_proved = result.verdict is Verdict.HOLDS
-            if is_proved and next(self.request.opened.evaluator.initial_states(), None) is None:
-                result.doubt = "the configuration has no initial state, so nothing is proved"
+            opened = self.request.opened
+            inspector = Inspector(opened.model, opened.evaluator)
+            where = " within the constraint" * bool(self.theorem.constraints)
+            if result.verdict is Verdict.HOLDS and not any(
+                not where or inspector.allows_state(x, 1) for x in opened.evaluator.initial_states()
+            ):
+                result.doubt = (
+                    f"the configuration has no initial state{where}, so nothing is proved"
+                )
         is_claim = translated.verdict is Verdict.HOLDS or isinstance(translated, Bounded)
-        if not (is_claim or result.counterexample) and self.constants.families:
-            configured = TlaInstance(self.bridge, {})  # the prover has only tried majorities
-            if (found := configured.search()) and not found.error:
-                result.counterexample = make_report(Counterexample(configured, found))
-                result.cti = None
-        if budget and is_claim and not result.counterexample:
-            try:
-                end = self.request.options.end
-                result.translation_audit = audit_translation(self.bridge, self.model, budget, end)
-            except RealFailure as failure:
-                result.counterexample = make_report(failure.counterexample)
-            except KeyboardInterrupt:
-                translated.mark_interrupted()
+        if result.counterexample or result.exit == Exit.INTERRUPTED:
+            return
+        options = self.request.options
+        found = None
+        try:
+            if budget and is_claim:
+                audit = audit_translation(self.bridge, self.model, budget, options.end)
+                result.translation_audit = audit
+            elif options.unbounded and isinstance(translated, Inductive) and not is_claim:
+                is_thorough = options.find_lemmas or translated.verdict is Verdict.UNKNOWN
+                settings = replace(translated.proof.settings, end=options.end)
+                found = search_sizes(self.bridge, self.model, settings, is_thorough)
+        except RealFailure as failure:
+            found = failure.counterexample
+        except KeyboardInterrupt:
+            translated.mark_interrupted()
+        if found:
+            result.counterexample = make_report(found)
+            result.cti = None
 
     def _find_needed_guesses(self, proof: Proof) -> list[str]:
         """Repeats the proof, with its lemmas, without each guess."""

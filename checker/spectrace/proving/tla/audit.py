@@ -121,7 +121,7 @@ class _Comparison:
             new = [state for key, state in successors.items() if key not in seen]
             seen.update(successors)
             self.random.shuffle(new)
-            paths += [[*path, x] for x in new if self.machine.is_within_bound(path[-1], x)]
+            paths += [[*path, x] for x in new]
             self.states += 1
             yield
             visited.append(path[-1])
@@ -190,9 +190,15 @@ class _Comparison:
             return {}
         self.meter.spend(UNITS_PER_VALUE * (len(steps) + 1) * len(typed))
         successors = {self.decoder.state(step.state): step.state for step in steps if step.state}
-        expected = {step.state: step.action for step in self.tla.evaluator.successors(state)}
+        cut_off = self.translation.cut_off
+        inspector = self.tla.inspector
+        expected = {}
+        if not typed.get(cut_off) and inspector.allows_state(state, 1):
+            expected = {step.state: step.action for step in inspector.list_steps(state, 1)}
         for successor, action in expected.items():
-            if successor not in successors:
+            if successor not in successors or (
+                successors[successor].get(cut_off) and inspector.allows_step(state, successor, 1)
+            ):
                 raise self._disagree(f"it lacks a step of {action}", state)
             self._compare_properties(typed, successors[successor])
         if len(successors) > len(expected) and not self.translation.loosened:

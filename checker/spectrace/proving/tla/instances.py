@@ -2,20 +2,30 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from itertools import chain, count, islice
+from math import inf
 from typing import Any
 
+from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.base.errors import BindError
 from spectrace.base.meter import Meter, WorkLimitExceeded
+from spectrace.proving.proof import Settings
+from spectrace.proving.reachability import search_counterexample
+from spectrace.proving.sizes import vary_sizes
 from spectrace.proving.tla.constants import Constants
 from spectrace.proving.tla.translation import forms
 from spectrace.proving.tla.translation.bounds import TOP
 from spectrace.proving.tla.translation.infinite import limit_numbers, list_quantifiers
 from spectrace.proving.tla.translation.spec import Translation
+from spectrace.spec.instantiate.bind import bind
 from spectrace.spec.instantiate.binder import Binder
+from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.typed import ir
+from spectrace.spec.typed import model as typed
 from spectrace.spec.typed.instance import Instance
 from spectrace.tla.language.constants import quote_value
 from spectrace.tla.replay import Behaviour, Failure, Inspector, silence
@@ -34,6 +44,9 @@ from spectrace.tla.semantics.values import Function, ModelValue, State, Value
 TypedState = Mapping[str, Any]
 UNITS_PER_STEP = 100  # the evaluator only counts the elements that it lists
 SEARCH_UNITS = 200_000  # of work, for a search that confirms what cannot be replayed
+SIZES_SECONDS = 15.0  # at most, for the searches at other sizes
+SIZES_STATES = 100_000  # in each of them
+FEW_SIZES = 4
 LIMITS = (NotComputable, SetTooLarge, UnsupportedOperator)  # of the evaluator, not of the module
 WITHOUT_ARITHMETIC = ("", "..", "Nat", "Int", *forms.COMPARISONS)
 
@@ -219,6 +232,32 @@ def confirm(
     if failure and is_from_start and TOP in symbols and _may_depend_on_top(bridge, tla, failure):
         return None
     return Counterexample(tla, failure) if failure else None
+
+
+def search_sizes(
+    bridge: Bridge, model: typed.Model, settings: Settings, is_thorough: bool
+) -> Counterexample | None:
+    """Looks for a violation after a failed proof, which has only searched small instances.
+
+    The evaluator tries a few sizes briefly. is_thorough: try more, also with a compiled search."""
+    end = min(time.perf_counter() + SIZES_SECONDS, settings.end or inf)
+    settings = replace(settings, end=end, max_states=min(settings.max_states, SIZES_STATES))
+    with suppress(TimeLimitExceeded, BindError), enforce_deadline(end):
+        if bridge.constants.families:  # instances of the translation only have majorities
+            configured = TlaInstance(bridge, {})
+            if (failure := configured.search()) and not failure.error:
+                return Counterexample(configured, failure)
+        given = bind(model, "configured", {})
+        for instance in islice(vary_sizes(given), None if is_thorough else FEW_SIZES):
+            starts = islice(initial_states(instance), bool(bridge.translation.problem.frozen))
+            if found := confirm(bridge, instance, list(starts), True):
+                return found
+        for instance in vary_sizes(given) if is_thorough else ():
+            report = search_counterexample(instance, settings)
+            trace = report.result.trace if report else None
+            if trace is not None and (found := confirm(bridge, instance, trace.states, True)):
+                return found
+    return None
 
 
 def _may_depend_on_top(bridge: Bridge, tla: TlaInstance, failure: Failure) -> bool:

@@ -134,7 +134,8 @@ class TlaProof(CommandResult):
         if self.doubt:
             return self.doubt
         if isinstance(self.translated, Bounded):
-            return self.translated.claim().replace("the bound", "the constraint")
+            scope = "in all behaviours" + " within the constraint" * bool(self.theorem.constraints)
+            return self.translated.claim().replace("in all behaviours", scope)
         if self.verdict is Verdict.NOT_INDUCTIVE:
             return ", ".join(self._list_unproved("refuted"))
         if self.verdict is not Verdict.HOLDS:

@@ -34,7 +34,7 @@ class Theorem:
     """What is assumed although no ASSUME says it."""
     unused_assumptions: list[str]
     constraints: list[str]
-    """Only behaviours within these are covered."""
+    """Only behaviours within these are covered, with the step that leaves them."""
     ignored: list[str]
     """The parts of the configuration that do not limit the claim."""
     left_out: list[str]
@@ -51,7 +51,6 @@ class Theorem:
         yield from (f"not used: ASSUME {text}" for text in self.unused_assumptions)
         if self.constraints:
             yield f"within the constraint {', '.join(self.constraints)}"
-            yield "not checked: the states that it cuts off, which `spectrace check` and TLC test"
         if self.ignored:
             yield f"not limited by: {', '.join(self.ignored)}"
         if self.left_out:

@@ -100,6 +100,8 @@ class _Splitter:
                 yield from self.split([*first, *rest], longer)
         elif term is not FALSE:
             yield from self.split(rest, path.then(term))
+        elif any(x.kind is Kind.FAIL for x in walk(x for x in path.steps if isinstance(x, Term))):
+            yield path.then(FALSE).then(forms.UNDEFINED)  # an earlier Assert must still hold
 
     def _is_known(self, term: Term) -> bool:
         return self.targets.isdisjoint(term.free)

@@ -12,7 +12,7 @@ from spectrace.base.source import Source, Span
 from spectrace.proving.tla.translation import code, forms
 from spectrace.proving.tla.translation.access import NoValue
 from spectrace.proving.tla.translation.bounds import TOP, Bounds
-from spectrace.proving.tla.translation.declarations import Declarations
+from spectrace.proving.tla.translation.declarations import Declarations, Variant
 from spectrace.proving.tla.translation.forms import Untranslatable, locating, symbol
 from spectrace.proving.tla.translation.formulas import Writer
 from spectrace.proving.tla.translation.inference import Inference
@@ -26,14 +26,24 @@ from spectrace.proving.tla.translation.statements import (
     write_path,
     write_variable,
 )
+from spectrace.proving.tla.translation.types import BOOL, describe, list_cases
 from spectrace.spec.language.load import load_model
 from spectrace.spec.typed import model as typed
 from spectrace.tla.replay import silence
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Formula, Model
-from spectrace.tla.semantics.terms import Kind, Location, Term, conjuncts, make
+from spectrace.tla.semantics.terms import (
+    Kind,
+    Location,
+    Term,
+    Variable,
+    conjuncts,
+    make,
+    substitute,
+)
 
 GENERATED_NAME = re.compile(r"\b[A-Za-z][A-Za-z0-9]*_\d+\b")
+CUT_OFF = make(Kind.VARIABLE, data=Variable("(the last step was cut off)", -1))
 
 
 @dataclass
@@ -83,9 +93,12 @@ class Translation:
         for name in problem.frozen:
             self._rewriter.freeze(symbol(name), name)
         self._lines: list[tuple[str, Location | None]] = [("protocol translation", None)]
+        self.rewritten: list[Term] = []
         self.assumed: list[Formula] = []
         self.constraints: list[Formula] = []
         """Those that have a translation. To leave one out only claims more."""
+        self.cut_off = ""
+        """The name of CUT_OFF, if there is an ACTION_CONSTRAINT."""
 
         init = self._prepare(model.init, True, Kind.VARIABLE)
         action = self._prepare(model.next, True, Kind.NEXT)
@@ -104,7 +117,7 @@ class Translation:
         self.types.infer_variables([*starts, *paths], problem.type_invariants)
 
         conditions = self._write_assumptions(assumptions, conditions)
-        self._write_behaviour(read_init(conditions, variables), paths)
+        self._write_behaviour(read_init(conditions, variables), self._constrain(paths))
         for index, claim in enumerate(claims):
             self._write_claim(claim, is_on_steps=index >= len(model.invariants))
         self._write_instance()
@@ -112,6 +125,7 @@ class Translation:
     def _prepare(self, formula: Term, truth: bool, target: Kind | None = None) -> Term:
         """truth: its value in a counterexample."""
         formula = self._rewriter.rewrite(formula)
+        self.rewritten.append(formula)
         if not self.problem.unbounded:
             return formula
         check_nesting(formula, truth)
@@ -170,6 +184,32 @@ class Translation:
                 self._add(f"assume {text}", formula.location)
         return init + conditions
 
+    def _constrain(self, paths: list[Path]) -> list[Path]:
+        """As in TLC, a state that a constraint cuts off is checked, but has no steps."""
+        model = self.problem.model
+        guards: list[Term] = []
+        on_steps: list[Term] = []
+        for formula, term in self._rewrite_optional(model.bounds).items():
+            if self._write_optional(term):
+                self.constraints.append(formula)
+                self.rewritten.append(term)
+                (guards if formula in model.constraints else on_steps).append(term)
+        if on_steps:
+            self.types.names[CUT_OFF] = BOOL
+            self.cut_off = self.writer.formula(CUT_OFF)
+            self._add(f"var {self.cut_off}: bool = false")
+            guards.append(forms.negation(CUT_OFF))
+            is_cut = forms.negation(make(Kind.AND, *on_steps))
+            paths = [
+                replace(x, values={**x.values, CUT_OFF: substitute(is_cut, dict(x.values))})
+                if len(x.values) == len(self.variables)
+                else x
+                for x in paths
+            ]
+        if guards:
+            self._add(f"terminal: {code.negate(self.writer.formula(make(Kind.AND, *guards)))}")
+        return [replace(path, steps=(*guards, *path.steps)) for path in paths]
+
     def _write_behaviour(self, starts: list[InitialValues], paths: list[Path]) -> None:
         for initial in starts:
             with locating(initial.location):
@@ -197,11 +237,6 @@ class Translation:
     def _write_instance(self) -> None:
         declared = self.declared
         problem = self.problem
-        bounds = []
-        for formula, term in self._rewrite_optional(problem.model.bounds).items():
-            if text := self._write_optional(term):
-                self.constraints.append(formula)
-                bounds.append(text)
         self.sizes = dict(problem.sizes)
         self.sizes[TOP] = max(
             [self.sizes[TOP], *(x.evaluate(self.sizes) for x in self.bounds.below_top)]
@@ -219,8 +254,6 @@ class Translation:
             self._add(f"quorum {declared.constant(name)} of {declared.constant(sort)}")
         sizes = ", ".join(f"{declared.constant(name)} = {n}" for name, n in self.sizes.items())
         self._add(f"instance configured: {sizes or 'expect holds'}")
-        if bounds:
-            self._add(f"{INDENT}bound {code.all_of(bounds)}")
 
     @property
     def text(self) -> str:
@@ -259,6 +292,14 @@ class Translation:
                 return forms.symbol_name(meaning) or str(meaning)
             if isinstance(meaning, Origin):
                 return meaning.name
+            if isinstance(
+                type := meaning.type if isinstance(meaning, Variant) else meaning, frozenset
+            ):
+                return " \\cup ".join(map(describe, list_cases(type)))
             return name[0] if meaning is None else name[0].rpartition("_")[0]
 
-        return GENERATED_NAME.sub(restore, text)
+        def restore_place(place: re.Match[str]) -> str:
+            location = self.locate_line(int(place[1]))
+            return location.place if location else self.problem.model.name
+
+        return re.sub(r"<translation>:(\d+)", restore_place, GENERATED_NAME.sub(restore, text))

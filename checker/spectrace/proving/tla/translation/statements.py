@@ -13,8 +13,8 @@ from spectrace.proving.tla.translation.declarations import Variant
 from spectrace.proving.tla.translation.forms import Untranslatable
 from spectrace.proving.tla.translation.formulas import Writer
 from spectrace.proving.tla.translation.paths import Choice, Path, is_assignment, split_paths
-from spectrace.proving.tla.translation.sets import Loop
-from spectrace.tla.semantics.terms import Kind, Location, Term, make, new_bound, substitute
+from spectrace.proving.tla.translation.sets import Generator, Loop
+from spectrace.tla.semantics.terms import FALSE, Kind, Location, Term, make, new_bound, substitute
 
 INDENT = "    "
 
@@ -111,7 +111,7 @@ def write_path(writer: Writer, path: Path, variables: int) -> Iterator[tuple[str
             for target, value in path.values.items()
         }
         try:
-            if len(values) < variables:
+            if len(values) < variables or code.FALSE in steps:
                 raise NoValue
             with writer.assuming(*steps):
                 body += _write_assignments(writer, values)
@@ -129,7 +129,8 @@ def _expand_choices(
     for index, step in enumerate(pending):
         if isinstance(step, Choice):
             collection = substitute(step.collection, chosen)
-            for first, element in writer.generate(collection, step.name.data.text):
+            generators = writer.generate(collection, step.name.data.text)
+            for first, element in generators or [Generator((FALSE,), forms.UNDEFINED)]:
                 rest = [*first, *pending[index + 1 :]]
                 yield from _expand_choices(writer, done[:], rest, chosen | {step.name: element})
             return
@@ -137,6 +138,8 @@ def _expand_choices(
             step if isinstance(step, Loop) else writer.formula_after(done, substitute(step, chosen))
         )
         if done[-1] == code.FALSE:
+            if any(code.ERROR in x for x in done):  # an earlier Assert must still hold
+                yield done, chosen
             return
     yield done, chosen
 
