@@ -11,7 +11,6 @@ the end of the block raises what is still deferred.
 from __future__ import annotations
 
 import gc
-import time
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
 from inspect import CO_GENERATOR, currentframe
@@ -21,6 +20,7 @@ from types import FrameType
 from spectrace.base.exits import Error, Exit
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.system import signals
+from spectrace.system.clocks import perf_counter
 from spectrace.system.memory import memory_in_use
 
 RETRY_SECONDS = 0.02  # until the next alarm, if the block continues after its limit
@@ -72,7 +72,7 @@ class BlockLimits:
     """The limits of one block."""
 
     end: float | None
-    """A time of `time.perf_counter`."""
+    """A time of `perf_counter`."""
     memory: int | None
     """Bytes, for the whole process."""
     owner: FrameType | None
@@ -89,7 +89,7 @@ def seconds_left(end: float | None) -> float:
     """Seconds until `end`. Raises TimeLimitExceeded."""
     if end is None:
         return float("inf")
-    remaining = end - time.perf_counter()
+    remaining = end - perf_counter()
     if remaining <= 0:
         raise TimeLimitExceeded
     return remaining
@@ -104,7 +104,7 @@ def cap_timeout(end: float | None, seconds: float | None) -> float | None:
 
 
 def enforce_deadline(end: float | None) -> AbstractContextManager[None]:
-    """Raises TimeLimitExceeded in the block at the time `end` (of `time.perf_counter`)."""
+    """Raises TimeLimitExceeded in the block at the time `end` (of `perf_counter`)."""
     return enforce_limits(end, None)
 
 
@@ -178,7 +178,7 @@ def _set_timer() -> None:
     waits = []
     for limits in ACTIVE_LIMITS:
         if limits.end is not None:
-            remaining = limits.end - time.perf_counter()
+            remaining = limits.end - perf_counter()
             waits.append(max(remaining, 0.0001) if remaining > 0 else RETRY_SECONDS)
         if limits.memory is not None:
             waits.append(MEMORY_INTERVAL)
@@ -233,7 +233,7 @@ def _on_alarm(_: int, frame: FrameType | None) -> None:
 
 
 def _limit_error(limits: BlockLimits) -> TimeLimitExceeded | MemoryLimitExceeded | None:
-    if limits.end is not None and limits.end <= time.perf_counter():
+    if limits.end is not None and limits.end <= perf_counter():
         return TimeLimitExceeded()
     if limits.memory is not None and memory_in_use() > limits.memory:
         return MemoryLimitExceeded()

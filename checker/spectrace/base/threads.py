@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import math
 import threading
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from spectrace.system import IS_MACOS
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from concurrent.futures import Future, ThreadPoolExecutor
@@ -61,7 +61,7 @@ def wait_for_item(queue: Queue[T] | SimpleQueue[T], end: float | None = None) ->
     """As `queue.get`, which on Windows would not notice Ctrl-C. Raises Empty at the time `end`."""
     from queue import Empty
 
-    while (seconds := (end or math.inf) - time.perf_counter()) > WAKE_SECONDS:
+    while (seconds := (end or math.inf) - perf_counter()) > WAKE_SECONDS:
         with suppress(Empty):
             return queue.get(timeout=WAKE_SECONDS)
     return queue.get(timeout=max(0.0, seconds))

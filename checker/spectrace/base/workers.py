@@ -23,6 +23,7 @@ from spectrace.base.exits import UsageError
 from spectrace.base.python_process import python_command
 from spectrace.base.threads import OwnThread, start_thread
 from spectrace.system import IS_WINDOWS
+from spectrace.system.clocks import perf_counter
 from spectrace.system.forks import kill_fork, start_fork
 from spectrace.system.memory import memory_in_use
 from spectrace.system.processes import ProcessTree, name_cause_of_death
@@ -80,7 +81,7 @@ def run_in_workers(
 
     work: the function; or a program that defines `work`, which then runs in new interpreters.
     timeout: the seconds after which the worker of an item is killed.
-    end: the time of `time.perf_counter` after which no item begins.
+    end: the time of `perf_counter` after which no item begins.
     memory: the bytes by which each fork may grow.
     """
     end = math.inf if end is None else end
@@ -89,7 +90,7 @@ def run_in_workers(
     try:
         while waiting or any(worker.is_busy for worker in workers):
             idle = [worker for worker in workers if not worker.is_busy]
-            if waiting and time.perf_counter() > end:
+            if waiting and perf_counter() > end:
                 yield waiting.popleft(), NoResult()
             elif waiting and idle:
                 item = waiting.popleft()
@@ -130,13 +131,13 @@ class _Worker:
         self.is_busy = True
         self._item = item
         self._timeout = timeout
-        self._since = time.perf_counter()
+        self._since = perf_counter()
         with suppress(OSError):  # `receive` finds out that it has died
             self.pipe.send(item)
 
     def receive(self, end: float) -> list[tuple[Any, Any]]:
         """The item with its result, or nothing if the worker still has time."""
-        now = time.perf_counter()
+        now = perf_counter()
         seconds = now - self._since
         try:
             if self.pipe.poll():

@@ -23,6 +23,7 @@ from spectrace.checking.interface import CheckedModel, Discovery
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.reach import MIN_LEVELS, estimate_seconds_to_depth, estimate_seconds_to_end
 from spectrace.engines.results import Result, SwarmSummary
+from spectrace.system.clocks import perf_counter
 from spectrace.system.cores import count_cores
 from spectrace.system.signals import SIGINT, default_int_handler, handle_signal
 
@@ -87,7 +88,7 @@ class BackgroundWalks:
         self._announcement = ""
         self._allowance = 0.0
         self._used_up = -1.0  # the last allowance for which the process has waited
-        self._started = time.perf_counter()
+        self._started = perf_counter()
         self._cpu_started = time.process_time()
 
     @property
@@ -135,7 +136,7 @@ class BackgroundWalks:
                 self._receive(wait_for_item(self._messages, self.end))
 
     def _grant_share(self, progress: Progress) -> None:
-        seconds = time.perf_counter() - self._started
+        seconds = perf_counter() - self._started
         if min(seconds, time.process_time() - self._cpu_started) < START_SECONDS:
             return
         if len(progress.levels) >= MIN_LEVELS and max(progress.levels) <= NARROW_LEVEL:
@@ -252,10 +253,10 @@ class BackgroundWalks:
 
     def _wait(self) -> None:
         """Lets the walks use their least time, and minimise what they have found."""
-        end = time.perf_counter() + WAIT_SECONDS
+        end = perf_counter() + WAIT_SECONDS
         end = min(end, self.end or end)
         with suppress(KeyboardInterrupt, Empty):
-            self._has_job.wait(max(0.0, end - time.perf_counter()))
+            self._has_job.wait(max(0.0, end - perf_counter()))
             self._allow(max(self._allowance, LEAST_SECONDS))
             while not self._has_ended and (self.discovery or self._used_up < self._allowance):
                 self._receive(wait_for_item(self._messages, end))

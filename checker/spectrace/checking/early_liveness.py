@@ -19,6 +19,7 @@ from spectrace.checking.background_walks import LIMITS, SearchAbandoned
 from spectrace.checking.interface import C, CheckedModel
 from spectrace.checking.options import SearchOptions
 from spectrace.checking.reach import estimate_seconds_to_end
+from spectrace.system.clocks import perf_counter
 from spectrace.system.signals import SIGINT, default_int_handler, getsignal, handle_signal
 
 SHARE = 0.15  # of the time of a search, or of walks
@@ -36,13 +37,13 @@ class TimeShare:
 
     def __init__(self) -> None:
         self.spent = 0.0
-        self._started = time.perf_counter()
+        self._started = perf_counter()
         self._cpu_started = time.process_time()
 
     @property
     def elapsed(self) -> float:
         """On a busy machine the clock would overrate it, and with threads the CPU time."""
-        return min(time.perf_counter() - self._started, time.process_time() - self._cpu_started)
+        return min(perf_counter() - self._started, time.process_time() - self._cpu_started)
 
     @property
     def available(self) -> float:
@@ -59,7 +60,7 @@ class TimeShare:
 
 def shorten_end(end: float | None, seconds: float) -> float:
     """The earlier of a time limit and `seconds` from now."""
-    later = time.perf_counter() + seconds
+    later = perf_counter() + seconds
     return later if end is None else min(end, later)
 
 
@@ -155,7 +156,7 @@ class EarlyLiveness(Generic[C]):
         if has_time:
             end = shorten_end(self.end, max(LAST_SECONDS, self._share.elapsed))
         while not self.found and self._checked < distinct:
-            if self._checked and time.perf_counter() + self._expected > end:
+            if self._checked and perf_counter() + self._expected > end:
                 return
             states = min(self._next_states, distinct)
             self._check(states, self.options.limits.max_memory, is_python, end)

@@ -71,7 +71,7 @@ class Discovery(NamedTuple):
 
 
 class CheckedModel(ABC, Generic[C]):
-    """One finite model. `end` is always the time limit, as a time of `time.perf_counter`."""
+    """One finite model. `end` is always the time limit, as a time of `perf_counter`."""
 
     name: str
     actions: Collection[str]

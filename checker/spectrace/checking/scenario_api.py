@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -20,6 +19,7 @@ from spectrace.engines.results import Limits, Trace
 from spectrace.models.outcomes import ScenarioOutcome
 from spectrace.models.presenter import Presenter
 from spectrace.report import text as report
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.spec.typed.model import Model
@@ -209,7 +209,7 @@ def scenario(
 
     Raises what `bind` does, and SpecErrors for errors in the steps.
     """
-    started = time.perf_counter()
+    started = perf_counter()
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     limits = Limits(max_states, None, max_memory, time_limit)
     text = join_steps(steps)
@@ -226,7 +226,7 @@ def scenario(
         with loading_within(limits, end):
             presenter = loader.open_presenter()
         results = [(presenter, presenter.follow(text, shorten_limits(limits, end)))]
-    return Scenarios(results, time.perf_counter() - started)
+    return Scenarios(results, perf_counter() - started)
 
 
 def join_steps(steps: str | Sequence[str]) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
@@ -24,6 +23,7 @@ from spectrace.checking.walk_options import (
     validate_weights,
 )
 from spectrace.engines.results import Limits
+from spectrace.system.clocks import perf_counter
 from spectrace.system.cores import count_cores
 
 if TYPE_CHECKING:
@@ -118,7 +118,7 @@ def simulate(
         model = loader.load_for_walks(options)
     validate_weights(model.name, model.actions, options.weights)
     if options.until_saturated:
-        end = time.perf_counter() + SWARM_SECONDS
+        end = perf_counter() + SWARM_SECONDS
     return walk_model(model, options, end)
 
 

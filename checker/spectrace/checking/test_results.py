@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
@@ -17,6 +16,7 @@ from spectrace.checking.loading import PlusCalChoice
 from spectrace.checking.testing import Case, run_cases
 from spectrace.engines.results import Limits, Progress
 from spectrace.report.text import BAD, DIM, DOUBT, GOOD, format_count
+from spectrace.system.clocks import perf_counter
 
 COLOURS = {"ok": GOOD, "FAIL": BAD, "unknown": DOUBT}
 
@@ -140,7 +140,7 @@ def test(
     The result's `junit()`, `sarif()` and `github()` return the reports for CI. Raises UsageError
     if a file is missing; a spec with errors is a failing case.
     """
-    started = time.perf_counter()
+    started = perf_counter()
     names = arguments.validate_paths(specs=specs) if specs else []
     arguments.check_numbers(1, arguments.MAX_THREADS, threads=threads)
     arguments.check_numbers(0, max_memory=max_memory)
@@ -148,7 +148,7 @@ def test(
         None, None, max_memory, arguments.validate_seconds(over=True, time_limit=time_limit)
     )
     tests = run_tests(names, slow, threads, limits, ray, progress, pluscal=pluscal)
-    tests.total = time.perf_counter() - started
+    tests.total = perf_counter() - started
     return tests
 
 

@@ -8,7 +8,6 @@ limit neither passes nor fails: it is unknown.
 from __future__ import annotations
 
 import math
-import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
@@ -28,6 +27,7 @@ from spectrace.report import text as report
 from spectrace.report.expectations import find_mismatches, verdict_of
 from spectrace.report.failures import failure_from
 from spectrace.report.search import SearchReport
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.checking.distributed.calls import CallFailure
@@ -211,7 +211,7 @@ def run_case(
     if test.is_slow and not slow:
         case.status = "skipped"
         return case
-    started = time.perf_counter()
+    started = perf_counter()
     options = SearchOptions(limits or Limits(), threads=threads, audit=Budget(), progress=progress)
     end = find_end(options.limits)
     try:
@@ -227,7 +227,7 @@ def run_case(
     except (Exception, KeyboardInterrupt) as error:  # the other instances are still tested
         if not (case.problems and isinstance(error, LIMIT_ERRORS)):
             _record_error(case, error)
-    case.seconds = time.perf_counter() - started
+    case.seconds = perf_counter() - started
     return case
 
 

@@ -7,7 +7,6 @@ agree on all variables that the properties read.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Hashable, Iterator
 from contextlib import suppress
 from functools import cached_property
@@ -21,6 +20,7 @@ from spectrace.models.presenter import Presenter
 from spectrace.models.search import Path, search_breadth_first
 from spectrace.report.diagrams.state_graph import FORMATS
 from spectrace.report.graph import GraphDrawing, GraphEdge, GraphNode
+from spectrace.system.clocks import perf_counter
 
 MAX_STATES = 20_000
 MAX_UNMERGED_STATES = 200
@@ -85,7 +85,7 @@ class ExploredGraph:
 
     def _check_properties(self) -> None:
         """Checks all states and edges, or as many as CHECK_SECONDS allow."""
-        with suppress(TimeLimitExceeded), enforce_deadline(time.perf_counter() + CHECK_SECONDS):
+        with suppress(TimeLimitExceeded), enforce_deadline(perf_counter() + CHECK_SECONDS):
             for n, state in enumerate(self.states):
                 kinds = ["invariant", "lemma"] + ([] if n in self.parents else ["initial"])
                 if violation := self._describe_violation(kinds, state, self.levels[n], None):

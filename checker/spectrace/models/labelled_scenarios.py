@@ -7,7 +7,6 @@ steps. `.spec` files have a richer syntax, which spec/scenarios.py compiles for 
 from __future__ import annotations
 
 import re
-import time
 from collections.abc import Callable, Collection, Hashable, Iterator
 from dataclasses import dataclass, replace
 from typing import NamedTuple
@@ -26,6 +25,7 @@ from spectrace.models.outcomes import UNDECLARED, ScenarioOutcome, list_violatio
 from spectrace.models.presenter import Presenter
 from spectrace.models.search import Path, search_breadth_first
 from spectrace.report.units import format_count
+from spectrace.system.clocks import perf_counter
 
 MAX_NAMED_STEPS = 5  # of those that are enabled where a line is not
 
@@ -58,7 +58,7 @@ def follow_labels(
 ) -> ScenarioOutcome:
     """See `Presenter.follow`. actions: the names with which a label can begin."""
     search = LabelSearch(presenter, _parse_lines(text, actions, parse_condition))
-    end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+    end = None if limits.time_limit is None else perf_counter() + limits.time_limit
     try:
         with enforce_limits(end, memory_limit(limits.max_memory)):
             return search.run(start, level, limits.max_states)

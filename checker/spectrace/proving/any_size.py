@@ -8,7 +8,6 @@ If no small instance confirms a model of the solver, the answer is "unknown".
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
@@ -43,6 +42,7 @@ from spectrace.spec.typed.ir import ErrorKind
 from spectrace.spec.typed.model import InstanceDecl
 from spectrace.spec.typed.subtyping import TypeMismatch
 from spectrace.spec.typed.types import Infinite, Int
+from spectrace.system.clocks import perf_counter
 
 TIMEOUT = 10.0  # seconds for one attempt at a query
 SMALL_SECONDS = 30.0  # for the whole search for counterexamples at small sizes
@@ -200,10 +200,10 @@ def _refute_at_small_sizes(
     """
     if encoded.keeps_order:  # they would start from channels that the ghosts do not mirror
         return
-    end = time.perf_counter() + seconds
+    end = perf_counter() + seconds
     decided = True
     for small in _small_instances(proof.instance):
-        if time.perf_counter() > end or not open_queries():
+        if perf_counter() > end or not open_queries():
             return
         try:
             induction = Induction(small, deadlock=False, ignored=CAPACITY_ERRORS)
@@ -211,7 +211,7 @@ def _refute_at_small_sizes(
             decided = False
             continue
         for query in open_queries():
-            if time.perf_counter() > end:
+            if perf_counter() > end:
                 return
             finite = translate_query(query, encoded.steps, small)
             if finite is None:
@@ -220,7 +220,7 @@ def _refute_at_small_sizes(
             decided &= status == "proved"
             if status == "refuted":
                 yield small, query, induction, finite
-                end = min(end, time.perf_counter() + SMALL_TIMEOUT)
+                end = min(end, perf_counter() + SMALL_TIMEOUT)
         if decided:
             proof.largest_proved = small
 

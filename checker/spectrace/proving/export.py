@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -19,6 +18,7 @@ from spectrace.report.smt2 import Case, build_files
 from spectrace.sizing.trial import with_trial_capacities
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import ErrorKind
+from spectrace.system.clocks import perf_counter
 
 ANSWERS = {"proved": "unsat", "refuted": "sat", "unknown": "unknown"}
 
@@ -62,12 +62,12 @@ def _export_any_size(instance: Instance, settings: Settings, seconds: float) -> 
     if not proof.interrupted:
         with suppress(KeyboardInterrupt):
             return build()
-    encoded.end = time.perf_counter()  # so that nothing more is solved
+    encoded.end = perf_counter()  # so that nothing more is solved
     return InterruptedFiles(build())
 
 
 def _with_time_limit(settings: Settings, seconds: float) -> Settings:
-    return replace(settings, end=settings.end or time.perf_counter() + seconds)
+    return replace(settings, end=settings.end or perf_counter() + seconds)
 
 
 def _list_needed(proof: Proof) -> list[p.Query]:

@@ -6,7 +6,6 @@ for that state. Invariant: a property holds only if all its queries are proved.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
@@ -38,6 +37,7 @@ from spectrace.sizing.widening import explore_with_widening, widen
 from spectrace.spec.lower.lowering import lower
 from spectrace.spec.semantics.initial import InitialOverflowError
 from spectrace.spec.typed.instance import Instance
+from spectrace.system.clocks import perf_counter
 
 Ask = Callable[[Query, float | None], Answered]  # answers a query within a time-out
 
@@ -65,14 +65,14 @@ class Attempt:
 
         False if there was no time to encode them. Raises TooLarge.
         """
-        started = time.perf_counter()
+        started = perf_counter()
         try:
             with enforce_deadline(self.settings.end):
                 self.encode()
         except TimeLimitExceeded:
             return False
         self.is_encoded = True
-        self.proof.seconds = {"encode": time.perf_counter() - started, "solve": 0.0, "explain": 0.0}
+        self.proof.seconds = {"encode": perf_counter() - started, "solve": 0.0, "explain": 0.0}
         run_stage(self.proof, "solve", self.solve)
         return True
 
@@ -195,7 +195,7 @@ def _encoding_timeout_error() -> UnsupportedError:
 
 def run_stage(proof: Proof, name: str, work: Callable[[], None]) -> None:
     """Runs and times a stage of a proof. At a limit, unanswered queries become unknown."""
-    started = time.perf_counter()
+    started = perf_counter()
     try:
         if proof.interrupted:  # like a time limit, it ends the later stages too
             raise KeyboardInterrupt
@@ -211,7 +211,7 @@ def run_stage(proof: Proof, name: str, work: Callable[[], None]) -> None:
             raise
         proof.cut_short()
     finally:
-        proof.seconds[name] = proof.seconds.get(name, 0.0) + time.perf_counter() - started
+        proof.seconds[name] = proof.seconds.get(name, 0.0) + perf_counter() - started
 
 
 def ask_all(

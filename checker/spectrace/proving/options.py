@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -11,6 +10,7 @@ from spectrace.base import arguments
 from spectrace.base.errors import UsageError
 from spectrace.spec.language.settings import Size
 from spectrace.spec.typed.model import Model
+from spectrace.system.clocks import perf_counter
 
 DEFAULT_DEPTH = 20
 DEFAULT_K = 2
@@ -54,12 +54,12 @@ class ProveArguments:
     """With "epr", the quantifier alternation graph is returned instead of a proof."""
     warnings: tuple[str, ...] = ()
     """Warnings about the options themselves, which the result repeats."""
-    started: float = field(default_factory=time.perf_counter, compare=False)
-    """When the request began, by `time.perf_counter`."""
+    started: float = field(default_factory=perf_counter, compare=False)
+    """When the request began, by `perf_counter`."""
 
     @property
     def end(self) -> float | None:
-        """The deadline, by `time.perf_counter`."""
+        """The deadline, by `perf_counter`."""
         return None if self.time_limit is None else self.started + self.time_limit
 
     def flags(self) -> list[str]:

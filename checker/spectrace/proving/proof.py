@@ -31,7 +31,7 @@ class Settings:
     max_states: int = 1_000_000
     """Limits the search for a reachable counterexample."""
     end: float | None = None
-    """The deadline, by `time.perf_counter`."""
+    """The deadline, by `perf_counter`."""
     memory: int | None = None
     """How many additional bytes may be used."""
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import time
-
 from spectrace.base.deadline import cap_timeout, seconds_left, suspend_limits
 from spectrace.base.errors import UnsupportedError
 from spectrace.base.workers import can_fork, run_in_workers
@@ -16,6 +14,7 @@ from spectrace.report.spec import SpecReport
 from spectrace.sizing.exploring import explore_with
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import ErrorKind
+from spectrace.system.clocks import perf_counter
 
 KILLABLE_FROM = 20.0  # with fewer seconds left, compilation runs in a process that can be killed
 
@@ -70,7 +69,7 @@ def precompile(instance: Instance, settings: Settings) -> None:
 
     Compilation cannot be interrupted otherwise. Raises TimeLimitExceeded.
     """
-    if settings.end is None or settings.end - time.perf_counter() > KILLABLE_FROM or not can_fork():
+    if settings.end is None or settings.end - perf_counter() > KILLABLE_FROM or not can_fork():
         return
     import spectrace.engines.native.run  # noqa: F401  imported once, not in every child
 

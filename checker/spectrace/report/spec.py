@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import field
@@ -39,6 +38,7 @@ from spectrace.report.search import SearchReport, blocked_data, paragraph, reaso
 from spectrace.report.text import verdicts
 from spectrace.report.watch import WatchedExpressions
 from spectrace.spec.typed.instance import Instance
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
@@ -59,7 +59,7 @@ class SpecReport(SearchReport):
     witnesses: tuple[str, ...] = ()
     """The `reachable` properties whose traces are shown."""
     end: float | None = None
-    """The deadline of the check, on the clock of `time.perf_counter`."""
+    """The deadline of the check, on the clock of `perf_counter`."""
     cross: CrossCheck | None = None
     """The result of `--crosscheck`."""
     watched: WatchedExpressions | None = None
@@ -113,7 +113,7 @@ class SpecReport(SearchReport):
         if not self.explained and self.result.trace is not None:
             deadline = self.end
             if deadline is not None:
-                deadline = max(deadline, time.perf_counter() + EXPLAIN_SECONDS)
+                deadline = max(deadline, perf_counter() + EXPLAIN_SECONDS)
             self.explained = True
             with (
                 recording_bugs(self.result.internal_errors, "explanation"),

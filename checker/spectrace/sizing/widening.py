@@ -17,7 +17,6 @@ from __future__ import annotations
 
 import json
 import re
-import time
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
@@ -44,6 +43,7 @@ from spectrace.spec.typed.capacities import (
 )
 from spectrace.spec.typed.ir import ErrorKind
 from spectrace.spec.typed.relocation import move_capacities
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.base.source import Source
@@ -286,7 +286,7 @@ def explore_with_widening(
 
     small: allow the trial search.
     """
-    end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+    end = None if limits.time_limit is None else perf_counter() + limits.time_limit
     is_trial = small and bool(capacities_of(instance)) and not instance.model.capacities
     restarted = False
     overflowed: tuple[Instance, Result] | None = None  # the last search that had an overflow
@@ -304,7 +304,7 @@ def explore_with_widening(
             )
         restarted = True
         if end is not None:
-            limits = replace(limits, time_limit=max(end - time.perf_counter(), 0.0))
+            limits = replace(limits, time_limit=max(end - perf_counter(), 0.0))
         if needed := needed_capacities(instance, result):
             unbounded = {name: size for name, size in needed.items() if _is_unbounded(name, size)}
             if unbounded:

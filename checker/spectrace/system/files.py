@@ -13,6 +13,8 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import IO, BinaryIO
 
+from spectrace.system.clocks import perf_counter
+
 if sys.platform == "win32":
     from spectrace.system import windows
 
@@ -134,10 +136,10 @@ def wait_for_pipes(
 ) -> list[int]:
     """Waits until a pipe is ready or the time is over. Returns those that can be read."""
     if sys.platform == "win32":  # it cannot wait for pipes, so this polls, less and less often
-        start = time.perf_counter()
+        start = perf_counter()
         while True:
             ready = list(filter(windows.is_readable, readers))
-            waited = time.perf_counter() - start
+            waited = perf_counter() - start
             if ready or writers or waited >= seconds:
                 return ready
             time.sleep(0 if waited < 0.001 else min(waited / 8, 0.02))

@@ -9,13 +9,14 @@ import os
 import signal
 import sys
 import threading
-import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from signal import SIGINT as SIGINT
 from signal import SIGTERM as SIGTERM
 from signal import default_int_handler as default_int_handler
 from signal import getsignal as getsignal
+
+from spectrace.system.clocks import perf_counter
 
 if sys.platform == "win32":
     from spectrace.system import windows
@@ -136,7 +137,7 @@ def set_timer(alarm: int, delay: float, interval: float = 0.0) -> None:
 @contextmanager
 def borrowing_alarm(handler: Callable[..., object]) -> Iterator[None]:
     """Handles ALARM in the block, and then restores the timer of the calling program."""
-    started = time.perf_counter()
+    started = perf_counter()
     is_foreign = sys.platform != "win32" and getsignal(ALARM) is not handler
     delay, interval = signal.getitimer(signal.ITIMER_REAL) if is_foreign else (0.0, 0.0)
     try:
@@ -144,4 +145,4 @@ def borrowing_alarm(handler: Callable[..., object]) -> Iterator[None]:
             yield
     finally:
         if delay:
-            set_timer(ALARM, max(delay - (time.perf_counter() - started), 0.001), interval)
+            set_timer(ALARM, max(delay - (perf_counter() - started), 0.001), interval)

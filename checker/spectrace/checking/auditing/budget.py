@@ -7,12 +7,12 @@ the same states in every run and on every machine.
 from __future__ import annotations
 
 import math
-import time
 
 from spectrace.base import arguments
 from spectrace.base.errors import UsageError
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.spec.language import settings
+from spectrace.system.clocks import perf_counter
 
 DEFAULT_SECONDS = 0.05
 DEFAULT_SHARE = 0.05  # of the audited search or proof, if that is more than DEFAULT_SECONDS
@@ -93,5 +93,5 @@ def deadline(units: float, end: float | None) -> float | None:
     allowed = min(
         OVERRUN_SECONDS + OVERRUN_FACTOR * units / UNITS_PER_SECOND, arguments.MAX_SECONDS
     )
-    overrun = time.perf_counter() + allowed
+    overrun = perf_counter() + allowed
     return overrun if end is None else min(end, overrun)

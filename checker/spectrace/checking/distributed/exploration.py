@@ -24,6 +24,7 @@ from spectrace.engines.native.searching.search import MemorySearch, SearchOutcom
 from spectrace.engines.results import Result, Verdict
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Expr
+from spectrace.system.clocks import perf_counter
 
 LOCAL_STATES = 1 << 20  # states found locally before the workers take over
 
@@ -100,7 +101,7 @@ class DistributedExploration(Exploration):
         if folder:
             self._cleanup.callback(folder.hold())
         saved = folder.read(self._hash_layout()) if folder else None
-        clock = SearchClock(time.perf_counter(), time.process_time(), self.end)
+        clock = SearchClock(perf_counter(), time.process_time(), self.end)
         if saved:
             initial = self._make_local_search(limits, threads, None)
             return self._run_on_cluster(limits, progress, folder, clock, initial, saved[1])

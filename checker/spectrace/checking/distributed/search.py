@@ -33,6 +33,7 @@ from spectrace.engines.native.searching.search import (
 )
 from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.native.searching.worker import Cells, Kernel, Rows
+from spectrace.system.clocks import perf_counter
 
 OWN_MEMORY = 64 << 20  # bytes for the kernels that the coordinator calls; it stores no states
 ATTEMPTS = 3  # retries of a level in which shares are lost
@@ -116,7 +117,7 @@ class DistributedSearch(StateStore):
         self._saved = copy.deepcopy(self._current)
         self._exhausted = False
         self._loads: list[ShareLoad] = []
-        self._reported = self._last_saved = time.perf_counter()
+        self._reported = self._last_saved = perf_counter()
         self._save_interval = 0.0
         self.record = record
         self.recorded = False
@@ -159,7 +160,7 @@ class DistributedSearch(StateStore):
         while True:
             try:
                 stopped = self._reached_limit() or self._explore_level()
-                if stopped or time.perf_counter() - self._last_saved > self._save_interval:
+                if stopped or perf_counter() - self._last_saved > self._save_interval:
                     self._save()
             except ShareLost:
                 self._roll_back()
@@ -202,7 +203,7 @@ class DistributedSearch(StateStore):
 
         Raises LimitReached if a limit ends any call.
         """
-        left = None if self._end is None else self._end - time.perf_counter()
+        left = None if self._end is None else self._end - perf_counter()
         if left is not None and left <= 0:
             raise LimitReached("time")
         replies = self.shares.all(step, *args, left, meanwhile=self._report_progress)
@@ -226,13 +227,13 @@ class DistributedSearch(StateStore):
     # -- checkpoints and recovery
 
     def _save(self) -> None:
-        began = time.perf_counter()
+        began = perf_counter()
         self.shares.all("save")
         self._saved = copy.deepcopy(self._current)
         if self.record and not self._findings.events and not self._exhausted:
             self.record(list(self._current.sizes), self._make_counters())
             self.recorded = True
-        self._last_saved = time.perf_counter()
+        self._last_saved = perf_counter()
         self._save_interval = (self._last_saved - began) / CHECKPOINT_SHARE
 
     def _make_counters(self) -> SearchCounters:
@@ -284,14 +285,14 @@ class DistributedSearch(StateStore):
             stopped_by=None if stopped == "done" else stopped,
             events=self._findings.events,
             witnesses=self._findings.witnesses,
-            seconds=time.perf_counter() - self.clock.began,
+            seconds=perf_counter() - self.clock.began,
             cpu_seconds=time.process_time() - self.clock.cpu + worker_seconds,
             peak_memory_bytes=sum(load.memory for load in self._loads),
             bytes_per_state=sum(load.disk for load in self._loads) / max(1, distinct),
         )
 
     def _report_progress(self) -> None:
-        now = time.perf_counter()
+        now = perf_counter()
         if now - self._reported < PROGRESS_SECONDS:
             return
         self._reported = now

@@ -30,6 +30,7 @@ from spectrace.engines.native.searching.levels import DiskLevels
 from spectrace.engines.native.searching.partition import FIRST_BITS
 from spectrace.engines.native.searching.running import Upgrade
 from spectrace.engines.native.searching.worker import Cells, Kernel, Rows
+from spectrace.system.clocks import perf_counter
 
 MULTIPLIER = np.uint64(0x9E3779B97F4A7C15)
 HALF = np.uint64(32)
@@ -111,7 +112,7 @@ class Share(DiskSearch):
         upgrade: Upgrade | None = None,
     ) -> None:
         counters = SearchCounters(stats=[0] * max(1, kernel.actions))
-        clock = SearchClock(time.perf_counter(), time.process_time(), None)
+        clock = SearchClock(perf_counter(), time.process_time(), None)
         super().__init__(
             kernel, Limits(), threads, memory, levels, counters, clock, upgrade=upgrade
         )
@@ -129,7 +130,7 @@ class Share(DiskSearch):
 
     def _run_within(self, seconds: float | None, work: Callable[[], Any]) -> str | None:
         """Calls a function; returns what stopped it, if anything did."""
-        with self._halt(None if seconds is None else time.perf_counter() + seconds):
+        with self._halt(None if seconds is None else perf_counter() + seconds):
             try:
                 work()
             except LimitReached as limit:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Generator, Iterable, Mapping
 from contextlib import closing
 from functools import partial
@@ -28,6 +27,7 @@ from spectrace.spec.instantiate.sizes import find_declaration
 from spectrace.spec.language.settings import Size
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.checking.mutants.trials import MutantOutcome
@@ -71,7 +71,7 @@ def weaken(
     from spectrace.checking.mutants.instances import InstanceTrials
     from spectrace.checking.mutants.verdicts import JudgeOptions
 
-    started = time.perf_counter()
+    started = perf_counter()
     kinds = list(kinds)
     if all_instances and (instance or sizes):
         raise UsageError("--all-instances cannot be combined with -i or -D")
@@ -116,7 +116,7 @@ def weaken(
         stopped = "interrupt"
     positions = {id(mutant): i for i, mutant in enumerate(mutants)}
     outcomes.sort(key=lambda outcome: positions[id(outcome.change)])
-    result = Weakening(bound, outcomes, len(mutants), stopped, time.perf_counter() - started)
+    result = Weakening(bound, outcomes, len(mutants), stopped, perf_counter() - started)
     if trials:
         result.skipped = trials.skipped
         result.instances = [name for name in model.instances if name not in trials.skipped]

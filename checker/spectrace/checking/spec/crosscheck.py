@@ -5,7 +5,6 @@ Each operator has an implementation for both, so a bug in one shows as a disagre
 
 from __future__ import annotations
 
-import time
 from typing import TYPE_CHECKING
 
 from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline, seconds_left
@@ -19,6 +18,7 @@ from spectrace.sizing.widening import capacities_of
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.renaming import rename_identities
 from spectrace.spec.typed.symmetry import display_names, fixed_identities
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.engines.smt.evaluator import SymbolicEvaluator
@@ -38,7 +38,7 @@ def crosscheck(instance: Instance) -> CrossCheck:
 def _crosscheck(instance: Instance) -> CrossCheck:
     from spectrace.engines.smt.terms import TooLarge
 
-    started = time.perf_counter()
+    started = perf_counter()
     summary = CrossCheck()
     end = started + SECONDS
     try:
@@ -54,7 +54,7 @@ def _crosscheck(instance: Instance) -> CrossCheck:
         summary.why_not = f"the solver cannot represent this instance: {why}"
     except UnsupportedError as why:
         summary.why_not = str(why)
-    summary.seconds = time.perf_counter() - started
+    summary.seconds = perf_counter() - started
     return summary
 
 
@@ -102,7 +102,7 @@ def _encode(instance: Instance, summary: CrossCheck) -> SymbolicEvaluator:
     """Encodes as much of the instance as time allows, and records how much that is."""
     from spectrace.engines.smt.evaluator import SymbolicEvaluator
 
-    solver = SymbolicEvaluator(instance, time.perf_counter() + ENCODING_SECONDS)
+    solver = SymbolicEvaluator(instance, perf_counter() + ENCODING_SECONDS)
     program = solver.template.program
     summary.properties = len({p.name for p in program.predicates[: solver.predicates]})
     summary.actions = solver.actions

@@ -7,7 +7,6 @@ which at most doubles the states. Only if that gives a counterexample are the gh
 
 from __future__ import annotations
 
-import time
 from dataclasses import replace
 
 from spectrace.checking.options import SearchOptions
@@ -17,6 +16,7 @@ from spectrace.engines.results import Result, Verdict
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.traversal import assigned_variables
+from spectrace.system.clocks import perf_counter
 
 # A hidden ghost may have no bound, so the search with it needs a limit.
 MIN_STATE_LIMIT = 200_000
@@ -100,7 +100,7 @@ def _check_fair_behaviours(
     """Checks the liveness properties and refinements of an instance on another model."""
     from spectrace.spec.instantiate.bind import bind
 
-    if end is not None and time.perf_counter() >= end:
+    if end is not None and perf_counter() >= end:
         return instance, Result(Verdict.UNKNOWN, exhaustive=False, stopped_by="time")
     other = bind(model, instance.name, instance.sizes)
     names = {t.name for t in instance.temporal} | {r.name for r in instance.refinements}

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import time
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
@@ -46,6 +45,7 @@ from spectrace.spec.typed.types import (
     walk_type,
 )
 from spectrace.spec.typed.values import Value
+from spectrace.system.clocks import perf_counter
 
 MAX_STATES = 100_000
 SECONDS = 60.0
@@ -112,20 +112,20 @@ def unused(spec: str | Path | Model, *, time_limit: float | None = SECONDS) -> U
     """
     model = model_of(spec)
     seconds = arguments.validate_seconds(over=True, time_limit=time_limit)
-    end = time.perf_counter() + (arguments.MAX_SECONDS if seconds is None else seconds)
+    end = perf_counter() + (arguments.MAX_SECONDS if seconds is None else seconds)
     report = Unused(model)
     unseen = _Unseen(model)
     for decl in model.instances.values():
         if not unseen.any_left:
             break
-        if decl.slow or time.perf_counter() > end:
+        if decl.slow or perf_counter() > end:
             report.partly.append(decl.name)
             continue
         with locating_errors(model, False):
             instance = bind(model, decl.name)
         unseen.mark_needed(instance)
         if unseen.needs_search(instance):
-            limits = Limits(max_states=MAX_STATES, time_limit=max(0.1, end - time.perf_counter()))
+            limits = Limits(max_states=MAX_STATES, time_limit=max(0.1, end - perf_counter()))
             with (
                 suppress(UnsupportedError),
                 explore_with(instance, limits, False) as (exploration, result),
@@ -344,7 +344,7 @@ def _find_unneeded_discards(model: Model, end: float) -> list[UnusedDeclaration]
     findings: list[UnusedDeclaration] = []
     idle: dict[str, UnusedDeclaration] = {}
     for n, decl in enumerate(d for d in model.instances.values() if not d.slow):
-        if n and (not idle or time.perf_counter() > end):
+        if n and (not idle or perf_counter() > end):
             break
         results = list(_analyse_discards(bind(model, decl.name)))
         if n == 0:

@@ -23,6 +23,7 @@ from spectrace.engines.results import Trace
 from spectrace.models.search import Path
 from spectrace.models.tla.machine import TlaMachine
 from spectrace.report.tla.traces import ShownBehaviour
+from spectrace.system.clocks import perf_counter
 from spectrace.tla.replay import (
     Behaviour,
     Failure,
@@ -114,7 +115,7 @@ def _shorten(
     if behaviour is None or not behaviour.steps:
         return failure
     states = behaviour.states
-    end = min(end or math.inf, time.perf_counter() + SHORTENING_SECONDS)
+    end = min(end or math.inf, perf_counter() + SHORTENING_SECONDS)
     swarm = ModelSwarm(inspector.model, inspector.evaluator, options, Pace(options.threads, end))
     with suppress(*STOPS, WorkLimitExceeded, NotCompilable), rehearse(inspector.evaluator):
         in_step = failure.formula in inspector.model.action_properties
@@ -124,7 +125,7 @@ def _shorten(
             inspector.list_steps(states[-2], len(states) - 1)
         shortest = swarm.shorten(states, in_step)
         # A step that the walk has not tried may fail, and then the replay does.
-        with suppress(ReplayError), enforce_deadline(time.perf_counter() + SHORTENING_SECONDS):
+        with suppress(ReplayError), enforce_deadline(perf_counter() + SHORTENING_SECONDS):
             return inspector.find_failure(shortest)
     return failure
 

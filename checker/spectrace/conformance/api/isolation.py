@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import time
 from collections import Counter
 from typing import TYPE_CHECKING, Any
 
@@ -28,6 +27,7 @@ from spectrace.conformance.objects.caveats import reading_warnings
 from spectrace.conformance.objects.initial_values import InitialValues
 from spectrace.conformance.objects.operations import History
 from spectrace.report.units import format_count, format_seconds
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
@@ -273,5 +273,5 @@ def check_isolation(
     keys = [access.key for t in transactions for access in t.accesses]
     result.warnings += initial.warn_of_unused(keys)
     result.warnings += reading_warnings(history, result.verdict, keys)
-    result.seconds = time.perf_counter() - started
+    result.seconds = perf_counter() - started
     return result

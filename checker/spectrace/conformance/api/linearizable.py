@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -22,6 +21,7 @@ from spectrace.conformance.objects.operations import History
 from spectrace.conformance.objects.plain_register import AcceptedKey
 from spectrace.models.loading.tla_options import find_tla_options
 from spectrace.spec.typed.model import Model
+from spectrace.system.clocks import perf_counter
 
 # configurations in the first search of each key, and the factor for each retry
 FIRST_SEARCH_STATES = 5_000
@@ -77,7 +77,7 @@ def linearizable(
     if level and (object or instance):
         raise UsageError("--isolation takes neither --object nor --instance")
 
-    started = time.perf_counter()
+    started = perf_counter()
     deadline = None if seconds is None else started + seconds
     with _before_search(deadline):
         logs = [Log(name) for name in names]
@@ -103,7 +103,7 @@ def linearizable(
         except KeyboardInterrupt:
             interrupted = True
 
-        now = time.perf_counter()
+        now = perf_counter()
         limit = None if deadline is not None and now >= deadline else max_states
         first_object, _ = objects[0]
         return HistoryResult(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -23,6 +22,7 @@ from spectrace.conformance.spec.records.record import first_line, is_record, ord
 from spectrace.conformance.spec.records.replay import Replay, is_header
 from spectrace.conformance.validation.validate import Validation
 from spectrace.models.loading.tla_options import PlusCalChoice
+from spectrace.system.clocks import perf_counter
 
 
 @arguments.validate_arguments
@@ -69,7 +69,7 @@ def mutate(
     names = arguments.validate_paths(traces=traces)
     seed = arguments.choose_seed(seed)
 
-    started = time.perf_counter()
+    started = perf_counter()
     chosen = choose_spec(spec, instance, sizes, config=config, library=library, pluscal=pluscal)
     logs = [Log(name) for name in names]
     files = [list(log) for log in logs]
@@ -101,7 +101,7 @@ def mutate(
     untried = len(mutants) - len(outcomes)
     binding_file = mutation.validation.binding.file if mutation.validation else None
     line_count = sum(map(len, files))
-    seconds = time.perf_counter() - started
+    seconds = perf_counter() - started
     name = mutation.validation.name if mutation.validation else model.name
     return Scores(name, names, binding_file or None, seed, line_count, seconds, outcomes, untried)
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import time
 from dataclasses import dataclass
 from itertools import islice
 
@@ -16,6 +15,7 @@ from spectrace.conformance.logs.lines import Log, MemoryLog
 from spectrace.conformance.spec.template import make_template
 from spectrace.conformance.validation.coverage import Coverage
 from spectrace.report.units import format_count
+from spectrace.system.clocks import perf_counter
 
 TRIAL_LINES = 10_000
 TRIAL_SECONDS = 10.0
@@ -59,7 +59,7 @@ def _try_binding(text: str, output: str, log: Log, spec: ChosenSpec) -> tuple[st
     if len(lines) > TRIAL_LINES:
         tried = f"tried on the first {TRIAL_LINES:,} lines of {log.name}"
     try:
-        with enforce_limits(time.perf_counter() + TRIAL_SECONDS, None):
+        with enforce_limits(perf_counter() + TRIAL_SECONDS, None):
             binding = parse_binding(text, output)
             logs: list[Log] = [MemoryLog(log, lines[:TRIAL_LINES])]
             result = spec.make_validation(binding, logs).run()

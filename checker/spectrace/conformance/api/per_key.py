@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from dataclasses import replace
 from functools import reduce
 from operator import or_
@@ -19,6 +18,7 @@ from spectrace.conformance.validation.validate import LogResult, StopPoint
 from spectrace.models.plain.look_alikes import warn_of_look_alikes
 from spectrace.report.units import format_count
 from spectrace.spec.typed.model import Model
+from spectrace.system.clocks import perf_counter
 
 MAX_OVERLAPPING = 5  # spans that a diagnosis names
 
@@ -62,12 +62,12 @@ def run_per_key(
     model: Model, search: KeyedSearch, traces: list[str], instance: str | None
 ) -> KeyedReport:
     """Runs a search and describes its end. Raises UsageError."""
-    started = time.perf_counter()
+    started = perf_counter()
     stop = search.run()
     if not search.lines:
         raise no_lines_error(search.validation.logs)
     result = _summarise(search)
-    result.seconds = time.perf_counter() - started
+    result.seconds = perf_counter() - started
     result.warnings = warn_of_look_alikes(search.sort, search.keys)
     if stop is None:
         result.events = result.explained  # spans that still wait at an interruption do not count

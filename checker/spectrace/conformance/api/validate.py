@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
@@ -41,16 +40,17 @@ from spectrace.conformance.validation.validate import LogResult, Validation
 from spectrace.models.loading.instances import locating_errors
 from spectrace.models.loading.tla_options import PlusCalChoice
 from spectrace.report.units import format_count
+from spectrace.system.clocks import perf_counter
 from spectrace.system.signals import SIGINT, handle_signal
 
 INTERRUPTED = "it was interrupted"
 
 
 def _validate_record(model: Model, traces: list[str], logs: list[Log]) -> RecordAnswer:
-    started = time.perf_counter()
+    started = perf_counter()
     with locating_errors(model, given=True):
         result = validate_record(model, logs)
-    return RecordAnswer(traces, result, time.perf_counter() - started, logs)
+    return RecordAnswer(traces, result, perf_counter() - started, logs)
 
 
 @dataclass(frozen=True)
@@ -104,7 +104,7 @@ def validate(
     arguments.check_numbers(1, max_memory=max_memory)
     seconds = arguments.validate_seconds(time_limit=time_limit)
     names = arguments.validate_paths(traces=traces)
-    started = time.perf_counter()
+    started = perf_counter()
     deadline = None if seconds is None else started + seconds
     Log.latest = None
     try:
@@ -113,7 +113,7 @@ def validate(
                 spec, instance, sizes, config=config, library=library, pluscal=pluscal
             )
             result = _validate(ValidateOptions(chosen, names, binding, follow, per))
-            result.total = time.perf_counter() - started
+            result.total = perf_counter() - started
             return result
     except KeyboardInterrupt:
         why = INTERRUPTED
@@ -122,9 +122,7 @@ def validate(
     except MemoryLimitExceeded:
         why = f"the memory limit of {(max_memory or 0) / 2**20:,.0f} MiB was reached"
     line = f"{Log.latest.name}:{Log.latest.at}" if Log.latest and Log.latest.at else ""
-    return Unfinished(
-        name_of(spec), names, why, line, time.perf_counter() - started, why == INTERRUPTED
-    )
+    return Unfinished(name_of(spec), names, why, line, perf_counter() - started, why == INTERRUPTED)
 
 
 def _validate(options: ValidateOptions) -> Validated:

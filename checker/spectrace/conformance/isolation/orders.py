@@ -8,7 +8,6 @@ first; see `runs`. If it finds no order, those that would close a cycle are rule
 
 from __future__ import annotations
 
-import time
 from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -18,6 +17,7 @@ from spectrace.conformance.isolation.anomalies import Anomaly
 from spectrace.conformance.isolation.graph import DependencyGraph, find_components
 from spectrace.conformance.isolation.runs import Edge, OpenOrders, Run, TooManyOrders
 from spectrace.conformance.isolation.transactions import Transaction
+from spectrace.system.clocks import perf_counter
 
 MAX_NODES = 50_000  # of a part, as its reachability takes the square of that in bits
 SMALL_PART = 1_000  # nodes; of a larger one, only the conflict is searched for the anomaly
@@ -140,7 +140,7 @@ class _Part(OpenOrders):
         solver = z3.SolverFor("QF_IDL", ctx=z3.Context())
         solver.set(rlimit=SOLVER_RESOURCES)
         if self.deadline is not None:
-            solver.set(timeout=max(1, int(1000 * (self.deadline - time.perf_counter()))))
+            solver.set(timeout=max(1, int(1000 * (self.deadline - perf_counter()))))
         solver.from_string("\n".join(lines))
         answer = solver.check()
         if answer == z3.unknown:

@@ -6,7 +6,6 @@ complete search reads the log again. The verdict is reject only if that search r
 
 from __future__ import annotations
 
-import time
 from abc import ABC, abstractmethod
 from collections import defaultdict, deque
 from collections.abc import Collection, Iterator
@@ -32,6 +31,7 @@ from spectrace.conformance.validation.lookahead import Lookahead
 from spectrace.conformance.validation.reasons import Reasons
 from spectrace.conformance.validation.rules import BindingRules, EventRule
 from spectrace.conformance.validation.search import LogSearch
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
@@ -169,9 +169,9 @@ class Validation(ABC):
         With `follow`, waits for more lines until the log is rejected or the user interrupts.
         """
         self.following = follow
-        started = time.perf_counter()
+        started = perf_counter()
         result = self._confirm(self._search(False))
-        result.seconds = time.perf_counter() - started
+        result.seconds = perf_counter() - started
         return result
 
     def run_until(self, line: int | None) -> LogResult:

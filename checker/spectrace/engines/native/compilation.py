@@ -6,7 +6,6 @@ A check whose machine code is cached imports neither the lowering passes nor the
 from __future__ import annotations
 
 import hashlib
-import time
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -35,6 +34,7 @@ from spectrace.spec.typed.operators.table import TRUE, apply
 from spectrace.spec.typed.reduction import Reduction
 from spectrace.spec.typed.traversal import rewrite
 from spectrace.spec.typed.types import BOOL, sorts_in
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.engines.native.reduction_tables import ReductionTables
@@ -94,7 +94,7 @@ class NativeInstance(SearchRunner):
     @cached_property
     def compiled(self) -> MachineCode:
         """The machine code, which is unoptimised unless the cache has better. Raises TooWide."""
-        started = time.perf_counter()
+        started = perf_counter()
         symmetry = self.symmetry  # the attribute may be switched off between two runs
 
         def generate_for_optimisation() -> list[str]:
@@ -112,7 +112,7 @@ class NativeInstance(SearchRunner):
             if not self.forgetting:
                 entry = program_cache.CachedProgram(self.program, self.antecedents, recipe)
                 program_cache.write(self.instance, self._code_settings, entry)
-        self.compile_seconds = time.perf_counter() - started
+        self.compile_seconds = perf_counter() - started
         return code
 
     def _generate_ir(

@@ -34,6 +34,7 @@ from spectrace.engines.profiles import (
 )
 from spectrace.engines.results import Result
 from spectrace.spec.semantics.bounds import describes_cut
+from spectrace.system.clocks import perf_counter
 
 
 def measure_profile(exploration: Exploration, result: Result) -> Profile | None:
@@ -101,7 +102,7 @@ class _Timer:
         sources = [self.states[:0]]
         successors = [self.states[:0]]
         moves = []
-        with self._halt(time.perf_counter() + MAX_SECONDS):
+        with self._halt(perf_counter() + MAX_SECONDS):
             for row in self.states:
                 n = expand(*map(address_of, (row, out)), cap, *map(address_of, (stats, event)))
                 if self._halt.cell[0]:
@@ -125,7 +126,7 @@ class _Timer:
             loop(*addresses)
             return time.thread_time() - started
 
-        with self._halt(time.perf_counter() + MAX_SECONDS):
+        with self._halt(perf_counter() + MAX_SECONDS):
             seconds = time_rows(run, len(rows))
         self._end_halt()
         return seconds

@@ -6,7 +6,6 @@ interpreter.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
@@ -41,6 +40,7 @@ from spectrace.engines.results import Limits, Result, Trace, Verdict
 from spectrace.spec.semantics.interpreter import State
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import ErrorKind
+from spectrace.system.clocks import perf_counter
 
 KERNELS = get_kernels("walks/random_steps")
 EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.DEADLOCKED: "deadlock"}
@@ -142,7 +142,7 @@ class NativeWalker(WalkingExploration):
         Returns the result and the number of walks. Raises TooWide, TimeLimitExceeded,
         MemoryLimitExceeded.
         """
-        end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+        end = None if limits.time_limit is None else perf_counter() + limits.time_limit
         with enforce_limits(end, memory_limit(limits.setup_memory)):
             result = Result(
                 Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions}
@@ -178,11 +178,11 @@ class NativeWalker(WalkingExploration):
         for watcher in watchers:
             watcher.set({k.HALT: halt.cell})
             halt.others |= set(watcher.code.halts)
-        began = time.perf_counter()
+        began = perf_counter()
         with halt(end):
             while status == k.DONE and loop.q[k.WALK] < number:
                 walked = int(loop.q[k.WALK])
-                now = time.perf_counter()
+                now = perf_counter()
                 remaining = (now - began) * (number - walked) / max(1, walked)  # an estimate
                 if end is not None:
                     remaining = min(remaining, end - now)

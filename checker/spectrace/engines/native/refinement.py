@@ -11,7 +11,6 @@ Abstract fairness is checked only if the protocol has fair actions: otherwise it
 
 from __future__ import annotations
 
-import time
 from functools import partial
 from typing import Any
 
@@ -47,6 +46,7 @@ from spectrace.spec.semantics.refinement import is_abstract_step
 from spectrace.spec.typed import ir
 from spectrace.spec.typed.instance import BoundRefinement
 from spectrace.spec.typed.traversal import reads
+from spectrace.system.clocks import perf_counter
 
 KERNELS = get_kernels("liveness/refinement")
 SHARED_STATES = 1 << 14  # the least that a thread gets
@@ -56,7 +56,7 @@ FIRST_STEPS = 1 << 10  # the initial capacity of the table of abstract steps
 
 def check_refinements(exploration: Exploration, result: Result, limits: Limits | None) -> Result:
     """Checks the refinements after a search, and updates its result."""
-    started = time.perf_counter()
+    started = perf_counter()
     seconds = remaining_limits(result, limits).time_limit
 
     def check_within_limit() -> Result:
@@ -64,7 +64,7 @@ def check_refinements(exploration: Exploration, result: Result, limits: Limits |
             return _check_all(exploration, result)
 
     checked = run_refinement_check(exploration.instance.refinements, result, check_within_limit)
-    checked.seconds["refinement"] = time.perf_counter() - started
+    checked.seconds["refinement"] = perf_counter() - started
     return checked
 
 

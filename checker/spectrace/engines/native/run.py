@@ -6,7 +6,6 @@ liveness, refinement, the audit and the measurement of capacities.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
@@ -52,6 +51,7 @@ from spectrace.spec.lower.program import Program
 from spectrace.spec.semantics.bounds import undo_restore
 from spectrace.spec.semantics.interpreter import State
 from spectrace.spec.typed.ir import Expr
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.engines.native.carry import PreviousSearch
@@ -107,7 +107,7 @@ class Exploration(NativeInstance):
         """
         self.limits = limits = limits or Limits()
         self._threads = threads
-        started = time.perf_counter()
+        started = perf_counter()
         self.end = None if limits.time_limit is None else started + limits.time_limit
         try:
             with enforce_limits(self.end, memory_limit(limits.setup_memory)):
@@ -116,7 +116,7 @@ class Exploration(NativeInstance):
             if self.end is not None:
                 limits = replace(limits, time_limit=seconds_left(self.end))
         except STOPS as stop:
-            seconds = time.perf_counter() - started
+            seconds = perf_counter() - started
             return Result(
                 Verdict.UNKNOWN,
                 exhaustive=False,
@@ -211,7 +211,7 @@ class Exploration(NativeInstance):
             limits = replace(limits, max_memory=max(free_bytes, MIN_REPETITION_BYTES))
         end = None
         if limits.time_limit is not None:
-            end = time.perf_counter() + limits.time_limit - outcome.seconds
+            end = perf_counter() + limits.time_limit - outcome.seconds
 
         def repeat(kernel: Kernel, max_depth: int | None) -> MemorySearch:
             remaining = replace(limits, max_depth=max_depth, time_limit=seconds_until(end))

@@ -28,6 +28,7 @@ from spectrace.engines.native.searching.search import (
 )
 from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.native.searching.worker import Worker
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.engines.native.searching.external import DiskSearch, SpilledSearch
@@ -111,7 +112,7 @@ class SearchRunner:
         if folder:
             self._hold(folder)
             saved = folder.read(layout_hash)
-        clock = time.perf_counter(), time.process_time(), self.end
+        clock = perf_counter(), time.process_time(), self.end
         self._disk_settings = DiskSettings(limits, threads, progress, upgrade, clock)
         kernel = self._make_kernel()
         if folder and saved and saved[0] != FORMAT:
@@ -208,4 +209,4 @@ class SearchRunner:
 
 
 def seconds_until(end: float | None) -> float | None:
-    return None if end is None else max(0.0, end - time.perf_counter())
+    return None if end is None else max(0.0, end - perf_counter())

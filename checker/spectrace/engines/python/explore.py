@@ -7,7 +7,6 @@ not depend on the order of states.
 
 from __future__ import annotations
 
-import time
 from collections import Counter
 from typing import Any
 
@@ -32,6 +31,7 @@ from spectrace.spec.semantics.interpreter import (
 from spectrace.spec.typed import view
 from spectrace.spec.typed.instance import Instance, Transition
 from spectrace.spec.typed.ranks import STEP_RANK
+from spectrace.system.clocks import perf_counter
 
 Key = frozenset[tuple[str, Any]]
 
@@ -90,7 +90,7 @@ class ReferenceSearch:
 
     def run(self) -> Result:
         """Explores until there are no new states, a property fails, or a limit is reached."""
-        started = time.perf_counter()
+        started = perf_counter()
         seconds = self.limits.time_limit
         deadline = None if seconds is None else started + seconds
         stopped: str | None = None
@@ -105,7 +105,7 @@ class ReferenceSearch:
             stopped = "interrupt"
         if self.findings:
             stopped = "event"
-        return self._build_result(stopped, self.exhausted, time.perf_counter() - started)
+        return self._build_result(stopped, self.exhausted, perf_counter() - started)
 
     def _explore_levels(self) -> str | None:
         """Explores all levels. Returns the limit that was reached, if any."""

@@ -5,7 +5,6 @@ Each check takes the result of a search, and returns it with its own verdict.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Container, Iterable
 from contextlib import AbstractContextManager
 from functools import partial
@@ -50,6 +49,7 @@ from spectrace.spec.semantics.refinement import (
 )
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Temporal
+from spectrace.system.clocks import perf_counter
 
 
 def check_graph(instance: Instance, result: Result, limits: Limits | None = None) -> Result:
@@ -66,7 +66,7 @@ def check_graph(instance: Instance, result: Result, limits: Limits | None = None
 def _enforce_remaining(result: Result, limits: Limits | None) -> AbstractContextManager[None]:
     """Enforces what the search has left of the limits."""
     remaining = remaining_limits(result, limits)
-    deadline = None if remaining.time_limit is None else time.perf_counter() + remaining.time_limit
+    deadline = None if remaining.time_limit is None else perf_counter() + remaining.time_limit
     return enforce_limits(deadline, memory_limit(remaining.max_memory))
 
 

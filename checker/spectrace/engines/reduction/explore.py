@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -22,6 +21,7 @@ from spectrace.engines.native.searching.checkpoint import SearchFolder
 from spectrace.engines.reduction.build import build_reduction
 from spectrace.engines.results import Result, Verdict
 from spectrace.spec.typed.instance import Instance
+from spectrace.system.clocks import perf_counter
 
 ADVICE_SECONDS = 3.0
 ADVICE_SHARE = 0.1  # of the duration of the search, at most: the analysis has only one thread
@@ -36,7 +36,7 @@ def estimate_gain(exploration: Exploration) -> str:
         return ""
     seconds = min(ADVICE_SECONDS, ADVICE_SHARE * exploration.seconds)
     try:
-        with enforce_limits(time.perf_counter() + seconds, None):
+        with enforce_limits(perf_counter() + seconds, None):
             reduction, _ = build_reduction(instance)
             reduced = Exploration(instance, exploration.symmetry, False, forgetting=reduction)
             blocks = search.states()
@@ -73,7 +73,7 @@ def explore_reduced(
         names = [t.name for t in instance.temporal] + [r.name for r in instance.refinements]
         obstacle = f"{names[0]} needs the full state graph"
         return exploration, exploration.run(limits, threads, progress).with_(obstacles=[obstacle])
-    end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+    end = None if limits.time_limit is None else perf_counter() + limits.time_limit
     for strict in (False, True):
         with enforce_limits(end, memory_limit(limits.setup_memory)):
             reduction, obstacles = build_reduction(instance, strict)

@@ -7,7 +7,6 @@ If no behaviour of this kind has more steps, all have been checked, and the prop
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable
 
 import z3
@@ -36,6 +35,7 @@ from spectrace.engines.smt.plan import NO_START
 from spectrace.engines.smt.template import Bad, Template
 from spectrace.spec.lower.lowering import lower
 from spectrace.spec.typed.instance import Instance
+from spectrace.system.clocks import perf_counter
 
 INDUCTIVE_AT = 2  # the path length at which inductive properties are dropped
 MAX_CONFLICTS = 5000  # the solver's budget for finding the inductive properties
@@ -56,7 +56,7 @@ class Bmc:
     def __init__(
         self, instance: Instance, deadlock: bool = True, time_limit: float | None = None
     ) -> None:
-        self.started = time.perf_counter()
+        self.started = perf_counter()
         self.instance = instance
         self.end = None if time_limit is None else self.started + time_limit
         self.template = t = Template(lower(instance))
@@ -72,7 +72,7 @@ class Bmc:
         self.relation = z3.And([term(b) for b in t.relation])
         self.order = Order(t)
         self.solver.add(t.at(t.is_initial, 0), *self.order.start())
-        self.compiled = time.perf_counter() - self.started
+        self.compiled = perf_counter() - self.started
 
     def run(self, depth: int, progress: Callable[[Progress], None] | None = None) -> Result:
         """Checks behaviours of up to `depth` steps.
@@ -97,7 +97,7 @@ class Bmc:
                     self._find_witnesses(n)
                     checked_depth = n
                     if progress:
-                        progress(Progress(0, 0, 0, n, time.perf_counter() - self.started, 0))
+                        progress(Progress(0, 0, 0, n, perf_counter() - self.started, 0))
         except STOPS as stop:
             stopped_by = name_stop(stop)
         return self._build_result(checked_depth, stopped_by, finding)
@@ -211,7 +211,7 @@ class Bmc:
     # the result
 
     def _build_result(self, depth: int, stopped: str | None, finding: BmcFinding | None) -> Result:
-        total = time.perf_counter() - self.started
+        total = perf_counter() - self.started
         result = Result(Verdict.UNKNOWN, engine="smt", depth=depth, stopped_by=stopped)
         result.exhaustive = stopped is None and not self.cut
         result.seconds = {
@@ -274,12 +274,12 @@ def check(
     """Checks the behaviours of an instance of up to `depth` steps, within a time limit.
 
     Raises BindError if an initial value has an error, and Disagreement (a bug)."""
-    started = time.perf_counter()
+    started = perf_counter()
     try:
         with enforce_deadline(None if time_limit is None else started + time_limit):
             search = Bmc(instance, deadlock, time_limit)
     except STOPS as stop:
-        spent = time.perf_counter() - started
+        spent = perf_counter() - started
         seconds = {"compile": spent, "explore": 0.0, "total": spent}
         result = Result(Verdict.UNKNOWN, engine="smt", depth=-1, stopped_by=name_stop(stop))
         return result.with_(exhaustive=False, seconds=seconds)

@@ -9,8 +9,6 @@ invariants.
 
 from __future__ import annotations
 
-import time
-
 import z3
 
 from spectrace.base.fast_dataclass import dataclass, replace
@@ -31,6 +29,7 @@ from spectrace.engines.smt.timeouts import check
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import Let
 from spectrace.spec.typed.model import Property
+from spectrace.system.clocks import perf_counter
 
 
 @dataclass(frozen=True)
@@ -49,7 +48,7 @@ class Minimiser:
     def __init__(self, induction: Induction, query: Query, seconds: float) -> None:
         self.induction = induction
         self.query = query
-        self.end = time.perf_counter() + seconds
+        self.end = perf_counter() + seconds
         self.solver = induction.make_solver()
         self.solver.add(induction.condition(query))
         t = induction.template
@@ -73,7 +72,7 @@ class Minimiser:
         return self.model, minimal
 
     def _sat(self, *more: z3.BoolRef) -> bool | None:
-        left = self.end - time.perf_counter()
+        left = self.end - perf_counter()
         if left <= 0:
             return None
         answer = check(self.solver, left, *more, end=self.end)

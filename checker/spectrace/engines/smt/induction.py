@@ -7,7 +7,6 @@ solver answers all queries.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import cached_property
@@ -26,6 +25,7 @@ from spectrace.engines.smt.timeouts import check, status_of
 from spectrace.spec.lower.lowering import lower
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import ErrorKind
+from spectrace.system.clocks import perf_counter
 
 # A proof for any size has no capacities, not even that of the network.
 CAPACITY_ERRORS = (ErrorKind.OVERFLOW, ErrorKind.NETWORK_FULL)
@@ -195,11 +195,11 @@ class Induction:
 
     def ask(self, q: Query, timeout: float | None = None) -> Answered:
         """Answers one query, within `timeout` seconds. Raises BindError if START is refuted."""
-        started = time.perf_counter()
+        started = perf_counter()
         # without the background, which assumes that there is an initial state
         if q.kind == p.START:
             defined = check_initial_values(self.template.program, timeout)
-            return Answered(q, "proved" if defined else "unknown", time.perf_counter() - started)
+            return Answered(q, "proved" if defined else "unknown", perf_counter() - started)
         if self.is_trivial(q):
             return Answered(q, "proved", 0.0)
         self._solver = self._solver or self.make_solver()
@@ -208,4 +208,4 @@ class Induction:
         self._solver.add(z3.Implies(name, self.condition(q)))
         answer = check(self._solver, timeout or None, name)
         self._solver.add(z3.Not(name))
-        return Answered(q, status_of(answer), time.perf_counter() - started)
+        return Answered(q, status_of(answer), perf_counter() - started)

@@ -22,7 +22,7 @@ _LOCK = threading.RLock()
 def using_z3(end: float | None = None) -> Iterator[None]:
     """Waits until no other thread uses Z3.
 
-    Raises TimeLimitExceeded at the time `end` (of time.perf_counter).
+    Raises TimeLimitExceeded at the time `end` (of perf_counter).
     """
     acquired = _LOCK.acquire(blocking=False)
     try:

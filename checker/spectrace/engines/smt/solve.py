@@ -35,7 +35,7 @@ def answer_all(
     """Yields the answers as they arrive.
 
     timeout: seconds after which a child is killed; `ask` should give up before.
-    end: the overall deadline, by `time.perf_counter`.
+    end: the overall deadline, by `perf_counter`.
     memory: additional bytes for all children together.
     """
     jobs = min(jobs, len(queries) // 4)  # starting a child takes longer than a few queries

@@ -13,6 +13,7 @@ import z3
 
 from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, cap_timeout
 from spectrace.engines.smt.interrupts import run_solver
+from spectrace.system.clocks import perf_counter
 
 # a query that got less than this share of its time-out as processor time is repeated
 MIN_SHARE = 0.7
@@ -23,7 +24,7 @@ NO_TIMEOUT = 4294967295  # milliseconds
 def check(
     solver: z3.Solver, seconds: float | None, *assumed: Any, end: float | None = None
 ) -> z3.CheckSatResult:
-    """The answer within `seconds` of processor time, and before `end` (of time.perf_counter).
+    """The answer within `seconds` of processor time, and before `end` (of perf_counter).
 
     Raises KeyboardInterrupt.
     """
@@ -31,7 +32,7 @@ def check(
     if answer != z3.unknown or seconds is None or spent >= MIN_SHARE * seconds:
         return answer
     longer = seconds * min(MAX_FACTOR - 1, seconds / max(spent, seconds / MAX_FACTOR))
-    left = longer if end is None else min(longer, end - time.perf_counter())
+    left = longer if end is None else min(longer, end - perf_counter())
     return _check_once(solver, left, assumed)[0] if left > seconds / 2 else answer
 
 

@@ -5,7 +5,6 @@ The command line calls them, too.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -14,6 +13,7 @@ from typing import TYPE_CHECKING
 from spectrace.base import arguments
 from spectrace.base.deadline import enforce_limits, memory_limit, seconds_left
 from spectrace.base.errors import AssumptionFails, BindError
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.engines.results import Limits
@@ -145,7 +145,7 @@ def bind_within(
             )
             raise arguments.InvalidArgumentError(text, "pass the spec instead of the instance")
         return spec, limits
-    end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+    end = None if limits.time_limit is None else perf_counter() + limits.time_limit
     with enforce_limits(end, memory_limit(limits.max_memory)):
         bound = bind(
             with_faults(model_of(spec), instance, faults) if faults else spec, instance, sizes

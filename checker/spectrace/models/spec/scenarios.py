@@ -6,7 +6,6 @@ product. If the last line is never reached, the guard that blocks the scenario i
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -41,6 +40,7 @@ from spectrace.spec.semantics.interpreter import EvaluationError
 from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Scenario
+from spectrace.system.clocks import perf_counter
 
 COMPILED_FROM = 300  # the Python engine explores this many states before compiling pays off
 MAX_DIAGNOSED_STATES = 20_000  # examined to explain why a line cannot be followed
@@ -111,7 +111,7 @@ def _follow(
     instance: Instance, scenario: Scenario, limits: Limits, start: State | None
 ) -> ScenarioOutcome:
     """Tries the Python engine first, and the native one if there are many states."""
-    start_time = time.perf_counter()
+    start_time = perf_counter()
     finite = with_finite_capacities(instance, start)  # the native engine needs finite capacities
     instance = with_unlimited_capacities(instance)
     steps = bind_lines(instance, scenario)
@@ -127,7 +127,7 @@ def _follow(
 
     fallback_seconds = FALLBACK_SECONDS
     if limits.time_limit is not None:
-        seconds_left = max(0.0, limits.time_limit - (time.perf_counter() - start_time))
+        seconds_left = max(0.0, limits.time_limit - (perf_counter() - start_time))
         limits = replace(limits, time_limit=seconds_left)
         fallback_seconds = min(fallback_seconds, seconds_left)
     with explore_with(finite_product, limits, False, grows=False) as (exploration, result):
@@ -227,7 +227,7 @@ def _find_closest_state(
     """The index of the first state in which a line gets furthest, and what blocks it there."""
     diagnosis = ScenarioDiagnosis(instance)
     best: tuple[int, StepObstacle] | None = None
-    with suppress(TimeLimitExceeded), enforce_deadline(time.perf_counter() + EXPLAIN_SECONDS):
+    with suppress(TimeLimitExceeded), enforce_deadline(perf_counter() + EXPLAIN_SECONDS):
         for index, state in enumerate(islice(search.states(), MAX_DIAGNOSED_STATES)):
             if state[LINES] != line_index:
                 continue

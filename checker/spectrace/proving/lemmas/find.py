@@ -9,7 +9,6 @@ the lemma that failed.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -51,6 +50,7 @@ from spectrace.spec.typed import types
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.ir import ErrorKind
 from spectrace.spec.typed.model import Model
+from spectrace.system.clocks import perf_counter
 
 SECONDS = 120.0  # for everything, by default
 FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
@@ -122,7 +122,7 @@ def prove_with_search(
 
     If they are not enough, the proof is the failed one with the lemmas found so far.
     """
-    now = time.perf_counter()
+    now = perf_counter()
     end = settings.end or now + SECONDS
     if unbounded:  # capacities only limit its counterexamples, and small ones are found sooner
         instance = SizeChooser(instance, unbounded).narrow(instance)
@@ -139,15 +139,15 @@ def prove_with_search(
 
     if progress and (gaps := describe_gaps(instance.model, (), unbounded)):
         note = f"searching for lemmas, which cannot express {'; '.join(gaps[:MAX_ANNOUNCED])}"
-        progress(Progress(0, 0, 0, 0, time.perf_counter() - now, 0, note=note))
-    remaining = end - time.perf_counter()
+        progress(Progress(0, 0, 0, 0, perf_counter() - now, 0, note=note))
+    remaining = end - perf_counter()
     finder = Finder(instance, settings, unbounded, remaining - min(EXPLAIN_SECONDS, remaining / 3))
     search = finder.run()
     if search.proof is not None:
         return search.proof, search
 
     if search.failure == INTERRUPTED:
-        end = min(end, time.perf_counter() + INTERRUPTED_SECONDS)
+        end = min(end, perf_counter() + INTERRUPTED_SECONDS)
     proof = finder.explain_failure(end)
     if proof is None:
         search.are_assumed = False
@@ -219,7 +219,7 @@ class Finder:
     result: FoundLemmas = field(default_factory=FoundLemmas)
 
     def __post_init__(self) -> None:
-        self.started = time.perf_counter()
+        self.started = perf_counter()
         self.last_end = self.started + self.seconds
         self.end = self.last_end - self.seconds * SALVAGE_SHARE
         self.settings = replace(self.settings, end=self.end)
@@ -242,13 +242,13 @@ class Finder:
             self.result.failure = "memory limit reached"
         except KeyboardInterrupt:
             self.result.failure = INTERRUPTED
-            self.last_end = min(self.last_end, time.perf_counter() + INTERRUPTED_SECONDS)
+            self.last_end = min(self.last_end, perf_counter() + INTERRUPTED_SECONDS)
         if self.result.proof is None:
             try:
                 self._salvage()
             except KeyboardInterrupt:
                 self.result.failure = INTERRUPTED
-        self.result.seconds = time.perf_counter() - self.started
+        self.result.seconds = perf_counter() - self.started
         return self.result
 
     def _search(self) -> str | None:
@@ -346,7 +346,7 @@ class Finder:
             if search.add_equations() and set(self._find_clauses(search)) != set(clauses):
                 continue
             if not proof.status("refuted"):
-                now = time.perf_counter()
+                now = perf_counter()
                 proof = self._prove(
                     replace(self.settings, end=now + (self.end - now) * PATIENT_SHARE)
                 )
@@ -389,7 +389,7 @@ class Finder:
 
         None without time, or if one of these lemmas is false.
         """
-        halfway = (time.perf_counter() + end) / 2
+        halfway = (perf_counter() + end) / 2
         try:
             with enforce_deadline(halfway):
                 instance = self._instance_with_lemmas()

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import field
@@ -34,6 +33,7 @@ from spectrace.report.tla.trace_specs import DeadEnd, Deepest, find_entries, rea
 from spectrace.report.tla.traces import ShownBehaviour
 from spectrace.report.tla.values import to_json
 from spectrace.report.units import truncate
+from spectrace.system.clocks import perf_counter
 from spectrace.tla.replay import Failure
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
@@ -109,7 +109,7 @@ class TlaReport(SearchReport):
         with (
             recording_bugs(self.result.internal_errors, "explanation"),
             suppress(TimeLimitExceeded, KeyboardInterrupt),
-            enforce_deadline(time.perf_counter() + EXPLAIN_SECONDS),
+            enforce_deadline(perf_counter() + EXPLAIN_SECONDS),
             self.evaluator.session(),
         ):
             yield

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
@@ -31,6 +30,7 @@ from spectrace.models.spec.machine import SpecMachine
 from spectrace.report.display import StateChange
 from spectrace.report.explanations.stuck import BlockedAction
 from spectrace.report.text import format_count, format_reason
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.report.diagrams.diagram import Diagram
@@ -465,7 +465,7 @@ deepen_methods(Explorer)
 @contextmanager
 def _stopping_at_limits() -> Iterator[None]:
     """Abandons a block, without an error, when it takes too much time or memory."""
-    deadline = time.perf_counter() + EVALUATION_SECONDS
+    deadline = perf_counter() + EVALUATION_SECONDS
     with (
         suppress(TimeLimitExceeded, MemoryLimitExceeded),
         enforce_limits(deadline, memory_limit(MAX_MEMORY)),

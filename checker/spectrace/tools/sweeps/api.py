@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shlex
-import time
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import replace
@@ -11,6 +10,7 @@ from pathlib import Path
 
 from spectrace.base import arguments
 from spectrace.models.loading.released import RELEASES
+from spectrace.system.clocks import perf_counter
 from spectrace.system.cores import count_cores
 from spectrace.tools.sweeps.kind import Row, SweepRun, format_value
 from spectrace.tools.sweeps.plan import SweepPlan, hash_spec, key_of, read_plan
@@ -70,7 +70,7 @@ def run_plan(
     """Executes the runs that are not in the store yet. The rows are in the order of the plan."""
     from spectrace.tools.sweeps.store import RunStore, is_done
 
-    started = time.perf_counter()
+    started = perf_counter()
     report = progress or (lambda done, total, title: None)
     names = {source: model.name for source, model in plan.models.items()}
     count = len(plan.runs)
@@ -95,7 +95,7 @@ def run_plan(
         stored = store.rows(row_keys)
     result = Sweep([flatten_row(stored[key]) for key in row_keys], plan, len(missing))
     result.released = sum(key not in plan.runs for key in row_keys)
-    result.total = time.perf_counter() - started
+    result.total = perf_counter() - started
     return result
 
 

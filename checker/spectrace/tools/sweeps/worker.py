@@ -20,6 +20,7 @@ from spectrace.base.thread_stack import with_deep_stack
 from spectrace.report.failures import failure_from
 from spectrace.spec.language.model_cache import model_of
 from spectrace.spec.typed.model import Model
+from spectrace.system.clocks import perf_counter
 from spectrace.system.memory import volunteer_for_oom_kill
 from spectrace.system.signals import ignore_interrupts
 from spectrace.tools.sweeps.kind import DATA, Row, SweepRun
@@ -54,7 +55,7 @@ def _load(name: str, text: str) -> Model | Path:
 
 def measure_run(model: Model | Path, run: SweepRun) -> Row:
     """Executes a run and returns its figures. An exception becomes a verdict."""
-    started = time.perf_counter()
+    started = perf_counter()
     when = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     with record_data() as hashes:
         try:
@@ -63,7 +64,7 @@ def measure_run(model: Model | Path, run: SweepRun) -> Row:
             figures = _row_for_error(error)
     if hashes:
         figures[DATA] = hashes
-    return {**figures, "seconds": time.perf_counter() - started, "started": when}
+    return {**figures, "seconds": perf_counter() - started, "started": when}
 
 
 def _row_for_error(error: Exception) -> Row:

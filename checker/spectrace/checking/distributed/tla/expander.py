@@ -19,6 +19,7 @@ from spectrace.engines.native.searching.records import RecordFile
 from spectrace.engines.native.tla.disk import Batch, TlaDiskSearch
 from spectrace.engines.native.tla.machine import Machine
 from spectrace.engines.native.tla.serialiser import SERIAL
+from spectrace.system.clocks import perf_counter
 
 
 class Expander(TlaDiskSearch):
@@ -34,7 +35,7 @@ class Expander(TlaDiskSearch):
     ) -> None:
         kernel = machine.make_kernel(machine.model.check_deadlock)
         counters = SearchCounters(stats=[0] * kernel.actions)
-        clock = SearchClock(time.perf_counter(), time.process_time(), None)
+        clock = SearchClock(perf_counter(), time.process_time(), None)
         settings = Limits(), threads, memory, levels, counters, clock
         super().__init__(machine, kernel, *settings, lambda _: machine.optimise())
         machine.heap.words[h.EXACT_ORDER] = 1

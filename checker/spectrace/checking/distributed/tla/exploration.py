@@ -34,6 +34,7 @@ from spectrace.engines.native.searching.search import MemorySearch, SearchOutcom
 from spectrace.engines.native.tla.run import TlaExploration
 from spectrace.engines.native.tla.serialiser import Serialiser
 from spectrace.models.loading.tla import OpenModel
+from spectrace.system.clocks import perf_counter
 from spectrace.tla.replay import Inspector
 
 DICTIONARY_MEMORY = 512 << 20  # as for a search with this much; each checkpoint has the dictionary
@@ -66,7 +67,7 @@ class DistributedTlaExploration(TlaExploration):
             self._cleanup.callback(folder.hold())
         saved = folder.read(self._hash_layout()) if folder else None
         kernel = self._make_kernel()
-        clock = SearchClock(time.perf_counter(), time.process_time(), self.end)
+        clock = SearchClock(perf_counter(), time.process_time(), self.end)
         owners = len(self.cluster.places)
         if saved:
             sizes = saved[1]["sizes"]

@@ -30,6 +30,7 @@ from spectrace.engines.native.tla.disk import KEY_SHARE, Batch
 from spectrace.engines.native.tla.machine import Machine, Tuning
 from spectrace.engines.native.tla.saving import Atoms, adopt_atoms, list_atoms
 from spectrace.engines.native.tla.serialiser import Serialiser
+from spectrace.system.clocks import perf_counter
 from spectrace.system.files import flush
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Model
@@ -111,13 +112,13 @@ class TlaShare:
         return self._expander
 
     def _run_within(self, seconds: float | None, work: Callable[[], None]) -> str | None:
-        self._end = math.inf if seconds is None else time.perf_counter() + seconds
+        self._end = math.inf if seconds is None else perf_counter() + seconds
         stopped = catch_limits(work)
         reject_data(self._model)
         return stopped
 
     def _check_time(self) -> None:
-        if time.perf_counter() > self._end:
+        if perf_counter() > self._end:
             raise LimitReached("time")
 
     def halt(self) -> None:

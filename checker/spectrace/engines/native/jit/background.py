@@ -20,7 +20,6 @@ the search anyway.
 
 from __future__ import annotations
 
-import time
 from contextlib import suppress
 from functools import cached_property
 
@@ -30,6 +29,7 @@ from spectrace.engines.native.jit.child_process import Compilation
 from spectrace.engines.native.jit.compiled import MachineCode, estimate_seconds
 from spectrace.engines.native.jit.machine import Effort
 from spectrace.engines.native.jit.objects import build_module, make_key, store_module
+from spectrace.system.clocks import perf_counter
 from spectrace.system.cores import count_cores
 
 START_SECONDS = 0.1  # to start a subprocess
@@ -84,9 +84,9 @@ class BackgroundOptimiser:
         Otherwise a search that is a little shorter than the build would never get its code.
         """
         if self._note == 0 and self._least <= Effort.QUICK:
-            end = time.perf_counter() + min(self._spent, MAX_WAIT_SECONDS)
+            end = perf_counter() + min(self._spent, MAX_WAIT_SECONDS)
             for job in self._running.values():
-                job.wait(end - time.perf_counter())
+                job.wait(end - perf_counter())
 
     def close(self) -> None:
         """Caches the code that is finished, and ends the other subprocesses."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator
 from functools import cache, cached_property
 
@@ -45,6 +44,7 @@ from spectrace.spec.typed.renaming import close_under_renamings, find_orbits, id
 from spectrace.spec.typed.symmetry import skip_symmetric
 from spectrace.spec.typed.temporal import TemporalQuant, list_parts
 from spectrace.spec.typed.traversal import subst
+from spectrace.system.clocks import perf_counter
 
 
 def check_liveness(exploration: Exploration, result: Result) -> Result:
@@ -87,14 +87,14 @@ class LivenessChecker:
         self._first_bits: dict[str, int] = {}  # of each property's conditions, see `_truths`
 
     def check(self, result: Result) -> Result:
-        started = time.perf_counter()
+        started = perf_counter()
         with self.search.halting():
             for prop in self.instance.temporal:
                 with name_formula(prop.name):
                     trace = self.counterexample(prop)
                 if trace is not None:
                     return report_liveness_violation(self.instance, result, prop, trace)
-        result.seconds["endless"] = time.perf_counter() - started
+        result.seconds["endless"] = perf_counter() - started
         result.peak_memory_bytes = max(
             result.peak_memory_bytes, self.search.used_bytes + self.edges.peak
         )

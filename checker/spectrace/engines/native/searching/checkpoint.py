@@ -16,7 +16,6 @@ import errno
 import json
 import os
 import shutil
-import time
 import zlib
 from collections import deque
 from collections.abc import Callable, Iterator
@@ -38,6 +37,7 @@ from spectrace.engines.native.searching.checksums import checksum_of_json, damag
 from spectrace.engines.native.searching.findings import SearchCounters
 from spectrace.engines.native.searching.partition import Partition
 from spectrace.engines.native.searching.worker import Rows
+from spectrace.system.clocks import perf_counter
 from spectrace.system.files import flush, lock_file, move, open_descriptor
 
 if TYPE_CHECKING:
@@ -369,7 +369,7 @@ class Checkpoint:
         self.written = saved.ends[-1] if saved else 0
         self.witnesses = dict(saved.witnesses) if saved else {}
         self.copied = self.written  # the rows that the background thread no longer needs
-        self._last = time.perf_counter()
+        self._last = perf_counter()
         self._pause = FIRST_SAVE_SECONDS
         names = [folder.path / "states", folder.path / "parents"]
         sizes = {"states": self.written * 8 * words, "parents": self.written * 4}
@@ -418,7 +418,7 @@ class Checkpoint:
     def due(self) -> bool:
         """Is it time to save?"""
         self._raise_errors()
-        return not self._pending and time.perf_counter() - self._last > self._pause
+        return not self._pending and perf_counter() - self._last > self._pause
 
     def add(self, part: Partition, end: int, witnesses: dict[int, tuple[int, int]]) -> None:
         """Writes the levels that are not yet written, up to the one that ends at `end`."""
@@ -457,14 +457,14 @@ class Checkpoint:
         self._in_background(self._commit, saved)
 
     def _commit(self, saved: SavedLevels) -> None:
-        began = time.perf_counter()
+        began = perf_counter()
         for file in self._files:
             file.flush()
             flush(file.fileno())
         saved.checksums = dict(self._checksums)
         self.folder.write(FORMAT, self.layout_hash, vars(saved))
         self.committed = True
-        self._last = time.perf_counter()
+        self._last = perf_counter()
         self._pause = max(FIRST_SAVE_SECONDS, self._last - began)
 
     def _in_background(self, work: Callable[..., None], *args: Any) -> None:

@@ -11,12 +11,12 @@ import ctypes
 import math
 import os
 import threading
-import time
 from contextlib import ExitStack
 from typing import Self
 
 from spectrace.base.threads import start_thread
 from spectrace.engines.native.searching.memory import allocate_private
+from spectrace.system.clocks import perf_counter
 from spectrace.system.files import make_pipe, wait_for_pipes
 from spectrace.system.signals import SIGINT, handle_signal, raises_at_interrupt, reporting_signals
 
@@ -26,7 +26,7 @@ MAX_WAIT_SECONDS = 3600  # at once; `poll` refuses very long times
 class HaltFlag:
     """A context manager that sets the cells at a deadline or on Ctrl-C.
 
-    Use it as `with flag(end)`, where `end` is a time of `time.perf_counter`, or None. A second
+    Use it as `with flag(end)`, where `end` is a time of `perf_counter`, or None. A second
     Ctrl-C raises KeyboardInterrupt.
     """
 
@@ -94,11 +94,11 @@ class HaltFlag:
     def _watch(self) -> None:
         while True:
             end = math.inf if self._end is None else self._end
-            seconds = min(max(0.0, end - time.perf_counter()), MAX_WAIT_SECONDS)
+            seconds = min(max(0.0, end - perf_counter()), MAX_WAIT_SECONDS)
             signals = os.read(self._read, 64) if wait_for_pipes([self._read], seconds) else b""
             if b"\0" in signals:
                 return
-            if SIGINT in signals or time.perf_counter() >= end:
+            if SIGINT in signals or perf_counter() >= end:
                 self.signalled = SIGINT in signals
                 self._set(1)
                 self._end = None

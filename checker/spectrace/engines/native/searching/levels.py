@@ -8,7 +8,6 @@ third is replaced atomically after they have been synced.
 from __future__ import annotations
 
 import os
-import time
 import zlib
 from typing import Any
 
@@ -25,6 +24,7 @@ from spectrace.engines.native.searching.blockfile import (
 )
 from spectrace.engines.native.searching.checkpoint import SORTED, SearchFolder
 from spectrace.engines.native.searching.checksums import checksum_of_file, damage_error, verify_file
+from spectrace.system.clocks import perf_counter
 from spectrace.system.files import flush
 
 SYNC_SHARE = 0.05  # fraction of the time that may be spent on syncing to disk
@@ -63,7 +63,7 @@ class DiskLevels:
         self.file = BlockFile(folder.path / "sorted", words, self._bytes, folder.spare)
         self.file.add_checksums(self.index)
         self.committed = saved is not None  # can a later search resume from here?
-        self._last = time.perf_counter()
+        self._last = perf_counter()
         self._pause = 0.0
 
     def _load(self, checksums: dict[str, Any]) -> None:
@@ -122,11 +122,11 @@ class DiskLevels:
 
     def due(self) -> bool:
         """Is it time to save?"""
-        return time.perf_counter() - self._last > self._pause
+        return perf_counter() - self._last > self._pause
 
     def commit(self, search: dict[str, Any]) -> None:
         """Writes a checkpoint with all levels and the search's own data. Raises OSError."""
-        began = time.perf_counter()
+        began = perf_counter()
         new = self._index[self._committed_count : self._count]
         write(
             self._index_file, without_checksums(new), self._committed_count * self._index[0].nbytes
@@ -150,7 +150,7 @@ class DiskLevels:
         self.committed = True
         for name in ("states", "parents"):  # left by the in-memory search that this one continues
             (self.folder.path / name).unlink(missing_ok=True)
-        self._last = time.perf_counter()
+        self._last = perf_counter()
         self._pause = (self._last - began) / SYNC_SHARE
 
     def drop_unfinished(self) -> None:

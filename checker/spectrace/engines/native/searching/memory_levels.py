@@ -6,7 +6,6 @@ to a search from disk, or to one with larger capacities. search.py finds the lev
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from itertools import pairwise
@@ -28,6 +27,7 @@ from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.partition import NO_LIMIT
 from spectrace.engines.native.searching.running import Search
 from spectrace.engines.native.searching.worker import Cells, Rows, first_cap
+from spectrace.system.clocks import perf_counter
 
 RESTORE_CHUNK = 1 << 18  # states that are read at once
 LIMITS = {k.ARENA_FULL: "memory", k.STATE_LIMIT: "states"}  # by the status of a kernel
@@ -56,7 +56,7 @@ class MemoryLevels(Search):
     def _halt_reason(self) -> str | None:
         if self._halt.interrupted:
             return "interrupt"
-        return "time" if self._end is not None and time.perf_counter() >= self._end else None
+        return "time" if self._end is not None and perf_counter() >= self._end else None
 
     # -- the first levels
 

@@ -17,6 +17,7 @@ from spectrace.engines.native.searching.checkpoint import SavedLevels
 from spectrace.engines.native.searching.findings import Findings, SearchCounters, SearchEvent
 from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.native.searching.worker import Cells, Kernel, Worker
+from spectrace.system.clocks import perf_counter
 
 PROGRESS_SECONDS = 0.2
 REPORTED_LEVELS = 8  # levels whose sizes are in a progress report
@@ -77,7 +78,7 @@ class Search(StateStore):
         # the transitions that the present partitions have not counted, as in `Partition.counters`
         self._base_counters = np.zeros_like(self._parts[0].counters)
         self._peak = 0  # bytes
-        self._began = self._reported = time.perf_counter()
+        self._began = self._reported = perf_counter()
         self._cpu = time.process_time()  # when the search began
         self._at_upgrade = 0, 0.0  # the states and the seconds when the kernel was last replaced
 
@@ -110,7 +111,7 @@ class Search(StateStore):
             stopped_by=None if stopped == "done" else stopped,
             events=self._findings.events,
             witnesses=self._findings.witnesses,
-            seconds=time.perf_counter() - self._began,
+            seconds=perf_counter() - self._began,
             cpu_seconds=time.process_time() - self._cpu,
             peak_memory_bytes=self._peak,
             bytes_per_state=stored_bytes / max(1, self._distinct),
@@ -118,7 +119,7 @@ class Search(StateStore):
         )
 
     def _report_progress(self) -> None:
-        now = time.perf_counter()
+        now = perf_counter()
         if self.progress and now - self._reported >= PROGRESS_SECONDS:
             self._reported = now
             self.progress(self._measure_progress(int(self._sum_counters()[0]), now - self._began))
@@ -135,7 +136,7 @@ class Search(StateStore):
         per_state = (spent - old_seconds) / max(self._distinct - old_states, 1)  # with this kernel
         remaining = min(per_state * self._distinct, spent) * self._guess_remaining_share()
         if self._end is not None:
-            remaining = min(remaining, self._end - time.perf_counter())
+            remaining = min(remaining, self._end - perf_counter())
         try:
             with enforce_deadline(self._end):
                 kernel = self.upgrade(spent, remaining)
@@ -151,7 +152,7 @@ class Search(StateStore):
 
     def _measure_spent(self) -> float:
         """On a busy machine the clock would overrate the search, and with threads the CPU time."""
-        return min(time.process_time() - self._cpu, time.perf_counter() - self._began)
+        return min(time.process_time() - self._cpu, perf_counter() - self._began)
 
     def _guess_remaining_share(self) -> float:
         """The work that remains, as a multiple of the work that is done."""

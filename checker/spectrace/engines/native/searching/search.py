@@ -36,6 +36,7 @@ from spectrace.engines.native.searching.partition import KERNELS, NO_LIMIT, TABL
 from spectrace.engines.native.searching.running import REPORTED_LEVELS, SearchOutcome, Upgrade
 from spectrace.engines.native.searching.states import T
 from spectrace.engines.native.searching.worker import Kernel, Rows, Worker
+from spectrace.system.clocks import perf_counter
 from spectrace.system.memory import available_memory
 
 __all__ = ["Kernel", "Limits", "MemorySearch", "Progress", "SearchEvent", "SearchOutcome"]
@@ -166,7 +167,7 @@ class MemorySearch(MemoryLevels):
 
         Raises CarryFailed.
         """
-        self._began = self._reported = time.perf_counter()
+        self._began = self._reported = perf_counter()
         self._cpu = time.process_time()
         limit = self.limits.time_limit
         self._end = None if limit is None else self._began + limit
@@ -401,13 +402,13 @@ class MemorySearch(MemoryLevels):
         must_return = has_event or (self._checkpoint and self._checkpoint.due())
         part.put(LAST=part.depth if must_return else self._last_level)
         part.put(WIDE_LEVEL=PARALLEL_LEVEL if self._may_use_threads else NO_LIMIT)
-        began = time.perf_counter()
+        began = perf_counter()
         status = part.explore(self._slice)
         self._ends += part.take_ends()
         if status == k.BUFFER_FULL:
             return k.BUDGET_SPENT if part.enlarge() else k.ARENA_FULL
         if status == k.BUDGET_SPENT:
-            self._adapt_slice(time.perf_counter() - began)
+            self._adapt_slice(perf_counter() - began)
         return status
 
     def _adapt_slice(self, seconds: float) -> None:

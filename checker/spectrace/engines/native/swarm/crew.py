@@ -33,7 +33,7 @@ class Pace:
 
     threads: int = 1
     end: float | None = None
-    """The time limit, as a time of `time.perf_counter`."""
+    """The time limit, as a time of `perf_counter`."""
     pause: Callable[[], None] = lambda: None
     """Is called by each thread between two slices of work, and may block."""
     halt: HaltFlag = field(default_factory=HaltFlag)

@@ -14,7 +14,6 @@ Invariant: counts, events and paths are those of a search in memory with one thr
 from __future__ import annotations
 
 import threading
-import time
 from bisect import bisect_right
 from collections.abc import Callable, Generator, Iterator
 from concurrent.futures import Future, wait
@@ -57,6 +56,7 @@ from spectrace.engines.native.tla.levels import SerialLevels
 from spectrace.engines.native.tla.machine import Machine
 from spectrace.engines.native.tla.serialiser import SERIAL
 from spectrace.engines.profiles import ActionCounts
+from spectrace.system.clocks import perf_counter
 
 # Shares of the memory. The heap may take half of it.
 PARTITION_SHARE = 1 / 4
@@ -226,7 +226,7 @@ class TlaDiskSearch(SpilledSearch):
     def _check_limits(self) -> None:
         if self._halt.interrupted or self._machine.fallback.error:
             raise LimitReached("interrupt")
-        if self._end is not None and time.perf_counter() >= self._end:
+        if self._end is not None and perf_counter() >= self._end:
             raise LimitReached("time")
 
     # -- rounds
@@ -265,7 +265,7 @@ class TlaDiskSearch(SpilledSearch):
         shared = self._machine.heap.words
         top = shared[h.TOP]
         disk_bytes = self._disk_bytes
-        began = time.perf_counter()
+        began = perf_counter()
         reached = bounds[0]
         try:
             with closing(self._make_batches(work, bounds)) as batches:
@@ -281,7 +281,7 @@ class TlaDiskSearch(SpilledSearch):
         load = max(
             8 * (shared[h.TOP] - top) / shared[h.LIMIT],
             (self._disk_bytes - disk_bytes) / (BATCH_SHARE * self._memory),
-            (time.perf_counter() - began) / (PROGRESS_SECONDS * (len(bounds) - 1)),
+            (perf_counter() - began) / (PROGRESS_SECONDS * (len(bounds) - 1)),
         )
         fitting = int((bounds[1] - bounds[0]) / load)
         self._chunk = max(1, min(fitting, 2 * self._chunk, self._max_chunk))

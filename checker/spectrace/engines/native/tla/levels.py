@@ -6,7 +6,6 @@ is valid, and is replaced after they have been synced. Keys are not saved, but c
 
 from __future__ import annotations
 
-import time
 import zlib
 from collections import Counter
 from typing import Any
@@ -17,6 +16,7 @@ from spectrace.engines.native.searching.checksums import verify_file
 from spectrace.engines.native.searching.levels import SYNC_SHARE
 from spectrace.engines.native.searching.records import RecordFile
 from spectrace.engines.native.tla.serialiser import Serialiser
+from spectrace.system.clocks import perf_counter
 from spectrace.system.files import flush
 
 _EMPTY: dict[str, Any] = {
@@ -60,11 +60,11 @@ class SerialLevels:
 
     def due(self) -> bool:
         """Is it time to save?"""
-        return time.perf_counter() >= self._next_commit
+        return perf_counter() >= self._next_commit
 
     def commit(self, search: dict[str, Any]) -> None:
         """Writes a checkpoint with the finished levels and the search's own data."""
-        began = time.perf_counter()
+        began = perf_counter()
         new = self.serialiser.entries[self._dictionary.size :]
         self._dictionary.append(new)
         self._checksum = zlib.crc32(new.data, self._checksum)
@@ -82,7 +82,7 @@ class SerialLevels:
         self.committed = True
         for name in ("states", "parents", "values", "sorted", "index"):  # of the search before
             (self.folder.path / name).unlink(missing_ok=True)
-        self._next_commit = began + (time.perf_counter() - began) / SYNC_SHARE
+        self._next_commit = began + (perf_counter() - began) / SYNC_SHARE
 
     def close(self) -> None:
         while self.files:

@@ -29,6 +29,7 @@ from spectrace.engines.profiles import (
     time_rows,
 )
 from spectrace.engines.results import Result
+from spectrace.system.clocks import perf_counter
 from spectrace.tla.semantics.model import Action
 from spectrace.tla.semantics.terms import FALSE, Kind, Term, make
 
@@ -181,6 +182,6 @@ class _Timer:
 
     @contextmanager
     def _halting(self) -> Iterator[None]:
-        end = time.perf_counter() + MAX_SECONDS
+        end = perf_counter() + MAX_SECONDS
         with suppress(TimeLimitExceeded), self._search.halting_at(end):
             yield

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from bisect import bisect_left
 from typing import Any
 
@@ -19,6 +18,7 @@ from spectrace.engines.native.tla.heap import STEPS
 from spectrace.engines.native.tla.machine import Machine
 from spectrace.engines.native.tla.serialiser import SERIAL
 from spectrace.engines.profiles import ActionCounts
+from spectrace.system.clocks import perf_counter
 from spectrace.tla.semantics.model import Model
 from spectrace.tla.semantics.terms import Kind, make
 from spectrace.tla.semantics.values import State
@@ -71,8 +71,8 @@ class TlaMemorySearch(MemorySearch):
         if machine.fallback.error:
             return "interrupt"
         if self._context.exit_requested:
-            self._exit_time = self._exit_time or time.perf_counter() + EXIT_SECONDS
-            if time.perf_counter() > self._exit_time:
+            self._exit_time = self._exit_time or perf_counter() + EXIT_SECONDS
+            if perf_counter() > self._exit_time:
                 return "exit"
         machine.heap.make_room()
         is_full = machine.heap.words[h.FULL] or machine.heap.has_too_many_atoms

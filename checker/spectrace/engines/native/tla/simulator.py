@@ -23,6 +23,7 @@ from spectrace.engines.native.kernels.walks import tla_fields as fields
 from spectrace.engines.native.searching.halt import HaltFlag
 from spectrace.engines.native.tla.linker import WALKS
 from spectrace.engines.native.tla.walker import STATISTIC, Checkpoint, Walker, WalkMachine
+from spectrace.system.clocks import perf_counter
 from spectrace.tla.replay import ReplayError, rehearse
 from spectrace.tla.semantics.sampling import Instance
 from spectrace.tla.semantics.values import State, Value
@@ -119,7 +120,7 @@ class Simulator:
 
     def run_round(self, max_walks: int | None) -> None:
         """Takes some more walks, up to a failure or an exit."""
-        started = time.perf_counter()
+        started = perf_counter()
         end = self.finished + self._round_walks
         end = end if max_walks is None else min(end, max_walks)
         self._latest = [walker.save() for walker in self.walkers]
@@ -138,7 +139,7 @@ class Simulator:
                     walker.set(total)
             with rehearse(self._evaluator):
                 self._advance(others, ended.walk)
-        elif time.perf_counter() - started < ROUND_SECONDS / 2:
+        elif perf_counter() - started < ROUND_SECONDS / 2:
             self._round_walks *= 4
 
     def _advance(self, walkers: Sequence[Walker], end: int) -> Walker | None:

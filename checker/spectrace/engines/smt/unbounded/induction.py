@@ -11,7 +11,6 @@ The logic is undecidable, so each case of a query gets several attempts, the che
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import cache, cached_property
@@ -32,6 +31,7 @@ from spectrace.engines.smt.unbounded.solving.hints import Attempt
 from spectrace.engines.smt.unbounded.terms.formula import Formula
 from spectrace.engines.smt.unbounded.terms.shapes import NeedsIntegers
 from spectrace.spec.typed.model import InstanceDecl, Model
+from spectrace.system.clocks import perf_counter
 
 FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a case
 SEEDS = 4  # the number of random seeds to try
@@ -44,7 +44,7 @@ class Unbounded(Encoding):
     """An encoding, with the ways to answer its queries."""
 
     small: Small | None = None  # a small instance that is asked first
-    end: float | None = None  # the deadline (time.perf_counter)
+    end: float | None = None  # the deadline (perf_counter)
 
     def may_start(self, timeout: float) -> bool:
         """False if the solver proves that there is no initial state at any size."""
@@ -56,9 +56,9 @@ class Unbounded(Encoding):
 
     def ask(self, query: Query, timeout: float | None = None) -> Answered:
         """Answers one query, within a few times `timeout` seconds for each of its cases."""
-        started = time.perf_counter()
+        started = perf_counter()
         status = self._status(query, timeout)
-        return Answered(query, status, time.perf_counter() - started)
+        return Answered(query, status, perf_counter() - started)
 
     @property
     def is_large(self) -> bool:
@@ -169,7 +169,7 @@ class Unbounded(Encoding):
                     unmatched.append(case)
             except TimeLimitExceeded:
                 yield self._matcher.problem(case, attempts[-1]), "unknown"
-        is_past_deadline = self.end is not None and time.perf_counter() > self.end
+        is_past_deadline = self.end is not None and perf_counter() > self.end
         needed = None
         if unmatched and not (is_past_deadline or self.keeps_order) and self.small is not None:
             needed = self.small.needed(query)

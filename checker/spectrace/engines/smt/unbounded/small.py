@@ -39,7 +39,7 @@ class Small:
     instance: Instance
     steps: list[SymbolicStep]  # of the encoding for any size
     weight: dict[str, int]  # for each lemma, how much it slows down a proof
-    end: float | None = None  # the deadline (time.perf_counter)
+    end: float | None = None  # the deadline (perf_counter)
 
     @cached_property
     def induction(self) -> Induction | None:
