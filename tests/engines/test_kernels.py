@@ -28,7 +28,14 @@ def test_generated_kernels_are_up_to_date(source: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    "line", ["from .numbers import ONE", "from . import numbers as n", "from numbers import ONE"]
+    "line",
+    [
+        "from .numbers import ONE",
+        "from . import numbers as n",
+        "from numbers import ONE",
+        "from . import loops as other, numbers",
+        "from . import (\n    loops,\n    numbers,\n)",
+    ],
 )
 def test_a_change_of_what_kernels_use_is_noticed(line: str, tmp_path: Path) -> None:
     (tmp_path / "loops.py").write_text("from .parts import step\n")

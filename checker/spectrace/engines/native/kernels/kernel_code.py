@@ -29,8 +29,8 @@ from spectrace.base.python_process import python_command
 from spectrace.engines.native.jit.machine import create_engine, emit_object_code, machine_key
 
 HERE = Path(__file__).parent
-# the dots, the module and the first name of a `from` import
-IMPORT = re.compile(r"^from (\.*)([\w.]*) import (\w*)", re.MULTILINE)
+# the dots, the module and the names of a `from` import
+IMPORT = re.compile(r"^from (\.*)([\w.]*) import (\([^)]*|.*)", re.MULTILINE)
 NOT_COMPILED = "kernel_code"  # an imported file that does not affect the compiled code
 # starts the first line of a generated file; a hash of the sources follows
 MADE_FROM = "; made from "
@@ -161,17 +161,16 @@ def hash_sources(source: Path) -> str:
 def _find_imports(source: Path, text: str) -> list[Path]:
     """The files that a source imports from this package or from its own folder."""
     files = []
-    for dots, module, name in IMPORT.findall(text):
+    for dots, module, names in IMPORT.findall(text):
         folder = source.parents[len(dots) - 1] if dots else source.parent
         if module.startswith(f"{__package__}."):
             folder, module = HERE, module.removeprefix(f"{__package__}.")
         imported = folder.joinpath(*module.split("."))
         if imported.is_dir():
-            imported /= name
-        file = imported.with_suffix(".py")
-        if file.stem != NOT_COMPILED and file.exists():
-            files.append(file)
-    return files
+            files += [imported / f"{name}.py" for name in re.findall(r"\b(?<! as )\w+", names)]
+        else:
+            files.append(imported.with_suffix(".py"))
+    return [file for file in files if file.stem != NOT_COMPILED and file.exists()]
 
 
 def generated_file(source: Path) -> Path:
