@@ -1,4 +1,4 @@
-; made from 1d94d7f9decfa6f37d85c70b38662f7ba5db5bb977e6e37cf848e36e1508e538
+; made from 410634d6972e3ce0deddec9c7667b8f54f42c9cf85119990774694a091ad39b0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
