@@ -9,16 +9,21 @@ import pytest
 from drawn_modules import Drawer
 
 import spectrace
-from spectrace.base.errors import UnsupportedError
+from spectrace.base.errors import BindError, UnsupportedError
 from spectrace.base.thread_stack import with_deep_stack
 from spectrace.checking.auditing.budget import Budget
+from spectrace.engines.smt.plan import INITIALLY, START, Query
+from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.proving.any_size import prepare
 from spectrace.proving.options import ProveArguments
+from spectrace.proving.proof import Settings
 from spectrace.proving.tla.api import open_request, translate
 from spectrace.proving.tla.audit import RealFailure, audit_translation
 from spectrace.proving.tla.printing import Unprintable, print_lemma
 from spectrace.proving.tla.translation.forms import Untranslatable
+from spectrace.spec.instantiate.bind import bind
 from spectrace.tla.semantics.errors import EvaluationError
 
 CLAIMS = tuple(f"P{index}" for index in range(6))
@@ -32,6 +37,9 @@ CHUNKS = [
 
 @with_deep_stack
 def compare_translation(path: Path, unbounded: bool) -> int:
+    path.write_text(path.read_text().replace("====", "Allowed == P1 => P2'\n===="))
+    with path.with_suffix(".cfg").open("a") as config:
+        config.write("CONSTRAINT P0 ACTION_CONSTRAINT Allowed\n")
     with suppress(Untranslatable, RealFailure):
         options = ProveArguments(path, unbounded=unbounded)
         attempt = translate(open_request(TlaOptions(path), CLAIMS, options))
@@ -48,10 +56,14 @@ def test_translations_have_the_same_steps_and_invariants(tmp_path, chunk):
     assert compared.count(0) <= 10
 
 
+def open_at(path: Path, nodes: int, number: int) -> OpenModel:
+    constants = {"S": f"{{{', '.join(f's{n}' for n in range(nodes))}}}", "N": str(number)}
+    return OpenModel(TlaOptions(path, constants=constants, invariants=CLAIMS))
+
+
 def find_violated(path: Path, nodes: int, number: int) -> set[str]:
     """By a search that is exhaustive for most modules."""
-    constants = {"S": f"{{{', '.join(f's{n}' for n in range(nodes))}}}", "N": str(number)}
-    opened = OpenModel(TlaOptions(path, constants=constants, invariants=CLAIMS))
+    opened = open_at(path, nodes, number)
     states = list(dict.fromkeys(opened.evaluator.initial_states()))
     violated = set()
     for state in states:
@@ -83,6 +95,40 @@ def test_what_is_proved_holds_at_several_sizes(tmp_path, chunk):
                 assert not result.data()["internal_errors"]
                 verdicts.append(result.verdict)
     assert "holds" in verdicts
+
+
+@with_deep_stack
+def try_false_claims(path: Path, nodes: int, number: int) -> int:
+    """Each is false in an initial state, and only at these sizes. Returns how many were tried."""
+    opened = open_at(path, nodes, number)
+    sizes = rf"N = {number} /\ Cardinality(S) = {nodes}"
+    claims = []
+    for claim in opened.model.invariants:
+        with suppress(EvaluationError):
+            holds = opened.evaluator.holds(claim.term, next(opened.evaluator.initial_states()))
+            claims.append(f"{sizes} => {'~' * holds}{claim.name}")
+    attempt = translate(
+        open_request(TlaOptions(path), claims, ProveArguments(path, unbounded=True))
+    )
+    _, encoded = prepare(bind(attempt.model, "configured", {}), Settings())
+    encoded.small = None  # it could hide a wrong answer for any size
+    for claim in claims:
+        names = [
+            x for x in encoded.plan.invariants if attempt.translation.restore_names(x) == claim
+        ]
+        queries = [*(Query(INITIALLY, name) for name in names), Query(START)]
+        assert any(encoded.ask(query, 0.02).status != "proved" for query in queries), claim
+    return len(claims)
+
+
+@pytest.mark.parametrize("chunk", CHUNKS)
+def test_a_claim_that_fails_at_one_size_is_not_proved(tmp_path, chunk):
+    tried = 0
+    for seed in range(4 * chunk, 4 * chunk + 4):
+        with suppress(Untranslatable, NotEncodable, BindError, UnsupportedError):
+            path = Drawer(seed).write(tmp_path, len(CLAIMS))
+            tried += try_false_claims(path, *[(1, 1), (5, 7), (1, 40), (2, 1)][seed % 4])
+    assert tried
 
 
 @with_deep_stack

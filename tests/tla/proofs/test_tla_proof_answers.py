@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -10,6 +11,10 @@ from exports import tlc
 
 import spectrace
 from spectrace.base.errors import UnsupportedError, UsageError
+from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.proving.options import ProveArguments
+from spectrace.proving.tla.api import open_request, translate
+from spectrace.proving.tla.printing import print_lemma
 
 slow = pytest.mark.slow
 CLIENTS = "CONSTANTS Client = {a, b} Nil = Nil"
@@ -98,6 +103,35 @@ def test_written_lemmas_can_be_checked_and_are_reused(prove, module, config):
     assert spectrace.check("M_lemmas.tla").verdict == "holds"
     again = prove(module, CLIENTS)
     assert (again.verdict, again.theorem.properties) == ("holds", ["Safe"])
+
+
+def test_a_lemma_about_all_numbers_is_written_with_a_finite_set(prove):
+    module = r"""VARIABLE x Init == x = {[id |-> <<3, 0>>], [end |-> TRUE]} Safe == TRUE
+        Next == x' = {[id |-> <<Cardinality(x), 0>>]}"""
+    prove(module, audit=False)
+    request = open_request(TlaOptions("M.tla"), (), ProveArguments("M.tla", unbounded=True))
+    bridge = translate(request).bridge
+    (record,) = re.findall(r"record (\w+)\(id", bridge.translation.text)
+    (x,) = re.findall(r"var (\w+)", bridge.translation.text)
+    evaluator = request.opened.evaluator
+    for limit in (3, 4):
+        lemma = f"lemma L: forall n: int. {record}((n, 0)) in {x} implies n < {limit}"
+        term = request.opened.parse(print_lemma(bridge, lemma))
+        assert evaluator.holds(term, next(evaluator.initial_states())) == (limit == 4)
+
+
+def test_the_notes_of_the_lemma_search_have_the_names_of_the_module(prove):
+    notes = []
+
+    def stop(progress):
+        notes.append(progress.note)
+        raise InterruptedError
+
+    module = r"""VARIABLES x, y Init == x = 1 /\ y = 1 Safe == x # 0
+        Next == x' = x * y /\ y' = -y"""
+    with pytest.raises(InterruptedError):
+        prove(module, find_lemmas=True, progress=stop)
+    assert "`x` (M.tla:4)" in notes[0]
 
 
 def test_written_lemmas_are_not_trusted(prove):

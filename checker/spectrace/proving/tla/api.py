@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -15,6 +16,7 @@ from spectrace.models.loading.tla import OpenModel
 from spectrace.models.loading.tla_options import TlaOptions
 from spectrace.proving.any_size import UnboundedAttempt
 from spectrace.proving.induction import FIRST_TIMEOUT, encoding_in_time
+from spectrace.proving.lemmas.sizes import SizeChooser
 from spectrace.proving.options import ProveArguments
 from spectrace.proving.proof import Proof, Settings
 from spectrace.proving.result import Bounded, Inductive
@@ -115,6 +117,9 @@ class Attempt:
             request.options, spec=self.model, deadlock=self.bridge.deadlock, write=False
         )
         try:
+            if options.unbounded and request.lemmas:  # the capacities with which they were found
+                given = bind(self.model, "configured", {})
+                options = replace(options, spec=SizeChooser(given, True).narrow(given).model)
             translated = prover(options, self._report if request.progress else None)
         except BindError as error:
             reason = "an initial value may be undefined" if "initial" in error.text else error.text
@@ -263,6 +268,11 @@ class Attempt:
             else:
                 formulas.append(formula)
         result.found_lemmas = lemma_module.name_lemmas(module, formulas)
+        for name, formula in result.found_lemmas.items():
+            if re.search(r"\\[AE] \w+ \\in (Int\b|Seq\()", formula):
+                result.warnings.append(
+                    f"to check or reuse {name}, give its quantifiers finite sets"
+                )
         if formulas and self.request.options.write:
             result.written_to = str(lemma_module.write_lemmas(module, result.found_lemmas))
 

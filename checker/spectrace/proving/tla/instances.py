@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
@@ -27,6 +26,7 @@ from spectrace.spec.semantics.initial import initial_states
 from spectrace.spec.typed import ir
 from spectrace.spec.typed import model as typed
 from spectrace.spec.typed.instance import Instance
+from spectrace.system.clocks import perf_counter
 from spectrace.tla.language.constants import quote_value
 from spectrace.tla.replay import Behaviour, Failure, Inspector, silence
 from spectrace.tla.semantics.errors import (
@@ -240,7 +240,7 @@ def search_sizes(
     """Looks for a violation after a failed proof, which has only searched small instances.
 
     The evaluator tries a few sizes briefly. is_thorough: try more, also with a compiled search."""
-    end = min(time.perf_counter() + SIZES_SECONDS, settings.end or inf)
+    end = min(perf_counter() + SIZES_SECONDS, settings.end or inf)
     settings = replace(settings, end=end, max_states=min(settings.max_states, SIZES_STATES))
     with suppress(TimeLimitExceeded, BindError), enforce_deadline(end):
         if bridge.constants.families:  # instances of the translation only have majorities

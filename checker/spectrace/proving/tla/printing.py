@@ -332,15 +332,13 @@ class _Printer:
         sign = "\\A" if e.kind == "forall" else "\\E"
         outer = dict(self.bound)
         pairs = [(name.name, binder) for binder in e.binders for name in binder.names]
+        types = {name: self._print_domain(x.type) for name, x in pairs if not x.domain}
+        infinite = [name for name, domain in types.items() if not t.is_finite(domain.type)]
         text = ""
-        for name, binder in pairs:
-            domain = (
-                self._print_elements(binder.domain)
-                if binder.domain
-                else self._print_domain(binder.type)
-            )
-            is_dependent = bool(binder.domain) or domain.text == "Int"
-            if domain.text == "Int":
+        for name, binder in sorted(pairs, key=lambda x: (x[0] not in types, x[0] in infinite)):
+            domain = self._print_elements(binder.domain) if binder.domain else types[name]
+            is_dependent = bool(binder.domain) or name in infinite
+            if name in infinite:
                 domain = next(self._find_sources(name, e.body, e.kind == "exists"), domain)
             separator = f" : {sign} " if is_dependent else ", "
             text += separator if text else f"{sign} "
@@ -365,37 +363,45 @@ class _Printer:
                 return _infix("..", self.print(type.low), self.print(type.high), type=t.set_of(INT))
             case s.Collection(kind="set"):
                 return self._print_type(t.set_of(read(type.elem)))
+            case s.Collection(kind="seq"):
+                return self._print_type(t.seq_of(read(type.elem)))
             case s.MapType():
                 return self._print_type(t.Function(read(type.key), read(type.val)).type)
         raise Unprintable
 
     def _find_sources(self, name: str, e: s.Expr, truth: bool) -> Iterator[Printed]:
-        """Finite sets that have each number for which a formula has this value. TLC needs one."""
+        """Finite sets that have each value for which a formula has this truth. TLC needs one."""
         if not isinstance(e, s.Binary):
             return
         if e.op in (("and",) if truth else ("or", "implies")):
             yield from self._find_sources(name, e.left, truth or e.op == "implies")
             yield from self._find_sources(name, e.right, truth)
-        elif e.op == ("in" if truth else "not in") and isinstance(e.left, s.Call | s.TupleOf):
-            arguments = e.left.args if isinstance(e.left, s.Call) else e.left.items
-            names = [x.name if isinstance(x, s.Name) else "" for x in arguments]
-            if name not in names or not all(
-                x in self.bound or x in self.meanings for x in _list_names(e.right)
+        elif e.op == ("in" if truth else "not in") and all(
+            x in self.bound or x in self.meanings for x in _list_names(e.right)
+        ):
+            yield from self._project(name, e.left, self._print_elements(e.right))
+
+    def _project(self, name: str, pattern: s.Expr, items: Printed) -> Iterator[Printed]:
+        """The parts of some items that are where a pattern such as `Vote(a, (b, n))` has a name."""
+        cases = self.types.items_of(items.type)
+        parts: list[tuple[s.Expr, str, Type]] = []
+        match pattern, t.only_case(cases):
+            case s.Name(name=own), _ if own == name:
+                yield items
+            case s.TupleOf(items=given), t.Product(_, types):
+                parts = [(x, f"[{n + 1}]", types[n]) for n, x in enumerate(given)]
+            case s.Call() as call, _ if isinstance(
+                kind := self.meanings.get(call.name.name), Variant
             ):
-                return
-            item = self._new_name("m")
-            items = self._print_elements(e.right)
-            selected = items.text
-            part = f"{item}[{names.index(name) + 1}]"
-            if isinstance(e.left, s.Call):
-                variant = self.meanings[e.left.name.name]
-                key = variant.fields[names.index(name)].key
-                part = f"{item}.{key}" if key else item
-                if len(self.types.items_of(items.type)) > 1:
-                    other = self._new_name("m")
-                    kind = self._print_type(variant.type).text
-                    selected = f"{{{other} \\in {selected} : {other} \\in {kind}}}"
-            yield Printed(f"{{{part} : {item} \\in {selected}}}", t.set_of(INT))
+                pairs = zip(call.args, kind.fields, strict=True)
+                parts = [(x, f".{key}" if key else "", type) for x, (key, type) in pairs]
+                if len(cases) > 1:
+                    items = _infix("\\cap", items, self._print_type(kind.type))
+        for part, selector, type in parts:
+            if name in _list_names(part):
+                item = self._new_name("m")
+                text = f"{{{item}{selector} : {item} \\in {items.text}}}"
+                yield from self._project(name, part, Printed(text, t.set_of(type)))
 
     def _print_generator(self, generator: s.Generator) -> tuple[str, Printed]:
         """Binds its name, and returns that with the set of its values."""
@@ -469,6 +475,8 @@ def _compare_partial(left: Printed, right: Printed) -> Printed:
 def _list_names(node: object) -> Iterator[str]:
     if isinstance(node, s.Name):
         yield node.name
+    elif isinstance(node, list):
+        yield from chain.from_iterable(map(_list_names, node))
     elif isinstance(node, s.Expr):
         for field in fields(node):
             yield from _list_names(getattr(node, field.name))
