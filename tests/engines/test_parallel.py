@@ -101,9 +101,9 @@ def test_tla_has_the_order_of_a_plain_search(seed, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("chunk", chunks(40))
+@pytest.mark.parametrize("chunk", chunks(60))
 def test_more_tla_models(chunk, tmp_path):
-    for seed in range(4 + 6 * chunk, 10 + 6 * chunk):
+    for seed in range(4 + 4 * chunk, 8 + 4 * chunk):
         compare_tla(seed, tmp_path / str(seed))
 
 

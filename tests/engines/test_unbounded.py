@@ -12,6 +12,7 @@ import z3
 from agreement import instance_of
 from hypothesis import HealthCheck, Phase, event, given, seed, settings
 from models import specs
+from tiers import long
 
 import spectrace
 from spectrace.base.errors import BindError
@@ -110,7 +111,7 @@ AGREE = [
     ("two_phase_commit", "three", {"RM": 2}),
     ("two_phase_commit", "hasty", {"RM": 2}),
     ("lock_server", "unfenced", {"Client": 2, "tokens": 2}),
-    ("raft_election", "forgetful", {"Node": 2, "max_term": 1}),
+    long("raft_election", "forgetful", {"Node": 2, "max_term": 1}),
 ]
 
 

@@ -1,6 +1,6 @@
 """What the grammar, the operator table and the commands have, and which of it the generator draws.
 
-When one of them gains something, test_complete.py fails until it is listed here, and the slow
+When one of them gains something, test_complete.py fails until it is listed here, and the long
 test in test_random_specs.py fails until it is really drawn.
 """
 

@@ -40,6 +40,15 @@ VERDICT = {
 LONG_SPEC = 5_000  # characters
 HUGE_SPEC = 8_000  # each of its instances takes seconds to compile and explore
 MAX_COUNT_IN_CI = 100_000  # states or orbits
+# Each takes many seconds to reach its bug, and CI has another bug of the same spec.
+DEEP_BUGS = {
+    ("dynamo_quorum", "skewed"),
+    ("epaxos_instances", "asks_all"),
+    ("paxos", "unraised"),
+    ("paxos_commit", "amnesia"),
+    ("pysyncobj", "premature"),
+    ("raft_membership", "early_change"),
+}
 # instances with at most this many transitions are also explored by the reference engine
 MAX_REFERENCE_TRANSITIONS = 2_000
 
@@ -57,9 +66,11 @@ def instances() -> Iterator[object]:
 
 
 def choose_tier(name: str, declaration: Any) -> list[pytest.MarkDecorator]:
-    """CI has the first instance of every spec, all known bugs, and the other cheap instances."""
+    """CI has the first instance of every spec, most known bugs, and the other cheap instances."""
     if declaration.name in quick_instances(name):
         return []
+    if (name, declaration.name) in DEEP_BUGS:
+        return [pytest.mark.long]
     counts = declaration.expect.counts
     size = max((counts[key].number for key in ("states", "orbits") if key in counts), default=0)
     is_costly = declaration.slow or size > MAX_COUNT_IN_CI or has_huge_text(name)

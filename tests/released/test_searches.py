@@ -9,6 +9,7 @@ import pytest
 from archives import unpack
 
 import spectrace
+from spectrace.checking.distributed import cluster
 from spectrace.checking.distributed.copies import repartition
 from spectrace.engines.native.searching.checkpoint import WITHOUT_CHECKSUMS
 
@@ -89,10 +90,13 @@ def test_a_saved_search_resumes(name, tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["machines", "v3_machines"])
-def test_a_search_of_several_machines_resumes(name, tmp_path):
+def test_searches_of_several_machines_resume(tmp_path, monkeypatch):
+    """They share one cluster of two workers, whose start takes longer than they do."""
     pytest.importorskip("ray")
-    resume_in_two_steps(name, tmp_path)
+    with cluster.connect("local", 2) as running:
+        monkeypatch.setattr(cluster, "_check_machines", lambda *_: running)
+        for name in ("machines", "v3_machines"):
+            resume_in_two_steps(name, tmp_path / name)
 
 
 def test_the_shares_of_several_machines_are_read_whole(tmp_path):

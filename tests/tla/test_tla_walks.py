@@ -38,14 +38,14 @@ def write(folder: Path, module: str, config: str) -> Path:
     return path
 
 
-def compare(folder: Path, module: str, config: str, swarm: bool) -> None:
+def compare(folder: Path, module: str, config: str, swarm: bool, traces: int = 1000) -> None:
     if "VIEW" in config or "SYMMETRY" in config:  # walks ignore them
         return
     whole = search(evaluator_for(module, config), TlaSearchOptions(max_states=200))
     if whole.outcome == "limit":
         return
     path = write(folder, module, config)
-    walks = spectrace.simulate(path, swarm=swarm, traces=1000, depth=60, seed=1)
+    walks = spectrace.simulate(path, swarm=swarm, traces=traces, depth=60, seed=1)
     str(walks)
     assert walks.wrong == (whole.outcome != "complete"), module + config
     if walks.wrong:  # the search ranks the failures of a state and of a step from it alike
@@ -63,7 +63,9 @@ def compare(folder: Path, module: str, config: str, swarm: bool) -> None:
 @pytest.mark.mostly_slow(every=8)
 @pytest.mark.parametrize("name", CASES)
 def test_the_rules_of_finding_states(tmp_path: Path, name: str) -> None:
-    compare(tmp_path, *CASES[name].texts, swarm=len(name) % 2 == 0)
+    module, config = CASES[name].texts
+    traces = 50 if "RECURSIVE" in module else 1000  # those have few states, and slow steps
+    compare(tmp_path, module, config, swarm=len(name) % 2 == 0, traces=traces)
 
 
 @pytest.mark.slow
