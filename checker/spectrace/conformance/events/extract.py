@@ -22,6 +22,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.base.errors import UsageError
+from spectrace.base.exits import describe_error
 from spectrace.conformance.events.expression_errors import ExpressionError
 from spectrace.conformance.events.expressions import MISSING, key_of
 from spectrace.conformance.events.extract_report import ExtractionReport
@@ -36,7 +37,7 @@ from spectrace.conformance.events.line_groups import (
 )
 from spectrace.conformance.events.mismatch import NoLineMatches
 from spectrace.conformance.events.regex import WATCHDOG, TooCostly, limit_search_time
-from spectrace.conformance.logs.encodings import DAMAGED, describe_damage, open_text
+from spectrace.conformance.logs.encodings import DAMAGED, open_text
 from spectrace.conformance.logs.lines import Log, json_text
 from spectrace.conformance.logs.times import tiebreak
 from spectrace.models.plain.floats import WrittenFloat
@@ -314,7 +315,7 @@ class _LogReader:
                 for line in f:
                     yield line.rstrip("\n")
         except (*DAMAGED, UnicodeError) as why:
-            raise UsageError(f"{self.path}: {describe_damage(why)}") from None
+            raise UsageError(f"{self.path}: {describe_error(why)}") from None
 
     def _pattern_place(self) -> str:
         """The place of the current regular expression in the rules."""

@@ -25,10 +25,6 @@ ZSTD = b"\x28\xb5\x2f\xfd"
 DAMAGED = (OSError, EOFError, lzma.LZMAError)  # raised while a damaged file is read
 
 
-def describe_damage(error: Exception) -> str:
-    return (getattr(error, "strerror", None) or str(error)).lower()
-
-
 def _first_bytes(path: Path) -> bytes:
     with path.open("rb") as f:
         return f.read(6)

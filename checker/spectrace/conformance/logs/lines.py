@@ -21,13 +21,12 @@ from typing import Any, BinaryIO
 import msgspec
 
 from spectrace.base.errors import UsageError
-from spectrace.base.exits import not_a_file
+from spectrace.base.exits import describe_error, not_a_file
 from spectrace.base.files import is_file
 from spectrace.conformance.logs import otlp
 from spectrace.conformance.logs.encodings import (
     DAMAGED,
     LATIN,
-    describe_damage,
     encoding_of,
     open_decompressed,
 )
@@ -136,7 +135,7 @@ class Log(metaclass=_LogType):
                 f"{self.name}: it begins as {encoding.upper()}, but later bytes are not"
             ) from None
         except DAMAGED as why:
-            raise UsageError(f"{self.name}: {describe_damage(why)}") from None
+            raise UsageError(f"{self.name}: {describe_error(why)}") from None
 
     def table(self) -> CsvTable | None:
         """The content as a table (CSV); None if it is not one. Raises UsageError."""
@@ -153,7 +152,7 @@ class Log(metaclass=_LogType):
             with self.open() as f:
                 first = f.read(START_BYTES)
         except DAMAGED as why:
-            raise UsageError(f"{self.name}: {describe_damage(why)}") from None
+            raise UsageError(f"{self.name}: {describe_error(why)}") from None
         return first.decode(encoding_of(first[:64]), "replace").removeprefix("\ufeff")
 
     def is_otlp(self) -> bool:
@@ -184,7 +183,7 @@ class Log(metaclass=_LogType):
         except RecursionError:
             raise UsageError(f"{self.name}:{self.at}: nested too deeply") from None
         except DAMAGED as why:
-            raise UsageError(f"{self.name}: after line {self.at}: {describe_damage(why)}") from None
+            raise UsageError(f"{self.name}: after line {self.at}: {describe_error(why)}") from None
 
     def _lines(self) -> Iterator[LogLine]:
         with self.open() as f:

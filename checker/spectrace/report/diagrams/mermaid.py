@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from bisect import bisect_left
 from collections.abc import Iterable, Iterator
 
 from spectrace.report.diagrams.diagram import Diagram, DrawnStep
@@ -37,15 +38,11 @@ def render_mermaid(diagram: Diagram) -> str:
     source = _render(diagram, omitted=0)
     if len(source) <= MAX_DIAGRAM:
         return source
-    too_few = 0
-    enough = len(diagram.steps)
-    while enough - too_few > 1:
-        middle = (too_few + enough) // 2
-        if len(_render(diagram, middle)) > MAX_DIAGRAM:
-            too_few = middle
-        else:
-            enough = middle
-    return _render(diagram, enough)
+
+    def fits(omitted: int) -> bool:
+        return len(_render(diagram, omitted)) <= MAX_DIAGRAM
+
+    return _render(diagram, bisect_left(range(len(diagram.steps)), True, key=fits))
 
 
 def _render(diagram: Diagram, omitted: int) -> str:

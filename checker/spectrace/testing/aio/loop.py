@@ -162,16 +162,6 @@ class VirtualLoop(asyncio.BaseEventLoop):
         finally:
             self.is_in_turn = False
 
-    def list_ready(self) -> list[_Callback | _Timer]:
-        """The callbacks that a turn would run."""
-        self._take_due_timers()
-        return list(self.callbacks)
-
-    def run_early(self, handle: _Callback | _Timer) -> None:
-        """Runs one of the callbacks that are ready, before the others."""
-        self.callbacks = deque(other for other in self.callbacks if other is not handle)
-        self._run(handle)
-
     def _take_due_timers(self) -> None:
         timers = self.timers
         while timers and timers[0].cancelled():

@@ -12,7 +12,8 @@ from typing import Any
 import msgspec
 
 from spectrace.base.errors import UsageError
-from spectrace.conformance.logs.encodings import DAMAGED, describe_damage
+from spectrace.base.exits import describe_error
+from spectrace.conformance.logs.encodings import DAMAGED
 from spectrace.conformance.logs.lines import Log, LogLine
 
 RECORDER_START = b'{"n":1,"at":'  # the beginning of a recorder's first line
@@ -48,4 +49,4 @@ def read_record(log: Log) -> Iterator[LogLine]:
                 elif not raw.isspace() and not raw.startswith(b'{"'):
                     raise UsageError(f"{log.name}:{number}: this is not a line of a record")
     except DAMAGED as why:
-        raise UsageError(f"{log.name}: {describe_damage(why)}") from None
+        raise UsageError(f"{log.name}: {describe_error(why)}") from None
