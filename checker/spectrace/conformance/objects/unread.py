@@ -42,7 +42,7 @@ def list_unread_fields(history: History, verdict: str) -> Iterator[str]:
         what = f"the argument {value_text(unread.given):.40} of `{unread.f}` is not read"
         yield f"{unread.at.place}: {what}; if it tells objects apart, name it `key`"
     if verdict == "accept":  # a rejection shows the keys, and names the likely fields itself
-        yield from _list_unread_keys(operations)
+        yield from _list_unread_keys(operations, history.fields)
 
 
 def _list_unused(
@@ -158,13 +158,14 @@ def _only_acknowledges(result: Any, written: Any = None) -> bool:
     return is_success or results.is_acknowledgement(result)
 
 
-def _list_unread_keys(operations: list[ClientOperation]) -> Iterator[str]:
+def _list_unread_keys(operations: list[ClientOperation], all_names: set[str]) -> Iterator[str]:
     """The warnings about what may tell the objects of one key apart."""
     keyless = [op for op in operations if op.key is None and kind(op.f) != "txn"]
     has_keys = any(op.key is not None for op in operations)
     if keyless and has_keys:
         yield f"{keyless[0].at.place}: the operations without a key are on an object of their own"
-    names = set[str]().union(*[op.at.data for op in operations])
+    names = all_names.intersection((*fields.KEYS, *SCOPES)) if has_keys else all_names
+    names = {name for name in names if any(name in op.at.data for op in operations)}
     for synonyms in (fields.KEYS, fields.NAMES):  # only the first is read
         names.discard(next((name for name in synonyms if name in names), ""))
     likely = names.intersection((*fields.KEYS, *SCOPES, *(() if has_keys else ["name"])))
@@ -172,8 +173,8 @@ def _list_unread_keys(operations: list[ClientOperation]) -> Iterator[str]:
         values = [(op.key, op.at.data.get(name)) for op in operations if name not in op.parameters]
         if _divides_keys(values, must_recur=name not in likely):
             yield f"`{name}` is not read; if it tells objects apart, make it a part of `key`"
-    reads = select_named(operations, lambda f: kind(f) == "r")
-    reads = [op for op in reads if op.given is not MISSING and op.given is not None]
+    reads = [op for op in operations if op.given is not MISSING and op.given is not None]
+    reads = select_named(reads, lambda f: kind(f) == "r")
     reads = [op for op in reads if op.known and set(op.parameters) <= {"result"}]
     arguments = [(op.key, op.given) for op in reads if not is_same(op.given, op.answer)]
     if _divides_keys(arguments, must_recur=False):

@@ -173,7 +173,8 @@ def find_package(file: str) -> str | None:
 def list_sites(events: Iterable[Event]) -> dict[tuple[str, str], bool]:
     """What kind of switch was reached in which file or package, and whether that is a framework."""
     sites = {}
-    for event in events:
+    distinct = {(x.place, x.text) if x.place else id(x): x for x in events}
+    for event in distinct.values():
         if event.place:
             file = event.place[0]
             kind = "sleeps" if event.text.startswith("sleep(") else "locks"
