@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections import Counter
 from collections.abc import Sequence
 from statistics import fmean, median, quantiles
@@ -13,6 +12,7 @@ from spectrace.base.deadline import enforce_limits, memory_limit
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import Exit
 from spectrace.spec.typed.model import Model
+from spectrace.system.clocks import perf_counter
 from spectrace.tools.sweeps.costs import message_figures
 from spectrace.tools.sweeps.kind import (
     Figure,
@@ -94,7 +94,7 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         "faults": parse_rates(run.settings.get("faults", "")),
         "timers": parse_timers(run.settings.get("timers", "")),
     }
-    started = time.perf_counter()
+    started = perf_counter()
     end = None if run.time_limit is None else started + run.time_limit
     with enforce_limits(end, memory_limit(run.max_memory)):
         result = run_cluster(model, run.instance, run.sizes, **settings)
@@ -117,7 +117,7 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         "steps": result.outcome.steps,
         **message_figures("messages", received),
         "simulated_seconds": result.outcome.seconds,
-        "run_seconds": time.perf_counter() - started,
+        "run_seconds": perf_counter() - started,
         "length": result.outcome.steps if result.exit else None,
         **{name: counts[event] for name, (event, _) in EVENTS.items()},
         **_summarize_times("latency", result.outcome.latencies),

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
@@ -14,6 +13,7 @@ from spectrace.base.errors import UsageError
 from spectrace.models.loading.api import model_of
 from spectrace.spec.language.settings import Size, validate_sizes
 from spectrace.spec.typed.model import Model
+from spectrace.system.clocks import perf_counter
 from spectrace.tools.sweeps.api import ProgressCallback, run_plan
 from spectrace.tools.sweeps.plan import SweepPlan, read_plan
 from spectrace_impl.compare.cluster import CONDITIONS
@@ -180,7 +180,7 @@ def run_comparison(
     """Executes the sweep that `plan_comparison` has made."""
     from spectrace_impl.compare.result import Comparison
 
-    started = time.perf_counter()
+    started = perf_counter()
     sweep = run_plan(plan, jobs, store, False, progress)
     names = _name_columns(plan)
     rows = [
@@ -188,7 +188,7 @@ def run_comparison(
         for run, row in zip(plan.runs.values(), sweep.rows, strict=True)
     ]
     comparison = Comparison(rows, plan, sweep.ran, sweep.released)
-    comparison.total = time.perf_counter() - started
+    comparison.total = perf_counter() - started
     return comparison
 
 

@@ -11,7 +11,6 @@ kind of process.
 from __future__ import annotations
 
 import re
-import time
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any
@@ -26,6 +25,7 @@ from spectrace.models.loading.instances import with_faults
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.types import card
+from spectrace.system.clocks import perf_counter
 from spectrace.tools.sweeps.kind import format_value
 
 EXPLORE_SECONDS = 30.0  # seconds for one exploration
@@ -159,7 +159,7 @@ class ToleranceSearch:
         self, instance: str, fault: str, budgets: dict[str, int], names: list[str]
     ) -> Result | None:
         """Explores with only these properties and fault budgets; None after a limit or an error."""
-        seconds_left = self.deadline - time.perf_counter()
+        seconds_left = self.deadline - perf_counter()
         if seconds_left <= 0:
             return None
         properties = tuple(p for p in self.model.properties if p.name in names)
@@ -200,7 +200,7 @@ def proof_status(model: Model) -> str:
 
 def measure_spec(model: Model, instance: str | None = None) -> dict[str, Any]:
     """The figures of a spec."""
-    deadline = time.perf_counter() + TOTAL_SECONDS
+    deadline = perf_counter() + TOTAL_SECONDS
     figures: dict[str, Any] = {"lines": count_spec_lines(model), "proof": proof_status(model)}
     first = explore(
         bind(model, find_holding_instance(model, None, instance)),
