@@ -295,6 +295,18 @@ def test_the_audit_finds_a_step_that_is_wrong_only_at_another_size(prove, monkey
         prove(module, "CONSTANT N = 2")
 
 
+@slow
+@pytest.mark.parametrize("values", [r"{n \in Nat : n > 20}", r"[Node -> SUBSET (Node \X Node)]"])
+def test_the_audit_takes_other_sizes_if_it_cannot_list_the_initial_states(prove, values):
+    module = rf"CONSTANT Node VARIABLE x Init == x \in {values} Next == x' = x Safe == TRUE"
+    assert "(not the configured one)" in " ".join(prove(module, NODES).lines())
+
+
+def test_an_assumption_about_a_family_need_not_hold_of_majorities(prove):
+    module = CREWS + "ASSUME Cardinality(Crew) = 2 Safe == Crew # {}"
+    assert prove(module, PAIRS).verdict == "holds"
+
+
 def test_the_audit_finds_a_lost_initial_state(prove, monkeypatch):
     monkeypatch.setattr(statements.Writer, "set_value", lambda *_: "{0}")
     with pytest.raises(AuditError, match="lacks an initial state"):

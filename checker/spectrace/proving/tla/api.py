@@ -38,6 +38,7 @@ from spectrace.tla.replay import Inspector, silence
 from spectrace.tla.semantics.errors import EvaluationError
 
 Prover = Callable[[ProveArguments, Callable[[Progress], None] | None], object]
+PROVER_SHARE = 0.85  # of a time limit; the rest is for the audit, or for a search at other sizes
 NOT_CONFIRMED = "the TLA+ evaluator does not confirm the prover's counterexample"
 
 
@@ -116,6 +117,8 @@ class Attempt:
         options = replace(
             request.options, spec=self.model, deadlock=self.bridge.deadlock, write=False
         )
+        if options.unbounded and options.time_limit:
+            options = replace(options, time_limit=options.time_limit * PROVER_SHARE)
         try:
             if options.unbounded and request.lemmas:  # the capacities with which they were found
                 given = bind(self.model, "configured", {})

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from itertools import islice
+from itertools import chain, islice
 from random import Random
 from typing import Any
 
@@ -20,7 +20,7 @@ from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.checking.auditing.budget import Budget, deadline
 from spectrace.models.machine import ModelError
 from spectrace.models.spec.machine import SpecMachine
-from spectrace.proving.sizes import LEVELS, small_instances
+from spectrace.proving.sizes import LEVELS, small_instances, vary_sizes
 from spectrace.proving.tla.instances import LIMITS, Bridge, Counterexample, Decoder, TlaInstance
 from spectrace.proving.tla.translation.bounds import TOP
 from spectrace.report.tla.display import TlaDisplay
@@ -39,6 +39,7 @@ TypedState = dict[str, Any]
 INITIAL_STATES = 8  # from each side
 FIRST_STATE_FACTOR = 40  # the budget is stretched by this much until one state is compared
 UNITS_PER_VALUE = 50  # for decoding one
+SPARE_SIZES = 6
 BUDGET_FACTOR = 2  # two interpreters share it
 
 
@@ -48,6 +49,7 @@ class TranslationAudit:
 
     states: int = 0
     sizes: list[dict[str, int]] = field(default_factory=list)
+    includes_configured: bool = False
 
 
 class RealFailure(Exception):
@@ -63,7 +65,8 @@ def audit_translation(
     """Raises AuditError and RealFailure."""
     audit = TranslationAudit()
     units = budget.units() * BUDGET_FACTOR
-    for index, instance in enumerate(_list_instances(bridge, model)):
+    usual = _list_instances(bridge, model)
+    for index, instance in enumerate(chain(usual, _list_spares(model, usual, audit))):
         meter = Meter(units * FIRST_STATE_FACTOR)
         comparison = _Comparison(Decoder(bridge, instance), meter, is_configured=index == 0)
         limit = enforce_deadline(deadline(meter.limit, end))
@@ -72,6 +75,7 @@ def audit_translation(
                 meter.limit = min(meter.limit, meter.spent + units)
         if comparison.states:
             audit.states += comparison.states
+            audit.includes_configured |= index == 0
             audit.sizes.append(comparison.decoder.sizes)
     return audit
 
@@ -93,6 +97,19 @@ def _list_instances(bridge: Bridge, model: Model) -> list[Instance]:
             x for x in islice(small_instances(model, given), LEVELS) if x.sizes != given.sizes
         ]
     return [given, *others[:1], *others[1:][-1:]]
+
+
+def _list_spares(
+    model: Model, usual: list[Instance], audit: TranslationAudit
+) -> Iterator[Instance]:
+    """Further sizes until two are compared: the usual ones may have no initial state."""
+    with suppress(BindError):
+        given = replace(usual[0], model=replace(model, capacities=UNLIMITED_CAPACITIES))
+        others = chain(islice(small_instances(given.model, given), LEVELS), vary_sizes(given))
+        new = (x for x in others if all(x.sizes != old.sizes for old in usual))
+        spares = islice(new, SPARE_SIZES)
+        while len(audit.sizes) < 2 and (spare := next(spares, None)):
+            yield spare
 
 
 class _Comparison:

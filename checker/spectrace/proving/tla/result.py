@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator
 from dataclasses import asdict, dataclass, field
 from functools import cached_property
@@ -117,7 +118,8 @@ class TlaProof(CommandResult):
         if isinstance(self.translated, Inductive):
             proof = self.translated.proof
             for answer in proof.status(status):
-                goal = self.restore_names(typed_report.name_goal(answer.query))
+                goal = re.sub(r"^Found\d+$", "a found lemma", typed_report.name_goal(answer.query))
+                goal = self.restore_names(goal)
                 step = self.restore_names(typed_report.name_step(proof, answer) or "")
                 rows[goal] = [*filter(None, dict.fromkeys([*rows.get(goal, []), step]))]
         return rows
@@ -168,6 +170,7 @@ class TlaProof(CommandResult):
         if audit and audit.states:
             states = text.format_count(audit.states, "state")
             sizes = text.format_count(len(audit.sizes), "size")
+            sizes += "" if audit.includes_configured else " (not the configured one)"
             parts.insert(0, f"the TLA+ evaluator agrees on {states} at {sizes}")
         elif self.verdict is Verdict.HOLDS:
             yield "not compared with the TLA+ evaluator: see --audit"

@@ -177,7 +177,8 @@ class Translation:
             self.assumed.append(formula)
             if text == code.TRUE:
                 continue
-            if term.free or "forall" in text or "exists" in text:
+            is_on_family = forms.find_symbols([term]) & self.problem.families.keys()
+            if term.free or is_on_family or "forall" in text or "exists" in text:
                 conditions.append(term)
                 self._add(f"lemma {self._name('ASSUME')}: {text}", formula.location)
             else:

@@ -6,6 +6,7 @@ from functools import lru_cache
 from itertools import combinations
 from typing import Any
 
+from spectrace.base.meter import WorkLimitExceeded, active_meter
 from spectrace.spec.typed import types
 from spectrace.spec.typed.ir import Apply, Const, Expr, Fold, Local, Quant, SetOf
 from spectrace.spec.typed.operators.logic import sort_key
@@ -35,6 +36,8 @@ from spectrace.spec.typed.subtyping import (
 )
 from spectrace.spec.typed.tree import memoized_in_tree
 
+MANY_VALUES = 100_000  # listing more would keep an audit busy far beyond its budget
+
 
 @memoized_in_tree
 def _values_if_small(t: types.Type) -> frozenset[Any]:
@@ -48,7 +51,11 @@ def _list_if_small(t: types.Type) -> frozenset[Any]:
 
 
 def _all(t: types.Type) -> frozenset[Any]:
-    return _values_if_small(t) or frozenset(types.values(t))
+    if values := _values_if_small(t):
+        return values
+    if (meter := active_meter()) and types.card(t) > max(meter.limit, MANY_VALUES):
+        raise WorkLimitExceeded
+    return frozenset(types.values(t))
 
 
 def _collection(t: types.Type, position: int = 0) -> types.Set | types.Seq | types.BagOf:
