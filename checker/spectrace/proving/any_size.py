@@ -18,7 +18,15 @@ from spectrace.base.deadline import cap_timeout, seconds_left
 from spectrace.base.errors import BindError
 from spectrace.engines.smt.cti import find_cti
 from spectrace.engines.smt.induction import CAPACITY_ERRORS, Induction
-from spectrace.engines.smt.plan import NO_START, POSSIBLE, START, STEP_BOUND, Query, name_actions
+from spectrace.engines.smt.plan import (
+    NO_START,
+    POSSIBLE,
+    PRESERVED,
+    START,
+    STEP_BOUND,
+    Query,
+    name_actions,
+)
 from spectrace.engines.smt.terms import TooLarge
 from spectrace.engines.smt.unbounded.encoding import initial_value_name
 from spectrace.engines.smt.unbounded.induction import Unbounded, encode
@@ -72,9 +80,25 @@ class UnboundedAttempt(Attempt):
         if _doubts_initial_values(self.proof):
             _find_initial_error(self.proof)
         if self.encoded.may_start(start_timeout(self.proof.settings)):
+            if len(self.proof.plan.invariants) > len(self.proof.plan.lemmas):
+                self._prove_easy_invariants()
             ask_all(self.proof, self.encoded.ask, self.on_answer, ATTEMPTS, self._is_hopeless)
         else:
             self.proof.vacuous = NO_START
+
+    def _prove_easy_invariants(self) -> None:
+        """If they are the parts of an inductive invariant, few are implied by the others. To find
+        that out may take far longer than to prove that they are preserved."""
+        proof = self.proof
+        asked = {answer.query.target for answer in proof.answered}
+        for name in (name for name in proof.plan.invariants if name not in asked):
+            answers = [self.encoded.ask_quickly(proof.plan.implied(name, proof.implied))]
+            for action in proof.plan.actions if answers[0].status == "unknown" else ():
+                answers.append(self.encoded.ask_quickly(Query(PRESERVED, name, action)))
+                if answers[-1].status != "proved":
+                    answers = answers[1:-1]  # `ask_all` takes more time for the other two
+                    break
+            proof.answered += answers
 
     def _is_hopeless(self, undecided: list[Query]) -> bool:
         """Does a small instance refute one of the queries? Solvers may never find such a model."""

@@ -136,6 +136,7 @@ def prove(
         max_memory=max_memory,
         show=show,
         warnings=warnings,
+        finds_dead_actions=not tla,
     )
     options = validate_options(options)
     prover = partial(_prove_and_audit, budget=budget, faults=faults)
@@ -194,6 +195,7 @@ def settings_of(options: ProveArguments) -> Settings:
         max_states=options.max_states,
         end=options.end,
         memory=options.max_memory,
+        finds_dead_actions=options.finds_dead_actions,
     )
 
 

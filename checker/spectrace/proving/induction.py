@@ -241,6 +241,7 @@ def ask_all(
             record(ask(query, cap_timeout(settings.end, settings.timeout)))
     queries = plan.rest(proof.implied)
     todo = [q for q in queries if q not in answered]
+    todo = [q for q in todo if q.kind != p.POSSIBLE or settings.finds_dead_actions]
     for seconds in _round_timeouts(settings.timeout):
         ask_now = partial(_ask_within, ask, seconds, settings.end)
         limit = None if seconds is None else seconds * attempts * MAX_FACTOR

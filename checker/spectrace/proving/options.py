@@ -56,6 +56,8 @@ class ProveArguments:
     """Warnings about the options themselves, which the result repeats."""
     started: float = field(default_factory=perf_counter, compare=False)
     """When the request began, by `perf_counter`."""
+    finds_dead_actions: bool = True
+    """Whether to ask if each action can be enabled. Translated actions often cannot."""
 
     @property
     def end(self) -> float | None:

@@ -34,6 +34,8 @@ class Settings:
     """The deadline, by `perf_counter`."""
     memory: int | None = None
     """How many additional bytes may be used."""
+    finds_dead_actions: bool = True
+    """Whether to ask if each action can be enabled."""
 
 
 @dataclass(frozen=True)

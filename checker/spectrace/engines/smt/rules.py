@@ -25,9 +25,11 @@ from spectrace.engines.smt.terms import (
 )
 from spectrace.spec.lower.program import ErrorSite, Program
 from spectrace.spec.typed.ir import (
+    Apply,
     Assign,
     Check,
     Choose,
+    Const,
     Expr,
     ForAll,
     IfStmt,
@@ -35,7 +37,7 @@ from spectrace.spec.typed.ir import (
     Require,
     Stmt,
 )
-from spectrace.spec.typed.types import MapOf, Record, Seq, Type
+from spectrace.spec.typed.types import MapOf, Record, Seq, Set, Type, card
 from spectrace.spec.typed.values import Id, Rec, Value
 
 MAX_RULES = 1 << 13
@@ -253,8 +255,16 @@ class _InitialBuilder(RuleBuilder):
             return
         here = FiniteExpressions(path.state)
         unknown, rule = declare_value(s.type, f"{self.prefix}.{s.name}")
-        self.rules += [rule, here.set_member(unknown, here.value(s.domain, path.env))]
+        self.rules.append(rule)
+        if not _has_all_values(s.domain, s.type):
+            self.rules.append(here.set_member(unknown, here.value(s.domain, path.env)))
         yield replace(path, env={**path.env, s.name: unknown})
+
+
+def _has_all_values(domain: Expr, t: Type) -> bool:
+    if isinstance(domain, Const) and isinstance(domain.type, Set):
+        return domain.type.elem == t and len(domain.value) == card(t)
+    return isinstance(domain, Apply) and domain.op == "all" and domain.attr == t
 
 
 def run_initial(

@@ -5,6 +5,7 @@ An expression that has no encoding for any size raises NotEncodable.
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import partial
 
 from spectrace.engines.smt.unbounded.enabling import expand_enabled
@@ -34,6 +35,9 @@ from spectrace.spec.instantiate.recursion import find_recursive_definitions
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.operators import TABLE
 
+# In an environment, this and a name give a value with its type: `forall i: T. m[i]` needs no test.
+TYPE_OF = "type of "
+
 
 class UnboundedExpressions(Evaluator):
     """Adds definedness conditions to the values that `Evaluator` computes."""
@@ -55,10 +59,7 @@ class UnboundedExpressions(Evaluator):
             case ir.Fit():
                 return both(self.defined(e.value, env), self.expression_fits(e.type, e.value, env))
             case ir.Quant():
-                return both(
-                    self._defined_operand(e.domain, env),
-                    self._quantify(e, env, lambda i: self.defined(e.body, i), "forall"),
-                )
+                return self._defined_for_all(e, env, partial(self.defined, e.body))
             case ir.SetOf() | ir.Fold():
                 return self._defined_fold(e, env)
             case ir.Mapping():
@@ -92,11 +93,21 @@ class UnboundedExpressions(Evaluator):
                 branches = self.holds(e.then, env), self.holds(e.orelse, env)
                 return both(self.defined(e.cond, env), choose(self.formula(e.cond, env), *branches))
             case ir.Quant(kind="forall"):
-                return both(
-                    self._defined_operand(e.domain, env),
-                    self._quantify(e, env, partial(self.holds, e.body), "forall"),
-                )
+                return self._defined_for_all(e, env, partial(self.holds, e.body))
         return both(self.defined(e, env), self.formula(e, env))
+
+    def _defined_for_all(
+        self, e: ir.Quant | ir.SetOf | ir.Fold, env: Env, test: Callable[[Env], Formula]
+    ) -> Formula:
+        """The domain is defined, and each element passes a test."""
+
+        def test_element(inner: Env) -> Formula:
+            if isinstance(e.domain, ir.Apply) and e.domain.op == "all":
+                inner = {**inner, TYPE_OF + e.name: (inner[e.name], e.domain.attr)}
+            return test(inner)
+
+        domain_defined = self._defined_operand(e.domain, env)
+        return both(domain_defined, self._quantify(e, env, test_element, "forall"))
 
     def _defined_branch(self, e: ir.If, env: Env) -> Formula:
         then = self.defined(e.then, env)
@@ -128,6 +139,10 @@ class UnboundedExpressions(Evaluator):
         """Does the value of an expression fit type t, given that the expression is defined?"""
         if self.declared_type(e) == t:
             return TRUE
+        if isinstance(e, ir.Local):
+            value, known = env.get(TYPE_OF + e.name, (None, None))
+            if known == t and value is env[e.name]:  # the name may have been bound again
+                return TRUE
         if isinstance(t, types.Record) and self.is_variant(t, e):
             return case_of(self.value(e, env), t.name).present
         return self.value_fits(t, self.value(e, env))
@@ -150,8 +165,7 @@ class UnboundedExpressions(Evaluator):
             filter_defined = self.defined(e.where, inner)
             return both(filter_defined, implies(is_selected(inner), self.defined(e.body, inner)))
 
-        domain_defined = self._defined_operand(e.domain, env)
-        defined = both(domain_defined, self._quantify(e, env, element_defined, "forall"))
+        defined = self._defined_for_all(e, env, element_defined)
         if isinstance(e, ir.Fold) and e.kind in ("min", "max"):
             return both(defined, self._quantify(e, env, is_selected, "exists"))
         return defined

@@ -34,6 +34,9 @@ from spectrace.spec.typed.model import InstanceDecl, Model
 from spectrace.system.clocks import perf_counter
 
 FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a case
+QUICK_TIMEOUT = 0.1  # seconds for an attempt that may only save time
+OPTIONAL = (p.POSSIBLE, p.IMPLIED)  # a proof can do without their answers
+MANY_LEMMAS = 10  # then it pays to try each without the others first
 SEEDS = 4  # the number of random seeds to try
 TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
 
@@ -60,6 +63,26 @@ class Unbounded(Encoding):
         status = self._status(query, timeout)
         return Answered(query, status, perf_counter() - started)
 
+    def ask_quickly(self, query: Query) -> Answered:
+        """Makes only the first two attempts."""
+        started = perf_counter()
+        statuses = (self._try_quickly(query, case, QUICK_TIMEOUT) for case in self.cases(query))
+        status = next((status for status in statuses if status != "proved"), "proved")
+        return Answered(query, status, perf_counter() - started)
+
+    def _try_quickly(self, query: Query, case: list[Formula], timeout: float) -> str:
+        if self._match(query, case, self.hints.first_attempts(query)):
+            return "proved"
+        if self.is_large and query.kind in OPTIONAL:
+            return "unknown"
+        if query.kind == p.PRESERVED and not self.numbers and len(self.good) >= MANY_LEMMAS:
+            alone = self._without_other_lemmas(case, (query.target or "",))
+            if self._check(self.formulas(alone), min(timeout, QUICK_TIMEOUT), 0) == z3.unsat:
+                return "proved"
+        answer = self._check(self.formulas(case), timeout, 0)
+        may_lack_axioms = answer == z3.sat and query.kind != p.POSSIBLE and self.last_axioms
+        return "unknown" if may_lack_axioms else status_of(answer)
+
     @property
     def is_large(self) -> bool:
         """A proof that needs hints is too large for a small instance, and for optional queries."""
@@ -72,14 +95,14 @@ class Unbounded(Encoding):
         needed = cache(lambda: None if small is None else small.needed(query))
         first_timeout = min(FIRST_TIMEOUT, timeout or FIRST_TIMEOUT)
         for case in self.cases(query):
-            if self._match(query, case, self.hints.first_attempts(query)):
+            status = self._try_quickly(query, case, first_timeout)
+            if status == "proved":
                 continue
-            if self.is_large and query.kind in (p.POSSIBLE, p.IMPLIED):
+            if self.is_large and query.kind in OPTIONAL:
                 return "unknown"
-            answer = self._check(self.formulas(case), first_timeout, 0)
-            if answer == z3.unsat:
-                continue
-            if (query.kind == p.POSSIBLE and answer == z3.sat) or is_refuted():
+            # Only matching knows the types of the fields of messages.
+            is_final = query.kind == p.POSSIBLE or not self.model.messages
+            if (status == "refuted" and is_final) or is_refuted():
                 return "refuted"
             if self._match(query, case, self.hints.last_attempts(query), timeout):
                 continue

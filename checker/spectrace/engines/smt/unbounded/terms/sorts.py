@@ -77,6 +77,7 @@ class Sorts:
         self.ordered: dict[str, tuple[types.Int, Any]] = {}  # by the name of the sort
         self._ranges: dict[tuple[Any, Any], str] = {}  # the name of the sort, by its bounds
         self.tops: set[str] = set()  # the ordered sorts whose greatest element is used
+        self._orders: dict[tuple[int, int], list[Any]] = {}
 
     def sort(self, t: types.Type) -> Any:
         """The solver's sort of a scalar type."""
@@ -153,6 +154,12 @@ class Sorts:
 
     def orders(self) -> list[Any]:
         """The axioms of the ordered sorts."""
+        key = len(self.ordered), len(self.tops)  # both only grow
+        if key not in self._orders:
+            self._orders[key] = self._build_orders()
+        return self._orders[key]
+
+    def _build_orders(self) -> list[Any]:
         axioms = []
         for _, sort in self.ordered.values():
             le = self.order(sort)
