@@ -17,7 +17,18 @@ GRAMMAR = {
         r"""(<number> + 1) % 3 ; <number> % N ; Cardinality(<nodes>) ; Len(<log>) ; <counts>[<node>]
         ; <number> \div 2 ; <pair>[2] ; <row>[1] ; <row>[N] ; <record>.a
         ; LET k$ == <number> t$ == <table> IN IF k$ \in DOMAIN t$ THEN t$[k$] ELSE 0
-        ; LET s$ == <numbers> \cup {0} IN CHOOSE x$ \in s$ : \A y$ \in s$ : x$ >= y$""",
+        ; LET s$ == <numbers> \cup {0} IN CHOOSE x$ \in s$ : \A y$ \in s$ : x$ >= y$
+        ; <total> ; Min({<number x$:node> : x$ \in S}) ; Max(<numbers> \cup {N})""",
+    ),
+    "total": (
+        r"""SumFunction(<log>) ; SumFunction(<table>) ; SumSet({<number>, <number>, 1}) ; Add(<log>)
+        ; SumSet({x$ % 2 : x$ \in 1..3}) ; Least(<log>, <number>) ; Greatest(<numbers>)
+        ; Weigh(<counts>, <nodes>) ; FoldLeft(LAMBDA t$, x$ : t$ + 2 * x$, <number>, <log>)
+        ; FoldRight(LAMBDA x$, t$ : IF t$ < x$ + 1 THEN x$ + 1 ELSE t$, <log>, <number>)
+        ; FoldSeq(+, 1, <log>) ; FoldFunctionOnSet(+, <number>, <counts>, <nodes>)
+        ; FoldFunction(LAMBDA x$, t$ : IF x$ > t$ THEN t$ ELSE x$, 1, <counts>)
+        ; ReduceSet(LAMBDA x$, t$ : 1 + t$, <nodes>, 2)""",
+        "",
     ),
     "mixed": ("Nil ; Other ; <node> ; <number>", "<owner> ; IF <bool> THEN <mixed> ELSE <number>"),
     "nodes": (
@@ -28,10 +39,14 @@ GRAMMAR = {
     "numbers": (
         "{} ; 1..N ; 2..N ; {0, 2} ; 0..<number>",
         r"""<numbers> \cup {<number>} ; <numbers> \ <numbers> ; DOMAIN <log> ; DOMAIN <table>
-        ; {<number x$:node> : x$ \in <nodes>} ; (<number> + 1)..(<number> - 1)""",
+        ; {<number x$:node> : x$ \in <nodes>} ; (<number> + 1)..(<number> - 1)
+        ; Collect(<log>) ; 1..(N - Cardinality(S))""",
     ),
     "pair": ("<<<node>, <number>>>", "[<pair> EXCEPT ![2] = <number>]"),
-    "pairs": ("{}", r"<pairs> \cup {<pair>} ; <nodes> \X <numbers> ; <pairs> \ {<pair>}"),
+    "pairs": (
+        r"{} ; {<<x$, y$>> : y$ \in <numbers>, x$ \in <nodes>}",
+        r"<pairs> \cup {<pair>} ; <nodes> \X <numbers> ; <pairs> \ {<pair>}",
+    ),
     "message": (
         '[type |-> <word>, to |-> <node>] ; [type |-> "n", to |-> <node>, n |-> <number>]',
         "[<message> EXCEPT !.to = <node>] ; IF <bool> THEN <message> ELSE <message>",
@@ -39,7 +54,8 @@ GRAMMAR = {
     "messages": (
         "{} ; {<message>}",
         r"""<messages> \cup {<message>} ; <messages> \ {<message>} ; [type : {"a"}, to : <nodes>]
-        ; {m$ \in <messages> : m$.type = "n" /\ m$.n > <number>}""",
+        ; {m$ \in <messages> : m$.type = "n" /\ m$.n > <number>}
+        ; {[type |-> x$, to |-> y$] : x$ \in {"a", <word>}, y$ \in <nodes>}""",
     ),
     "record": (
         r'[a |-> <number>, b |-> <number>] ; [x$ \in {"a", "b"} |-> <number>]',
@@ -68,10 +84,23 @@ GRAMMAR = {
         ; <counts> \in [<nodes> -> Nat] ; <partial> \in [<nodes> -> S] ; <table> \in [<numbers> -> 0..1]
         ; <mixed> \in S \cup <numbers> ; <record> \in [a : <numbers>, b : Int] ; <row> \in {<log>}
         ; \A x$ \in <nodes> : <bool x$:node> ; \E x$ \in <numbers> : <bool x$:number>
+        ; <log> \in BoundedSeq(<numbers>, <number>) ; \E s$ \in BoundedSeq({0, 2}, 2) : <bool s$:log>
         ; \E m$ \in <messages> : m$.to = <owner> /\ <bool m$:message>
         ; \A <<x$, y$>> \in <pairs> : y$ = <number> => <bool x$:node>""",
     ),
 }
+RECURSIONS = r"""
+RECURSIVE Add(_), Least(_, _), Weigh(_, _), Collect(_)
+Add(s) == IF s = <<>> THEN 0 ELSE Head(s) + Add(Tail(s))
+Least(s, b) == IF Len(s) = 0 THEN b ELSE LET r == Least(Tail(s), b) IN IF r <= s[1] THEN r ELSE s[1]
+Weigh(f, T) == IF T = {} THEN 1 ELSE LET x == CHOOSE y \in T : TRUE IN Weigh(f, T \ {x}) + f[x]
+Collect(s) == IF s = <<>> THEN {1} ELSE {Head(s) % 3} \cup Collect(Tail(s))
+Greatest(U) ==
+  LET G[T \in SUBSET U] ==
+    IF T = {} THEN 0
+    ELSE LET x == CHOOSE y \in T : TRUE IN IF x >= G[T \ {x}] THEN x ELSE G[T \ {x}]
+  IN G[U]
+"""
 OPERAND = re.compile(r"<([a-z]+)(?: (\w+):(\w+))?>")
 VARIABLES = "uvw"
 
@@ -119,13 +148,15 @@ class Drawer:
         names = {"n": "node"}
         values = [f"{x} = {self.draw(kind, 0, names)}" for x, kind in self.kinds.items()]
         claims = [self.draw("bool", 2, self.kinds | names) for _ in range(invariants)]
+        junctor = r"\cdot" if self.random.random() < 0.1 else r"\/"
         lines = [
             "---- MODULE Drawn ----",
-            "EXTENDS Integers, Sequences, FiniteSets, TLC",
+            "EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt, Functions",
+            RECURSIONS,
             r"CONSTANTS S, N, Nil, Other ASSUME N \in Nat \ {0}",
             f"VARIABLES {', '.join(VARIABLES)}",
             r"Init == \E n \in S : " + r" /\ ".join(values),
-            "Next == " + "\n  \\/ ".join(self.draw_action() for _ in range(2)),
+            "Next == " + f"\n  {junctor} ".join(self.draw_action() for _ in range(2)),
             *(rf"P{index} == \A n \in S : {claim}" for index, claim in enumerate(claims)),
             "====",
         ]

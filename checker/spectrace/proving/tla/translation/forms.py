@@ -25,6 +25,14 @@ UNDEFINED = make(Kind.FAIL, data="it has no value")
 EMPTY_SET = make(Kind.SET)
 QUANTIFIERS = (Kind.FORALL, Kind.EXISTS)
 COMPARISONS = ("<", "<=", ">", ">=")
+MODULES = {
+    "Integers": ["-."],
+    "Sequences": ["Len", "Head", "Tail", "Seq"],
+    "SequencesExt": ["BoundedSeq"],
+    "FiniteSets": ["Cardinality"],
+    "FiniteSetsExt": ["Max", "Min"],
+    "Functions": ["SumFunction"],
+}
 
 
 class Untranslatable(Exception):
@@ -65,8 +73,8 @@ def operator(term: Term) -> str:
 
 
 def call(name: str, *operands: Term) -> Term:
-    module = {"Len": "Sequences", "Cardinality": "FiniteSets", "-.": "Integers"}.get(name)
-    return make(Kind.BUILTIN, *operands, data=f"{module or 'Naturals'}!{name}")
+    module = next((module for module, names in MODULES.items() if name in names), "Naturals")
+    return make(Kind.BUILTIN, *operands, data=f"{module}!{name}")
 
 
 def literal(value: Value) -> Term:
@@ -123,11 +131,13 @@ def is_same(left: Term, right: Term) -> bool:
     return strip(left) is strip(right)
 
 
-def rewrite(root: Term, rule: Callable[[Term], Term]) -> Term:
-    """Applies a rule to every part of a term, innermost first."""
+def rewrite(root: Term, rule: Callable[[Term], Term], skipped: Kind | None = None) -> Term:
+    """Applies a rule to every part of a term, innermost first, except inside those of a kind."""
     done: dict[Term, Term] = {}
 
     def visit(term: Term) -> Term:
+        if term.kind is skipped:
+            return term
         if term not in done:
             done[term] = rule(with_operands(term, map(visit, term.operands)))
         return done[term]
@@ -136,7 +146,8 @@ def rewrite(root: Term, rule: Callable[[Term], Term]) -> Term:
 
 
 def replace_part(root: Term, old: Term, new: Term) -> Term:
-    return rewrite(root, lambda term: new if is_same(term, old) else term)
+    """Not inside `A \\cdot B`, where the same text may read another state."""
+    return rewrite(root, lambda term: new if is_same(term, old) else term, Kind.COMPOSE)
 
 
 def select(term: Term) -> Term:

@@ -168,12 +168,14 @@ class Writer(SetWriter):
                 return all_of(sorted(tests)) if tests & {TRUE, FALSE} else None
             case t.Product(keys) if not all(term in self.leaves for term in terms):
                 return all_of(self.equal(*(apply(x, literal(key)) for x in terms)) for key in keys)
-            case t.Set() if left.kind is right.kind is Kind.SET:
-                return all_of([self._is_subset(left, right), self._is_subset(right, left)])
             case t.Set() if forms.is_same(right, forms.EMPTY_SET) and left not in self.leaves:
                 return self.quantify(Kind.FORALL, left, lambda _: FALSE_TERM)
-            case t.Set() if self.type_of(left) == self.type_of(right):
-                return TRUE if all(map(self.types.is_whole, terms)) else None
+            case t.Set():
+                is_whole = all(map(self.types.is_whole, terms))
+                if is_whole and self.type_of(left) == self.type_of(right):
+                    return TRUE
+                if left.kind is Kind.DOMAIN or left.kind is right.kind is Kind.SET:
+                    return all_of([self._is_subset(left, right), self._is_subset(right, left)])
         return None
 
     def member(self, element: Term, collection: Term) -> str:
@@ -282,6 +284,10 @@ class Writer(SetWriter):
                 return all_of(
                     [has_domain, self._all_items(element, lambda x: is_in(x, operands[1]))]
                 )
+            case "BoundedSeq", "function":
+                is_sequence = self.member(element, forms.call("Seq", operands[0]))
+                is_short = self.compare(forms.call("Len", element), "<=", operands[1])
+                return all_of([is_sequence, is_short])
             case "Seq", "function":
                 has_domain = self._is_sequence(element)
                 return all_of(

@@ -197,7 +197,7 @@ class Inference(t.Lattice):
                 return t.set_of(self._numbers_between(term))
             case "Max" | "Min":
                 return self.element_of(operands[0])
-            case "Seq":
+            case "Seq" | "BoundedSeq":
                 return t.set_of(t.seq_of(self.element_of(operands[0])))
             case "\\o" | "Tail" | "SubSeq" | "SelectSeq":
                 cases = [case for x in operands[: 1 + (name == "\\o")] for case in self.type_of(x)]

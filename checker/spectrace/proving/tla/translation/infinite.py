@@ -4,7 +4,7 @@ A counterexample is finite. So it also is one for every large enough `top`, prov
 formula that it makes true stays true then, and a proof for every `top` is a proof for `Nat`. An
 `\\E` stays true once `top` exceeds its witness, and an `\\A` always does. But an `\\E` inside an
 `\\A` may need ever larger witnesses, as in `\\A n \\in Nat : \\E m \\in Nat : m > n`.
-That is refused.
+That is refused. In the same way, `top` limits the length of the sequences in `Seq(S)`.
 
 Tests such as `x \\in Nat` keep their meaning. Any other use of an infinite set is refused later.
 """
@@ -53,6 +53,8 @@ def _limit_set(collection: Term, top: Term) -> Term:
         low = number(0) if operator(collection) == "Nat" else forms.call("-.", top)
         return forms.call("..", low, top)
     operands = list(collection.operands)
+    if operator(collection) == "Seq":
+        return forms.call("BoundedSeq", _limit_set(operands[0], top), top)
     if part := GROWING.get(collection.kind):
         operands[part] = [_limit_set(operand, top) for operand in operands[part]]
     return with_operands(collection, operands)
@@ -68,7 +70,7 @@ def check_nesting(formula: Term, truth: bool) -> None:
     truth: the value of the formula in a counterexample."""
     for quantifier in list_quantifiers(formula, truth):
         if quantifier.alternates and not quantifier.is_universal:
-            reason = "quantifiers over infinitely many numbers alternate here"
+            reason = "quantifiers over infinite sets alternate here"
             raise Untranslatable(reason, quantifier.term.location)
 
 

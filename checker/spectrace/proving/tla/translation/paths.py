@@ -14,6 +14,7 @@ from typing import NamedTuple
 from spectrace.proving.tla.translation import forms
 from spectrace.proving.tla.translation.forms import Untranslatable
 from spectrace.tla.semantics.terms import (
+    BINDERS,
     FALSE,
     TRUE,
     Kind,
@@ -26,6 +27,7 @@ from spectrace.tla.semantics.terms import (
 )
 
 MAX_PATHS = 500
+LAZY = (Kind.IF, Kind.AND, Kind.OR, Kind.IMPLIES)  # only their first operand is always evaluated
 
 
 class Choice(NamedTuple):
@@ -44,6 +46,10 @@ class Path:
 
     def then(self, step: Choice | Term) -> Path:
         return replace(self, steps=(*self.steps, step))
+
+    def can_evaluate(self, term: Term) -> bool:
+        chosen = {step.name for step in self.steps if isinstance(step, Choice)}
+        return all(name.kind is Kind.VARIABLE for name in term.free - chosen)
 
     def as_condition(self) -> Term:
         """The formula that the path can be taken."""
@@ -91,6 +97,8 @@ class _Splitter:
             yield from self.split([operands[0], *rest], path)
         elif term.kind is Kind.AND:
             yield from self.split([*operands, *rest], path)
+        elif extreme := self._find_extreme(term, path):
+            yield from self._split_extreme(extreme, [term, *rest], path)
         elif choose := self._find_choose(term, path):
             yield from self._split_choose(choose, [term, *rest], path)
         elif term.kind is Kind.FAIL:
@@ -119,6 +127,8 @@ class _Splitter:
                 return [([forms.body_at(term, name)], path.then(Choice(name, operands[0])))]
             case Kind.FORALL if operands[0].kind is Kind.SET:
                 return [([forms.body_at(term, value) for value in operands[0].operands], path)]
+            case Kind.COMPOSE if self.loosen and not path.values:
+                return [self._continue(x, operands[1]) for x in self.split([operands[0]], path)]
         if not is_assignment(term, self.targets):
             raise Untranslatable("it reads a variable that has no value yet", term.location)
         target, value = operands
@@ -128,6 +138,16 @@ class _Splitter:
             path = path.then(Choice(value, options))
         return [([], replace(path, values={**path.values, target: value}))]
 
+    def _continue(self, first: Path, second: Term) -> tuple[list[Term], Path]:
+        """In `A \\cdot B`, B reads the values that a path of A gives to the variables."""
+        if any(part.kind is Kind.COMPOSE for part in walk([second])):
+            raise Untranslatable(
+                "only the left operand of `\\cdot` may use it too", second.location
+            )
+        middle = {make(Kind.VARIABLE, data=x.data): value for x, value in first.values.items()}
+        then = substitute(second, middle) if len(middle) == len(self.targets) else forms.UNDEFINED
+        return [then], replace(first, values={})
+
     def _find_choose(self, term: Term, path: Path) -> Term | None:
         """A CHOOSE that the next step evaluates, and that depends on no name bound inside it."""
         if not self.loosen:
@@ -136,13 +156,10 @@ class _Splitter:
             term = term.operands[0]
         elif not (self._is_known(term) or is_assignment(term, self.targets)):
             return None
-        chosen = {step.name for step in path.steps if isinstance(step, Choice)}
         for part in walk([term]):
-            if part.kind is Kind.CALL:
+            if part.kind in (Kind.CALL, Kind.COMPOSE):
                 break
-            if part.kind is Kind.CHOOSE and all(
-                x.kind is Kind.VARIABLE for x in part.free - chosen
-            ):
+            if part.kind is Kind.CHOOSE and path.can_evaluate(part):
                 return part
         return None
 
@@ -150,12 +167,38 @@ class _Splitter:
         name = new_bound(choose.data.data.text)
         candidates = make(Kind.FILTER, *choose.operands, data=choose.data, location=choose.location)
         path = replace(path, loosened=(*path.loosened, choose))
+        return self._split_choice(choose, Choice(name, candidates), candidates, pending, path)
+
+    def _find_extreme(self, term: Term, path: Path) -> Term | None:
+        """A maximum or minimum that an assignment evaluates under no condition."""
+        parts = [term] if self.loosen and is_assignment(term, self.targets) else []
+        for part in (part for part in parts if part.kind is not Kind.COMPOSE):
+            is_extreme = forms.operator(part) in ("Max", "Min")
+            if is_extreme and part.operands[0].kind is not Kind.SET and path.can_evaluate(part):
+                return part
+            is_lazy = part.kind in LAZY or (part.kind in BINDERS and part.operands[0].free)
+            parts += [x for x in part.operands[: 1 if is_lazy else None] if x not in parts]
+        return None
+
+    def _split_extreme(self, extreme: Term, pending: list[Term], path: Path) -> Iterator[Path]:
+        """The solver does much better if it has a name for the number."""
+        (numbers,) = extreme.operands
+        name = new_bound("extreme")
+        sign = ">=" if forms.operator(extreme) == "Max" else "<="
+        test = forms.binder(Kind.FORALL, numbers, lambda other: forms.call(sign, name, other))
+        choice = Choice(new_bound("extreme"), make(Kind.FILTER, numbers, test, data=name))
+        return self._split_choice(extreme, choice, numbers, pending, path)
+
+    def _split_choice(
+        self, old: Term, choice: Choice, source: Term, pending: list[Term], path: Path
+    ) -> Iterator[Path]:
+        """Replaces a term by a choice, which has a candidate unless the set `source` is empty."""
         branches: list[tuple[Term, Choice | Term]] = [
-            (name, Choice(name, candidates)),
-            (forms.UNDEFINED, forms.equals(candidates, forms.EMPTY_SET)),
+            (choice.name, choice),
+            (forms.UNDEFINED, forms.equals(source, forms.EMPTY_SET)),
         ]
         for value, step in branches:
-            rest = [forms.replace_part(term, choose, value) for term in pending]
+            rest = [forms.replace_part(term, old, value) for term in pending]
             yield from self.split(rest, path.then(step))
 
 

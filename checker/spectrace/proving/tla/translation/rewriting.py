@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from contextlib import suppress
 from functools import cache
+from itertools import permutations
 
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.proving.tla.translation import forms
 from spectrace.proving.tla.translation.forms import is_same, operator
 from spectrace.proving.tla.translation.paths import split_paths
+from spectrace.proving.tla.translation.recursion import combine, read_fold
 from spectrace.tla.language.constants import quote_value
 from spectrace.tla.language.load import LoadedSpec, load
 from spectrace.tla.semantics.errors import EvaluationError
@@ -21,7 +23,6 @@ from spectrace.tla.semantics.terms import (
     Variable,
     make,
     new_bound,
-    number,
     substitute,
     walk,
 )
@@ -49,22 +50,24 @@ DEFINITIONS = {
     "Reverse": r"[x \in 1..Len(a) |-> a[(Len(a) - x) + 1]]",
     "RemoveAt": r"SubSeq(a, 1, b - 1) \o SubSeq(a, b + 1, Len(a))",
     "IsPrefix": r"Len(a) <= Len(b) /\ \A x \in 1..Len(a) : a[x] = b[x]",
-    "BoundedSeq": r"{x \in Seq(a) : Len(x) <= b}",
     "Quantify": r"Cardinality({x \in a : b[x]})",
     "kSubset": r"{x \in SUBSET b : Cardinality(x) = a}",
     "SumSet": r"SumFunction([x \in a |-> x])",
     "SumFunctionOnSet": "SumFunction(Restrict(a, b))",
     "MapThenSumSet": "SumFunction(Restrict(a, b))",
 }
-# Folds, if their operator adds something to the result so far.
-SUMS = {
-    "FoldSet": r"b + SumFunction([x \in c |-> a[x, 0]])",
-    "ReduceSet": r"c + SumFunction([x \in b |-> a[x, 0]])",
-    "FoldFunction": r"b + SumFunction([x \in DOMAIN c |-> a[c[x], 0]])",
-    "FoldFunctionOnSet": r"b + SumFunction([x \in d |-> a[c[x], 0]])",
+# They are only equal if the order does not matter, and only then is FoldSet translated.
+FOLDS = {
+    "ReduceSet": "FoldSet(LAMBDA x, y : a[x, y], c, b)",
+    "FoldFunction": "FoldSet(LAMBDA x, y : a[c[x], y], b, DOMAIN c)",
+    "FoldFunctionOnSet": "FoldSet(LAMBDA x, y : a[c[x], y], b, d)",
+    "FoldSeq": "FoldSet(LAMBDA x, y : a[c[x], y], b, DOMAIN c)",
+    "FoldLeft": "FoldSet(LAMBDA x, y : a[y, c[x]], b, 1..Len(c))",
+    "FoldRight": "FoldSet(LAMBDA x, y : a[b[x], y], c, 1..Len(b))",
 }
 # The library operators that are evaluated on constants. Others may hide a CHOOSE, or read a file.
 EXACT_MODULES = ("Naturals", "Integers", "Sequences", "FiniteSets", "Bitwise", "Combinatorics")
+EXACT_OPERATORS = ("Max", "Min", "SumFunction", "Permutations", "BoundedSeq", *DEFINITIONS)
 
 
 @cache
@@ -94,9 +97,16 @@ class Rewriter:
     def _rewrite_head(self, term: Term) -> Term:
         name = operator(term)
         operands = term.operands
-        if name in DEFINITIONS or (name in SUMS and _is_addition(operands[0])):
-            return self._expand(term, (DEFINITIONS | SUMS)[name])
+        if name in DEFINITIONS:
+            return self._expand(term, DEFINITIONS[name])
         match term.kind:
+            case Kind.BUILTIN if name in FOLDS:
+                expanded = self._expand(term, FOLDS[name])
+                return term if operator(expanded) == "FoldSet" else expanded
+            case Kind.BUILTIN if name == "FoldSet":
+                step, base, keys = operands
+                total = combine(step.operands[0], step.data[1], base, keys, step.data[0])
+                return self.rewrite(total) if total else term
             case Kind.APPLY if operands[0].kind is Kind.LAMBDA:
                 names = operands[0].data
                 arguments = operands[1].operands if names[1:] else operands[1:]
@@ -106,12 +116,18 @@ class Rewriter:
                 return operands[0].operands[0]
             case Kind.IF if operands[0] in (TRUE, FALSE):
                 return operands[1 if operands[0] is TRUE else 2]
+            case Kind.IF if operands[0].kind is Kind.IN:  # as in `F[T \in SUBSET S]` for T = S
+                element, collection = operands[0].operands
+                if is_same(collection, make(Kind.POWERSET, element)):
+                    return operands[1]
+            case Kind.UNION if product := _read_product(operands[0]):
+                return product
             case Kind.ENABLED:
                 paths = split_paths(operands[0], term.data)
                 return make(Kind.OR, *(x.as_condition() for x in paths), location=term.location)
             case Kind.CHOOSE:
                 return self._rewrite_choose(term)
-            case Kind.CALL if total := _read_sum(term):
+            case Kind.CALL if total := read_fold(term):
                 return self.rewrite(total)
         return self.frozen.get(term) or self._fold(term) or forms.select(term)
 
@@ -165,16 +181,20 @@ class Rewriter:
 def _is_exact(term: Term) -> bool:
     """Does TLA+ define the value that the evaluator gives to this operator?"""
     if operator(term):
-        is_known = operator(term) in ("Max", "Min", "SumFunction", "Permutations", *DEFINITIONS)
-        return is_known or term.data.partition("!")[0] in EXACT_MODULES
+        return operator(term) in EXACT_OPERATORS or term.data.partition("!")[0] in EXACT_MODULES
     return term.kind is not Kind.CHOOSE and not forms.symbol_name(term)
 
 
-def _is_addition(function: Term) -> bool:
-    """Is it `LAMBDA x, total : f(x) + total`?"""
-    (body,) = function.operands
-    total = function.data[1]
-    return operator(body) == "+" and [x for x in body.operands if total in x.free] == [total]
+def _read_product(outer: Term) -> Term | None:
+    """Recognises the sets whose union is `{<<x, y>> : x \\in S, y \\in T}`, or such records."""
+    if outer.kind is not Kind.MAP or (inner := outer.operands[1]).kind is not Kind.MAP:
+        return None
+    sets = {term.data: term.operands[0] for term in (outer, inner)}
+    pair = inner.operands[1]
+    kind = {Kind.TUPLE: Kind.PRODUCT, Kind.RECORD: Kind.RECORD_SET}.get(pair.kind)
+    if not kind or outer.data in sets[inner.data].free or pair.operands not in permutations(sets):
+        return None
+    return make(kind, *(sets[x] for x in pair.operands), data=pair.data, location=outer.location)
 
 
 def _read_extreme(choose: Term) -> Term | None:
@@ -188,29 +208,3 @@ def _read_extreme(choose: Term) -> Term | None:
         return None
     name = "Max" if (sign == ">=") == (comparison.operands[0] is choose.data) else "Min"
     return make(Kind.BUILTIN, collection, data=f"FiniteSetsExt!{name}", location=choose.location)
-
-
-def _read_sum(term: Term) -> Term | None:
-    """Recognises `F(S) == IF S = {} THEN 0 ELSE f(x) + F(S \\ {x})`, where x is chosen in S."""
-    function = term.data
-    body = function.body
-    choose = next((part for part in walk([body]) if part.kind is Kind.CHOOSE), None)
-    if choose is None or body.kind is not Kind.IF or choose.operands[1] is not TRUE:
-        return None
-    collection = choose.operands[0]
-    element = new_bound("x")
-    test, base, step = forms.replace_part(body, choose, element).operands
-    rest = make(Kind.DIFFERENCE, collection, make(Kind.SET, element))
-    passed = [rest if name is collection else name for name in function.parameters]
-    again = make(Kind.CALL, *passed, data=function)
-    summands = [part for part in step.operands if not is_same(part, again)]
-    if (
-        not is_same(test, forms.equals(collection, forms.EMPTY_SET))
-        or (base, operator(step), len(summands)) != (number(0), "+", 1)
-        or rest not in passed
-        or any(part is collection or part.kind is Kind.CALL for part in walk(summands))
-    ):
-        return None
-    summed = make(Kind.FUNCTION, collection, summands[0], data=element)
-    total = make(Kind.BUILTIN, summed, data="Functions!SumFunction", location=term.location)
-    return substitute(total, dict(zip(function.parameters, term.operands, strict=True)))

@@ -8,20 +8,22 @@ each kind of message. Only that for votes remains, and n replaces its first fiel
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from itertools import product
+from functools import partial
+from itertools import product, repeat
 from math import prod
 from typing import NamedTuple
 
 from spectrace.proving.tla.translation import code, forms
 from spectrace.proving.tla.translation import types as t
 from spectrace.proving.tla.translation.access import NoValue
-from spectrace.proving.tla.translation.bounds import Linear
+from spectrace.proving.tla.translation.bounds import ZERO, Linear
 from spectrace.proving.tla.translation.forms import UNDEFINED, body_at, is_in, negation, operator
 from spectrace.proving.tla.translation.types import INT, Type
 from spectrace.proving.tla.translation.values import ValueWriter
 from spectrace.tla.semantics.terms import TRUE, Kind, Term, make, number, substitute
 
 MAX_PATTERN_VALUES = 1_000  # at the configured size; a larger record is not split into its fields
+MAX_SUMMANDS = 12  # of a sum that is written out
 SET_OPERATORS = {Kind.CUP: "|", Kind.CAP: "&", Kind.DIFFERENCE: "-"}
 
 
@@ -60,6 +62,19 @@ class SetWriter(ValueWriter):
         family = Family(sort, self.formula(test))
         rest = f"(q) of {self.declared.constant(sort)} where {family.condition}"
         return self.declared.name(family, "Quorum", lambda name: f"quorum {name}{rest}")
+
+    def name_sequences(self, term: Term) -> str | None:
+        """The name of a finite type that includes a set of sequences of limited length."""
+        if term.kind in (Kind.FILTER, Kind.CAP, Kind.DIFFERENCE):
+            return self.name_sequences(term.operands[0])
+        if operator(term) != "BoundedSeq":
+            return None
+        item = self.types.element_of(term.operands[0])
+        limit = self.types.bounds.read(term.operands[1])
+        if not (item and t.is_finite(item) and limit and self.types.bounds.is_ordered(ZERO, limit)):
+            return None
+        text = f"seq[{self.declared.type(item)}, {self.declared.bound(limit)}]"
+        return self.declared.name(text, "Type", lambda name: f"type {name} = {text}")
 
     def generate(self, collection: Term, stem: str = "x") -> list[Generator]:
         """Together they give exactly the elements of a set. Those of an error are UNDEFINED."""
@@ -104,6 +119,9 @@ class SetWriter(ValueWriter):
                 return [Generator((), operands[0])]
         if not item:
             raise NoValue
+        if sequences := self.name_sequences(term):
+            every = self._loop(stem, item, sequences, is_type=True)
+            return [every.where(is_in(every.element, term))]
         is_stored = term in self.leaves and not any(map(self._is_small_product, item))
         if t.is_finite(item) and not is_stored:
             return [x.where(is_in(x.element, term)) for x in self._list_patterns(item, stem)]
@@ -274,18 +292,37 @@ class SetWriter(ValueWriter):
         return test, text
 
     def sum_value(self, function: Term) -> str:
-        keys = forms.domain(function)
+        keys = self.resolve(forms.domain(function))
+        item_at = partial(body_at if function.kind is Kind.FUNCTION else forms.apply, function)
+        if listed := self._list_elements(keys):  # some of them may be equal
+            repeats = [is_in(x, make(Kind.SET, *listed[:n])) for n, x in enumerate(listed)]
+            items = map(forms.conditional, repeats, repeat(number(0)), map(item_at, listed))
+            return code.infix("+", *(self.value(item, INT) for item in items))
         type = self.types.element_of(keys) or t.BOOL
         name = self.new_name("k")
         key = self.leaf(name, type)
-        is_written = function.kind is Kind.FUNCTION
-        summand = body_at(function, key) if is_written else forms.apply(function, key)
-        if not t.is_finite(type) or type == t.BOOL:
+        summand = item_at(key)
+        if type == INT and operator(keys) == "..":
+            # It counts from 0, as the solver must find the very positions of a sequence.
+            domain = f"({code.infix('..', *map(self.position, keys.operands))})"
+            summand = item_at(forms.call("+", key, number(1)))
+        elif not t.is_finite(type) or type == t.BOOL:
             domain = self.value(keys, t.set_of(type))
         else:
             domain = self.declared.type(type)
             summand = forms.conditional(is_in(key, keys), summand, number(0))
         return f"sum({self.value(summand, INT)} for {name} in {domain})"
+
+    def _list_elements(self, term: Term) -> list[Term]:
+        """The elements of a set if the text lists them, and otherwise none."""
+        if term.kind is Kind.MAP:
+            return [body_at(term, x) for x in self._list_elements(term.operands[0])]
+        if operator(term) == "..":
+            low, high = map(self.resolve, term.operands)
+            if low.kind is high.kind is Kind.NUMBER and high.data - low.data < MAX_SUMMANDS:
+                return list(map(number, range(low.data, high.data + 1)))
+        is_listed = term.kind is Kind.SET and len(term.operands) <= MAX_SUMMANDS
+        return list(term.operands) if is_listed else []
 
 
 class Family(NamedTuple):

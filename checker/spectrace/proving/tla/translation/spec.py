@@ -22,11 +22,19 @@ from spectrace.proving.tla.translation.rewriting import Rewriter
 from spectrace.proving.tla.translation.statements import (
     INDENT,
     InitialValues,
+    find_fixed_domain,
     read_init,
     write_path,
     write_variable,
 )
-from spectrace.proving.tla.translation.types import BOOL, describe, list_cases
+from spectrace.proving.tla.translation.types import (
+    ABSENT,
+    BOOL,
+    Function,
+    describe,
+    list_cases,
+    only_case,
+)
 from spectrace.spec.language.load import load_model
 from spectrace.spec.typed import model as typed
 from spectrace.tla.replay import silence
@@ -218,6 +226,12 @@ class Translation:
                     self._add(write_variable(self.writer, initial), initial.location)
                 except NoValue:
                     raise Untranslatable(f"`{initial.variable}` has no initial value") from None
+            # The type of `pc` may have further keys, and no user would think of excluding them.
+            case = only_case(self.types.type_of(initial.variable))
+            is_partial = isinstance(case, Function) and ABSENT in case.item
+            if is_partial and (keys := find_fixed_domain(initial, paths)):
+                text = self._write_optional(forms.equals(forms.domain(initial.variable), keys))
+                self._add(f"lemma {self._name('DOMAIN')}: {text or code.TRUE}", initial.location)
         for path in paths:
             with locating(path.location):
                 for parameters, body in write_path(self.writer, path, len(self.variables)):

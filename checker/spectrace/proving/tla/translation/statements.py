@@ -61,6 +61,27 @@ def read_init(conditions: Iterable[Term], variables: Sequence[Term]) -> list[Ini
     return list(known.values())
 
 
+def find_fixed_domain(initial: InitialValues, paths: Iterable[Path]) -> Term | None:
+    """The constant domain of a function whose values are all that the actions change."""
+    first = initial.candidates
+    first = first.operands[0] if first.kind is Kind.SET and len(first.operands) == 1 else first
+    kind = Kind.FUNCTION_SET if first is initial.candidates else Kind.FUNCTION
+    if first.kind is not kind or any(x.data.index >= 0 for x in first.operands[0].free):
+        return None
+
+    def keeps_domain(value: Term) -> bool:
+        if value.kind is Kind.FUNCTION:
+            return forms.is_same(value.operands[0], first.operands[0])
+        if value.kind is Kind.IF:
+            return all(map(keeps_domain, value.operands[1:]))
+        is_update = value.kind is Kind.EXCEPT
+        return keeps_domain(value.operands[0]) if is_update else value is initial.variable
+
+    target = make(Kind.NEXT, data=initial.variable.data)
+    values = [path.values[target] for path in paths if target in path.values]
+    return first.operands[0] if all(map(keeps_domain, values)) else None
+
+
 def write_variable(writer: Writer, initial: InitialValues) -> str:
     variable = initial.variable
     candidates = initial.candidates
@@ -74,9 +95,11 @@ def write_variable(writer: Writer, initial: InitialValues) -> str:
         return f"{head} = {writer.value(candidates.operands[0], type)}"
     # The solver cannot build a set of sets or maps, but it can test one of them.
     whole = next((x for x in (item, type) if _can_filter(writer, item, x, type)), None)
-    if whole and candidates.kind is not Kind.SET:
-        values = writer.declared.type(whole)
-        name = writer.leaf(writer.declared.name(variable, variable), whole)
+    values = writer.declared.type(whole) if whole and candidates.kind is not Kind.SET else None
+    if not whole and writer.is_stored_as(item, type):
+        values = writer.name_sequences(candidates)
+    if values:
+        name = writer.leaf(writer.declared.name(variable, variable), whole or item)
         test = code.all_of([writer.member(name, candidates), test])
     else:
         values = writer.value(candidates, t.set_of(type))

@@ -188,6 +188,8 @@ class Lattice:
 
     def range(self, low: Linear | None, high: Linear | None) -> Type:
         """A type that has the numbers from `low` to `high`."""
+        if low and high and high != GREATEST and not self.bounds.lower(low, high):
+            high = self.bounds.upper(low, high)  # `1..N - F` is a part of `1..N`
         if low is None or high is None or (low := self.bounds.lower(low, high)) is None:
             return INT
         if high == GREATEST and low == Linear(-1):
