@@ -5,7 +5,6 @@ Modules that create Z3 terms are imported inside functions, where the lock on Z3
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
@@ -45,6 +44,7 @@ from spectrace.sizing.widening import capacities_of, explore_with_widening
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.types import Int
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.proving.audit import Claim, ProofAudit
@@ -150,7 +150,7 @@ def prove(
             result = prove_module(replace(request, progress=progress), prover, budget)
         else:
             result = prover(options, progress)
-    result.total = time.perf_counter() - options.started
+    result.total = perf_counter() - options.started
     return result
 
 
@@ -260,7 +260,7 @@ def _check_bounded(
             instance = with_trial_capacities(instance)[0]
     seconds = options.timeout
     if options.end is not None:
-        remaining = max(options.end - time.perf_counter(), 0.001)
+        remaining = max(options.end - perf_counter(), 0.001)
         seconds = remaining if seconds is None else min(seconds, remaining)
 
     def run(widened: Instance, limits: Limits, _: object) -> Result:
