@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 
 from spectrace.base.errors import BindError, SpecErrors, UnsupportedError, UsageError
 from spectrace.base.exits import Exit
+from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.checking.auditing.budget import Budget
 from spectrace.engines.results import Progress, Result, Verdict
 from spectrace.engines.smt.plan import FAULT, START
@@ -24,7 +25,7 @@ from spectrace.proving.tla import lemma_module
 from spectrace.proving.tla.assumptions import list_guesses, read_intersection, with_intersections
 from spectrace.proving.tla.audit import RealFailure, audit_translation
 from spectrace.proving.tla.constants import Constants, list_atoms, list_left_out
-from spectrace.proving.tla.instances import Bridge, confirm, search_sizes
+from spectrace.proving.tla.instances import SEARCH_UNITS, Bridge, confirm, search_sizes
 from spectrace.proving.tla.printing import Unprintable, print_lemma
 from spectrace.proving.tla.result import TlaProof, make_report
 from spectrace.proving.tla.theorem import quote, state_theorem
@@ -204,7 +205,7 @@ class Attempt:
                 result.doubt = "the proof needs an assumption that the module does not make"
             elif unencoded := ", ".join(translated.proof.unencoded):
                 result.doubt = f"{result.restore_names(unencoded)} is not proved to be defined"
-        with suppress(EvaluationError):
+        with suppress(EvaluationError, WorkLimitExceeded), Meter(SEARCH_UNITS).running():
             opened = self.request.opened
             inspector = Inspector(opened.model, opened.evaluator)
             where = " within the constraint" * bool(self.theorem.constraints)

@@ -37,6 +37,7 @@ from spectrace.tla.semantics.values import State, Value
 
 TypedState = dict[str, Any]
 INITIAL_STATES = 8  # from each side
+INITIAL_UNITS = 20_000  # of work, after which no further ones are taken
 FIRST_STATE_FACTOR = 40  # the budget is stretched by this much until one state is compared
 UNITS_PER_VALUE = 50  # for decoding one
 SPARE_SIZES = 6
@@ -183,6 +184,8 @@ class _Comparison:
                 raise self._disagree("it lacks an initial state", state)
             other = self._find_initial(frozen) or same
             starts |= {state: same, self.decoder.state(other): other}
+            if self.meter.spent > INITIAL_UNITS:
+                break
         for state in starts:
             assert self.tla.model.init
             if not evaluator.holds(self.tla.model.init, state):
