@@ -27,7 +27,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from measuring import Measurement, measure
-from tools import spectrace_command
+from tools import make_java_command, spectrace_command
 
 # The verdicts, in the words of the manifests, by exit code.
 SHARED_VERDICTS = {
@@ -244,13 +244,9 @@ def run_tlc(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
 def _make_tlc_command(options: argparse.Namespace, home: Path) -> list[str]:
     if not options.tlc.endswith(".jar"):
         return shlex.split(options.tlc)
-    # Without this file, TLC contacts a server for usage statistics.
-    (home / ".tlaplus").mkdir()
-    (home / ".tlaplus" / "esc.txt").write_text("NO_STATISTICS\n")
-    paths = [*options.tlc.split(os.pathsep), *options.library]
-    class_path = os.pathsep.join(str(Path(path).resolve()) for path in paths)
-    settings = [*options.jvm, f"-Duser.home={home}", "-Dtlc2.tool.impl.Tool.cdot=true"]
-    return ["java", *settings, "-cp", class_path, "tlc2.TLC", "-lncheck", "final"]
+    class_path = os.pathsep.join([options.tlc, *map(str, options.library)])
+    java = make_java_command(class_path, home, *options.jvm, "-Dtlc2.tool.impl.Tool.cdot=true")
+    return [*java, "-lncheck", "final"]
 
 
 def _start_answer(run: Measurement, verdicts: dict[int, str]) -> Answer:

@@ -27,6 +27,7 @@ from typing import Any
 
 HERE = Path(__file__).resolve().parent
 GCC = ["gcc", "-O3", "-march=native", "-w"]
+SERIAL_GC = "-XX:+UseSerialGC"  # the garbage collector that needs the least CPU time
 RAFT_INSTANCE = ["-i", "four_terms"]  # the shipped instance that the Raft benchmarks scale up
 
 
@@ -233,11 +234,19 @@ def find_tlc_jar(folder: Path) -> Path:
     return jar
 
 
-def tlc_command(download_folder: Path) -> list[str]:
+def make_java_command(class_path: str, home: Path, *settings: str) -> list[str]:
+    """Returns the command that starts TLC, with a scratch folder as its home."""
+    # Without this file, TLC contacts a server for usage statistics.
+    (home / ".tlaplus").mkdir(parents=True, exist_ok=True)
+    (home / ".tlaplus" / "esc.txt").write_text("NO_STATISTICS\n")
+    paths = os.pathsep.join(os.path.abspath(path) for path in class_path.split(os.pathsep))
+    return ["java", *settings, f"-Duser.home={home.resolve()}", "-cp", paths, "tlc2.TLC"]
+
+
+def tlc_command(scratch: Path) -> list[str]:
     """Returns the command that runs TLC with one worker and no deadlock check."""
-    # The serial garbage collector needs the least CPU time on these models.
-    java = ["java", "-XX:+UseSerialGC", "-cp", str(find_tlc_jar(download_folder))]
-    return [*java, "tlc2.TLC", "-workers", "1", "-deadlock"]
+    java = make_java_command(str(find_tlc_jar(scratch)), scratch, SERIAL_GC)
+    return [*java, "-workers", "1", "-deadlock"]
 
 
 def export_tla(spec: str, flags: list[str], folder: Path) -> None:

@@ -23,7 +23,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from measuring import measure
-from tools import export_tla, find_tlc_jar, spectrace_command, tlc_command
+from tools import (
+    SERIAL_GC,
+    export_tla,
+    find_tlc_jar,
+    make_java_command,
+    spectrace_command,
+    tlc_command,
+)
 
 import spectrace
 
@@ -134,7 +141,7 @@ def compare_public(checkouts: Path, names: list[str], scale: float) -> None:
             folder = Path(path)
             copy_model(checkouts / model.module, folder)
             jars = str(find_tlc_jar(folder).with_name("*"))
-            tlc = ["java", "-XX:+UseSerialGC", "-cp", jars, "tlc2.TLC"]
+            tlc = make_java_command(jars, folder, SERIAL_GC)
             rate = measure_rate([*spectrace_command(), "tlc"], model, 10 * walks, folder)
             tlc_rate = measure_rate(tlc, model, walks, folder)
         print(f"{name:<20}{rate:>20,.0f}{tlc_rate:>16,.0f}{rate / tlc_rate:>8.1f}", flush=True)

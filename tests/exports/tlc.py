@@ -70,10 +70,14 @@ class Jvm:
 
     def start(self) -> subprocess.Popen[str]:
         self.temporary = TemporaryDirectory(prefix="tlc")  # TLC unpacks its standard modules there
+        settings = Path(self.temporary.name, ".tlaplus")
+        settings.mkdir()
+        (settings / "esc.txt").write_text("NO_STATISTICS\n")  # or TLC may contact a server
         command = [
             *JAVA,
             *self.flags,
             f"-Djava.io.tmpdir={self.temporary.name}",
+            f"-Duser.home={self.temporary.name}",
             str(Path(__file__).parent / "Runs.java"),
             jar(),
         ]
