@@ -230,7 +230,7 @@ def test_a_small_model_is_not_compiled(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_the_reference_search_takes_over_what_cannot_be_compiled() -> None:
-    module = write_counter('P == TLCGet("distinct") < 3', "INVARIANT P")
+    module = write_counter('P == TLCGet("action").name = "Init"', "INVARIANT P")
     result = spectrace.check(module, engine="compiled")
     assert (result.property, result.engine) == ("P", "python")
     assert "without machine code" in str(result)

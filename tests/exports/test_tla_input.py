@@ -165,9 +165,9 @@ def test_a_depth_first_search_has_tlcs_order(
     monkeypatch.setitem(tlc.JVMS, True, jvm)
     for graph in map(random_graph.RandomGraph.draw, range(15)):
         output = run_tlc(tmp_path, graph.format_module(), random_graph.CONFIG)
-        result = spectrace.check(tmp_path / "Graph.tla", depth_first=True)
+        result = spectrace.check(tmp_path / "Graph.tla", depth_first=True, engine="compiled")
         assert result.printed == re.findall(r"^<<.*>>$", output, re.MULTILINE), output
         assert (result.distinct_states, result.generated_states) == counts_of(output)
         output = run_tlc(tmp_path, graph.format_module(), f"{random_graph.CONFIG} PROPERTY Narrow")
-        result = spectrace.check(tmp_path / "Graph.tla", depth_first=True)
+        result = spectrace.check(tmp_path / "Graph.tla", depth_first=True, engine="compiled")
         assert (result.verdict == "violated") == ("violated" in output), output

@@ -14,7 +14,7 @@ import spectrace
 from spectrace.base.errors import AssumptionFails, UndefinedAssumption
 from spectrace.base.limits import Limits
 from spectrace.checking.tla import assumptions
-from spectrace.checking.tla.violations import NotCompilable, list_violations
+from spectrace.checking.tla.violations import list_violations
 from spectrace.engines.native.tla import slowness
 from spectrace.engines.python.tla import TlaSearchOptions, search
 from spectrace.tools.tlc import messages, session
@@ -29,7 +29,7 @@ def write(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
         """The body begins in line 5."""
         path = Path("Test.tla")
         text = f"VARIABLE x\nInit == x = {start}\n{body}"
-        path.write_text(module_text(text, f"{STANDARD}, Json, SequencesExt"), encoding="utf-8")
+        path.write_text(module_text(text, f"{STANDARD}, TLCExt, SequencesExt"), encoding="utf-8")
         path.with_suffix(".cfg").write_text(f"INIT Init NEXT Next CHECK_DEADLOCK FALSE {config}")
         return path
 
@@ -45,11 +45,11 @@ def always_advises(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 SLOW_STEPS = {
-    "x' = x + Len(ToJson(<<x>>))": "`ToJson` at Test.tla:7",
-    'x\' = x + IndexFirstSubSeq("", ToString(x))': "`IndexFirstSubSeq` at Test.tla:7",
+    "x' = x + 1 + (TLCFP(x) % 2)": "`TLCFP` at Test.tla:7",
+    'x\' = x + Len(ReplaceAllSubSeqs("", "", ToString(x)))': "`ReplaceAllSubSeqs` at Test.tla:7",
     "x' = x + 1 /\\ PrintT(x)": "`PrintT` at Test.tla:7",
     "\\A n \\in {1} : x' = x + n": "`\\A n \\in {1} : x' = x + n` at Test.tla:7",
-    'x\' = x + TLCGet("distinct")': 'Test.tla:7: the register "distinct"',
+    'x\' = x + Len(TLCGet("action").name)': 'Test.tla:7: the register "action"',
 }
 
 
@@ -62,7 +62,7 @@ def test_what_runs_in_python_is_named(step: str, write) -> None:
 
 
 @pytest.mark.usefixtures("always_advises")
-@pytest.mark.parametrize("call", ["ToJson(<<x>>)", "JavaTime"])
+@pytest.mark.parametrize("call", ["TLCFP(x)", "JavaTime"])
 def test_what_is_simulated_in_python_is_named(call: str, write) -> None:
     path = write(f"Next == x' = x + Len(ToString({call}))")
     named = f"`{call.partition('(')[0]}` at Test.tla:5"
@@ -72,9 +72,9 @@ def test_what_is_simulated_in_python_is_named(call: str, write) -> None:
 
 def test_slow_passes_after_the_search_are_named(write, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(messages, "SLOW_SECONDS", -1)
-    path = write("Next == x < 3 /\\ x' = Print(x, x + 1)\nInv == x # 1", "INVARIANT Inv")
+    path = write("Next == x < 3 /\\ x' = RandomElement({x + 1})\nInv == x # 1", "INVARIANT Inv")
     output = str(spectrace.tlc(["-continue", "-dump", "dot", "graph", path]))
-    assert "for -continue with `Print` at Test.tla:5" in output
+    assert "for -continue with `RandomElement` at Test.tla:5" in output
     assert "for -dump dot" in output
 
 
@@ -136,7 +136,7 @@ def test_statistics_end_a_compiled_search(stop: str, write) -> None:
     path = write(f"Next == x' = x + 1\nStop == {stop}", "CONSTRAINT Stop")
     result = spectrace.check(path, engine="compiled", max_states=9999)
     assert (result.engine, result.verdict, result.stopped_by) == ("native", "unknown", "exit")
-    assert 3000 <= result.distinct_states < 3100
+    assert result.distinct_states == spectrace.check(path, engine="python").distinct_states
 
 
 @pytest.mark.parametrize(
@@ -193,16 +193,25 @@ def test_all_violations_of_random_specs(seeds: int) -> None:
         config += "INVARIANT Inv PROPERTY Steps" + " CHECK_DEADLOCK FALSE" * (seed % 3 > 0)
         evaluator = evaluator_for(module, config)
         expected.clear()
-        outcome = search(evaluator, TlaSearchOptions(on_violation=add)).outcome
-        try:
-            failures, _ = list_violations(evaluator, Limits())
-        except NotCompilable:
-            assert outcome == "error", module + config
-            continue
+        search(evaluator, TlaSearchOptions(on_violation=add, depth_first=seed % 4 == 0))
+        failures, _ = list_violations(evaluator, Limits(), seed % 4 == 0)
         actual = [(f.kind, f.formula, f.behaviour.initial, f.behaviour.steps) for f in failures]
         assert actual == expected, module + config
         compared += len(expected) > 1
     assert compared >= seeds // 8
+
+
+def test_output_and_levels_with_continue(write, monkeypatch: pytest.MonkeyPatch) -> None:
+    def run() -> list[str]:
+        return [line for line in spectrace.tlc(["-continue", path]).lines() if " at " not in line]
+
+    body = """Next == x < 6 /\\ x' \\in {x + 1, x + 2} /\\ PrintT(<<x, x'>>)
+Inv == PrintT(x) /\\ TLCGet("level") # 3"""
+    path = write(body, "INVARIANT Inv")
+    expected = run()
+    monkeypatch.setattr(tlc_search.Search, "_ends_soon", lambda *_: False)
+    start = expected.index("Computing initial states...")
+    assert run()[start:] == expected[start:] and "<<5, 7>>" in expected
 
 
 def test_an_action_that_goes_on_after_its_translation_is_stale(tmp_path: Path) -> None:

@@ -295,7 +295,7 @@ def test_special_cases(name: str) -> None:
     assert compare(module_text(f"VARIABLE x\nInit == x = 0\n{text}"), config)
 
 
-@pytest.mark.parametrize("value", ['TLCGet("distinct")', "<<Nat>>"])
+@pytest.mark.parametrize("value", ['TLCGet("action")', "<<Nat>>"])
 def test_what_only_the_reference_search_can_do(value: str) -> None:
     module = module_text(f"VARIABLE x\nInit == x = 0\nNext == x' = {value}")
     with pytest.raises(NotCompilable), explore(module, "INIT Init NEXT Next"):

@@ -23,11 +23,13 @@ def test_searches_agree(chunk: int) -> None:
         for evaluator in evaluators:
             evaluator.holds(evaluator.model.assumptions[0].term)
         reference.context.random = SplitMix([0])
-        expected = search(reference, TlaSearchOptions())
+        expected = search(reference, TlaSearchOptions(depth_first=seed % 3 == 2))
         exploration = TlaExploration(compiled.model, compiled, deadlock=False)
+        exploration.depth_first = seed % 3 == 2
         outcome = exploration.run()
         assert (expected.outcome, outcome.kind) == ("complete", None), texts[0]
-        assert list(exploration.states()) == expected.states, texts[0]
+        collect = set if exploration.depth_first else list  # the reference renumbers these
+        assert collect(exploration.states()) == collect(expected.states), texts[0]
         assert outcome.generated == expected.generated, texts[0]
         assert compiled.context.registers == reference.context.registers, texts[0]
         exploration.close()

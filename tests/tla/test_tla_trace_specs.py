@@ -165,7 +165,7 @@ def test_a_counterexample_is_not_called_shortest(tmp_path: Path) -> None:
     assert "not known to be shortest" in str(result)
 
 
-def test_depth_first_needs_tla_and_the_reference_evaluator(tmp_path: Path) -> None:
+def test_depth_first_needs_tla_and_is_not_saved(tmp_path: Path) -> None:
     path = write(tmp_path, module_text(COUNTER), "INIT Init NEXT Next")
     with pytest.raises(UsageError, match="only for TLA"):
         spectrace.check("two_phase_commit", depth_first=True)

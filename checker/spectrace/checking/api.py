@@ -104,7 +104,7 @@ def check(
     - library: For TLA+, folders with further modules.
     - allow_writes: Let a TLA+ module write files.
     - on_print: Called with each line that a TLA+ module prints.
-    - depth_first: For TLA+, expand the newest state first, with the reference evaluator. A trace
+    - depth_first: For TLA+, expand the newest state first, with one thread. A trace
       spec then reaches the end of its log sooner; a counterexample need not be a shortest one.
     - pluscal: Check the "algorithm" of a module, or the "translation" in its file (the default).
 
@@ -118,8 +118,8 @@ def check(
     arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
     arguments.check_numbers(1, threads=threads)
     if depth_first:
-        _validate_depth_first(spec, engine == "compiled" or bool(save or resume))
-        engine = "python"
+        _validate_depth_first(spec, bool(save or resume))
+        threads, swarm = 1, False
     if profile and engine == "python":
         raise UsageError("--profile cannot be combined with --engine python")
     options = SearchOptions(
@@ -183,11 +183,11 @@ def check(
     return result
 
 
-def _validate_depth_first(spec: object, needs_machine_code: bool) -> None:
+def _validate_depth_first(spec: object, is_saved: bool) -> None:
     if not is_tla(spec):
         raise UsageError("--depth-first is only for TLA+ modules, which end in .tla")
-    if needs_machine_code:
-        raise UsageError("--depth-first does not work with --engine compiled, --save or --resume")
+    if is_saved:
+        raise UsageError("--depth-first does not work with --save or --resume")
 
 
 def _report_limit(limit: Exception, _: Result) -> CommandResult:

@@ -75,7 +75,7 @@ class SearchOptions:
     progress: Callable[[Progress], None] | None = None
 
     depth_first: bool = False
-    """Only for TLA+, and with the engine "python"."""
+    """Only for TLA+."""
 
     early_liveness: bool = False
     """Look for lassos during a long search, and after one that was stopped."""

@@ -259,9 +259,9 @@ class Inspector:
             raise ReplayError("its first state is not initial")
         steps: list[Step] = []
         for level, (before, after) in enumerate(pairwise(states), 1):
-            matches = [step for step in self.list_steps(before, level) if step.state == after]
-            if matches:
-                steps.append(matches[0])
+            matches = (step for step in self.iterate_steps(before, level) if step.state == after)
+            if match := next(matches, None):
+                steps.append(match)
             elif before != after:
                 raise ReplayError(f"no action takes its step {level}")
         return Behaviour(states[0], tuple(steps))

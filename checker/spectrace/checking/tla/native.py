@@ -51,13 +51,14 @@ class NativeModelSearch:
         """Raises UsageError, AuditError, and NotCompilable if it needs the reference search."""
         options = self.options
         exploration.on_actions = options.on_actions
+        exploration.depth_first = options.depth_first
         conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
         try:
             limits = options.limits
             if self.end is not None:
                 limits = replace(limits, time_limit=seconds_left(self.end))
             outcome = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
-            conclusion = self._record(outcome, exploration.disk_obstacle)
+            conclusion = self._record(outcome, exploration)
             conclusion.result.advice = describe_slowness(
                 exploration.machine, outcome.search.cpu_seconds
             )
@@ -84,7 +85,7 @@ class NativeModelSearch:
             exploration.close()
         return conclusion
 
-    def _record(self, outcome: TlaOutcome, obstacle: str | None) -> TlaConclusion:
+    def _record(self, outcome: TlaOutcome, exploration: TlaExploration) -> TlaConclusion:
         search = outcome.search
         fired: Counter[str] = Counter()
         for action, times in zip(self.model.actions, outcome.fired, strict=True):
@@ -103,11 +104,12 @@ class NativeModelSearch:
             cpu_seconds=search.cpu_seconds,
             peak_memory_bytes=search.peak_memory_bytes,
             bytes_per_state=round(search.bytes_per_state),
-            levels=list(outcome.levels),
+            levels=[] if self.options.depth_first else list(outcome.levels),
+            depth_first=self.options.depth_first,
         )
         if result.stopped_by not in (None, "event") and outcome.resumable:
             result.message = f"--resume {outcome.resumable} continues the search"
-        elif result.stopped_by == "memory" and obstacle:
+        elif result.stopped_by == "memory" and (obstacle := exploration.disk_obstacle):
             result.message = f"{obstacle} needs all states in memory"
         result.threads = search.threads
         if outcome.threads < self.options.threads and not self.options.all_cores:
@@ -119,7 +121,8 @@ class NativeModelSearch:
         statistics.initial = outcome.initial_generated
         statistics.diameter = search.depth + 1 if search.distinct else 0
         statistics.distinct_initial = sum(outcome.levels[:1])
-        statistics.queue = sum(outcome.levels[-1:]) if result.stopped_by else 0  # at least
+        if not exploration.is_sequential:
+            statistics.queue = sum(outcome.levels[-1:]) if result.stopped_by else 0  # at least
         threads = search.threads if self.options.all_cores else outcome.threads
         return TlaConclusion(result, threads=threads)
 
@@ -127,12 +130,12 @@ class NativeModelSearch:
         self, exploration: TlaExploration, outcome: TlaOutcome, conclusion: TlaConclusion
     ) -> None:
         """Replays a counterexample; or else checks the temporal properties, and audits `holds`."""
-        has_exited = self.evaluator.context.exit_requested
+        has_exited = self.evaluator.context.exit_requested and not exploration.is_sequential
         if outcome.kind and has_exited and self.inspector.is_repeatable():
             raise NotCompilable(AFTER_EXIT)
         if outcome.kind:
             with conclusion.catch_limits():  # no limit hides what has been found
-                conclusion.failure = self._replay(outcome)
+                conclusion.failure = self._replay(outcome, exploration.is_sequential)
         if conclusion.holds and may_follow_log(self.model):
             with recording_bugs(conclusion.result.internal_errors, "hint"):
                 conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)
@@ -158,15 +161,19 @@ class NativeModelSearch:
         """A trace spec that stops itself may still reject its log by a temporal property."""
         if not self.model.symmetry:
             check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
-        if conclusion.failure and self.inspector.is_repeatable():
+        if conclusion.failure and self.inspector.is_repeatable() and not exploration.is_sequential:
             raise NotCompilable(AFTER_EXIT)
         if conclusion.failure:
             conclusion.result.stopped_by = "event"
 
-    def _replay(self, outcome: TlaOutcome) -> Failure:
+    def _replay(self, outcome: TlaOutcome, is_sequential: bool) -> Failure:
         try:
             with rehearse(self.evaluator):
-                return self.inspector.find_failure(outcome.states)
+                failure = self.inspector.find_failure(outcome.states)
+            is_other = failure.kind != outcome.kind
+            if is_other and is_sequential and not self.inspector.is_repeatable():
+                raise ReplayError("it may fail only with the statistics of the end")
+            return failure
         except ReplayError as error:
             if not self.inspector.is_repeatable():
                 raise NotCompilable("its counterexample depends on registers or chance") from None

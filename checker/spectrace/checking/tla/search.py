@@ -98,7 +98,8 @@ class ModelSearch:
         if self.model.init is None:
             return TlaConclusion(Result(Verdict.HOLDS, generated_states=0, engine="python"))
         options = self.options
-        if options.ray and (options.engine == "python" or not isinstance(options.disk, bool)):
+        is_local = options.engine == "python" or options.depth_first
+        if options.ray and (is_local or not isinstance(options.disk, bool)):
             raise UsageError(
                 "--ray cannot be combined with --depth-first, --disk or --engine python"
             )

@@ -1,15 +1,17 @@
 """Repeats a search in the order of TLC with one worker, and lists its transitions.
 
 A search stores no transitions, and its order depends on its threads. So dumps repeat it, which
-gives each state the same number in every run. No property is evaluated: the repetition ends where
-the search has found its failure.
+gives each state the same number in every run. The repetition ends where the search has found its
+failure.
 """
 
 from __future__ import annotations
 
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Hashable, Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
+from itertools import islice, repeat
 from typing import Any
 
 from spectrace.engines.profiles import ActionCounts
@@ -24,13 +26,14 @@ from spectrace.tla.semantics.terms import Kind
 from spectrace.tla.semantics.values import State, Value
 
 Node = Any
-"""A state, in the form of the class that has listed it."""
+"""A state, as a token for the value of each variable. Equal values have equal tokens."""
 Label = tuple[Value, ...]
 """The position of an action, and its arguments."""
 Successor = tuple[Hashable, Node, Hashable]
 """The key of a state, the state, and a token for the label."""
 Transition = tuple[int, Node | None, Hashable]
 """The number of the target, the target if it is new, and a token for the label."""
+Expansion = tuple[int, int, Node, list[Transition]]
 
 
 class Repetition:
@@ -65,7 +68,7 @@ class Repetition:
                 self._last_source = before[-1] if before else None
                 self._last_target = last
 
-    def run(self) -> Iterator[tuple[int, int, Node, list[Transition]]]:
+    def run(self) -> Iterator[Expansion]:
         """Yields the number, the level, the state and the transitions of each source.
 
         The first source has the number 0, and leads to the initial states.
@@ -103,8 +106,8 @@ class Repetition:
         for source, _, _, transitions in self.run():
             for _, new, label in transitions if source else ():
                 if new is not None:
-                    distinct[self.read_label(label)[0]] += 1
-        return ActionCounts(self._initial, self._count_generated(), tuple(distinct))
+                    distinct[self.read_value(label)[0]] += 1
+        return ActionCounts(self._initial, tuple(self._generated), tuple(distinct))
 
     # ── by the reference evaluator ──
 
@@ -114,7 +117,7 @@ class Repetition:
             for state in self.evaluator.initial_states():
                 self._initial += 1
                 if self._inspector.allows_state(state, 1):
-                    successors.append((*self._encode(state, 1), None))
+                    successors.append((self.find_key(state, 1), state, None))
                 if self._last_source is None and state == self._last_target:
                     self._has_ended = True
                     break
@@ -122,8 +125,7 @@ class Repetition:
             self._has_ended = True
         return successors
 
-    def _expand(self, node: Node, level: int) -> Sequence[Successor]:
-        state = self.read_state(node)
+    def _expand(self, state: State, level: int) -> Sequence[Successor]:
         is_last = state == self._last_source
         successors: list[Successor] = []
         self.cut = []
@@ -134,7 +136,7 @@ class Repetition:
                 label = (self._positions[step.term], *step.arguments)
                 self._generated[label[0]] += 1
                 if self._inspector.allows_step(state, step.state, level):
-                    successors.append((*self._encode(step.state, level + 1), label))
+                    successors.append((self.find_key(step.state, level + 1), step.state, label))
                 else:
                     self.cut.append((step, label))
                 if is_last and step.state == self._last_target:
@@ -156,17 +158,9 @@ class Repetition:
 
     # ── the form of states and labels ──
 
-    def _encode(self, state: State, level: int) -> tuple[Hashable, Node]:
-        return self.find_key(state, level), state
-
     def find_key(self, state: State, level: int) -> Hashable:
         self.evaluator.level = level
         return self._canonicalizer.key(state)
-
-    def read_tokens(self, node: Node) -> Sequence[Hashable]:
-        """A token for the value of each variable. Equal values have equal tokens."""
-        tokens: State = node
-        return tokens
 
     def read_value(self, token: Hashable) -> Value:
         return token
@@ -175,75 +169,61 @@ class Repetition:
         return [show(self.read_value(token), self.evaluator.order) for token in tokens]
 
     def read_state(self, node: Node) -> State:
-        return tuple(map(self.read_value, self.read_tokens(node)))
-
-    def read_label(self, token: Any) -> Label:
-        label: Label = token
-        return label
-
-    def _count_generated(self) -> tuple[int, ...]:
-        return tuple(self._generated)
+        return tuple(map(self.read_value, node))
 
 
 class NativeRepetition(Repetition):
-    """Leaves to the reference evaluator only the state in which the search has ended."""
+    """A state is a list of ids. If the search has found a failure, this finds it again."""
 
     def __init__(self, report: TlaReport) -> None:
-        from spectrace.engines.native.tla.labelled import LabelledMachine
+        from spectrace.engines.native.tla.labelled import LabelledSearch
 
         super().__init__(report)
-        self._machine = LabelledMachine(self.evaluator)
-        self._is_whole = report.result.stopped_by is None
-        self._last_key = None
-        if self._last_source is not None:
-            assert report.failure and report.failure.behaviour
-            level = report.failure.behaviour.level - (self._last_target is not None)
-            self._last_key = self._encode(self._last_source, level)[0]
+        model = self.model
+        if report.failure is None or report.failure.kind in ("temporal_property", "postcondition"):
+            model = replace(model, invariants=(), action_properties=(), check_deadlock=False)
+        self._labelled = LabelledSearch(model, self.evaluator, self._max_states)
+        self._labelled.search.depth_first = report.result.depth_first
+
+    def run(self) -> Iterator[Expansion]:
+        import numpy as np
+
+        labelled = self._labelled
+        labelled.search.edge_words = 1 + labelled.machine.state_words
+        levels: list[int] = []
+        for found in labelled.run_slices():
+            new = dict(enumerate(labelled.read_ids(found)[:, :-1].tolist(), found.start + 1))
+            if not levels:
+                levels = [1] * len(new)
+                yield 0, 0, None, [(number, node, None) for number, node in new.items()]
+            sources, targets, labels = labelled.take_edges()
+            numbers = (targets + 1).tolist()
+            steps = list(zip(numbers, map(new.pop, numbers, repeat(None)), labels.tolist()))
+            for parent in labelled.search.partition.parent_ids()[len(levels) :].tolist():
+                levels.append(levels[parent] + 1)
+            starts = np.flatnonzero(np.diff(sources, prepend=-1)).tolist()
+            nodes = labelled.read_ids(sources[starts])[:, :-1].tolist()
+            for node, start, end in zip(nodes, starts, [*starts[1:], None]):
+                yield numbers[start], levels[numbers[start] - 1], node, steps[start + 1 : end]
 
     def list_states(self) -> Iterator[Node]:
-        """Without a step at which to end, the native search can store them."""
-        with self.evaluator.session():
-            if self._is_whole:
-                yield from self._machine.list_reachable(self._max_states)
-            else:
-                yield from super().list_states()
+        for found in self._labelled.run_slices():
+            yield from self._labelled.read_ids(found)[:, :-1].tolist()
 
     def count_actions(self) -> ActionCounts:
-        self._machine.is_counting = True
-        return super().count_actions()
-
-    def _list_initial(self) -> Sequence[Successor]:
-        has_failed = self._last_source is None and self._last_target is not None
-        successors = None if has_failed else self._machine.list_initial()
-        if successors is None:
-            return super()._list_initial()
-        self._initial = self._machine.count_last()
-        return successors
-
-    def _expand(self, node: Node, level: int) -> Sequence[Successor]:
-        is_last = self._last_key is not None and node.startswith(self._last_key)
-        successors = None if is_last else self._machine.expand(node)
-        return super()._expand(node, level) if successors is None else successors
-
-    def _encode(self, state: State, level: int) -> tuple[bytes, Node]:
-        return self._machine.encode(state, level)
-
-    def read_tokens(self, node: Node) -> Sequence[Hashable]:
-        return self._machine.read_ids(node)
+        labelled = self._labelled
+        distinct = [0] * len(self.model.actions)
+        for found in islice(labelled.run_slices(), 1, None):
+            for label, times in Counter(labelled.read_ids(found)[:, -1].tolist()).items():
+                distinct[self.read_value(label)[0]] += times
+        initial = labelled.machine.initial_generated or 0
+        return ActionCounts(initial, tuple(labelled.search.count_steps()), tuple(distinct))
 
     def read_value(self, token: Any) -> Value:
-        return self._machine.decode(token)
+        return self._labelled.machine.heap.decode(token)
 
     def show_values(self, tokens: Sequence[Any]) -> list[str]:
-        return self._machine.show(tokens) or super().show_values(tokens)
-
-    def read_label(self, token: Any) -> Label:
-        if isinstance(token, bytes):
-            token = self._machine.decode(int.from_bytes(token, "little"))
-        return super().read_label(token)
-
-    def _count_generated(self) -> tuple[int, ...]:
-        return tuple((self._machine.generated + self._generated).tolist())
+        return self._labelled.show(tokens) or super().show_values(tokens)
 
 
 def prepare_repetition(report: TlaReport) -> Repetition:

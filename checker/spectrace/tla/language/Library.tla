@@ -5,7 +5,7 @@
    definition may fail more often than that code, but if it has a value, it must be the same one.
    `CASE test -> value` fails if the test does. A recursive operator must not use an argument
    that is an operator. *)
-EXTENDS Integers, SequencesExt, BagsExt, Graphs, Bitwise
+EXTENDS Integers, SequencesExt, BagsExt, Graphs, Bitwise, Json
 
 \* Unlike Len, this fails for a string.
 Count(s) == CASE IsFiniteSet(DOMAIN s) -> Len(s)
@@ -46,13 +46,15 @@ Colexical(k, s) ==
          IN Colexical(k, Front(s)) \o [i \in DOMAIN fewer |-> fewer[i] \cup {Last(s)}]
 FiniteSetsExt_kSubset_in_order(k, S) == CASE IsFiniteSet(S) -> Colexical(k, SetToSeq(S))
 TLC_Permutations(S) ==
-    {[k \in S |-> s[SelectInSeq(SetToSeq(S), LAMBDA e : e = k)]] : s \in SetToSeqs(S)}
+    LET at == AntiFunction(SetToSeq(S))
+    IN {[k \in S |-> SetToSeq(S)[p[at[k]]]] : p \in SetToSeqs(1..Cardinality(S))}
 
 ---- \* SequencesExt and VectorClocks
 RECURSIVE Orderings(_)
 Orderings(S) ==
     IF S = {} THEN {<<>>} ELSE UNION {{<<e>> \o s : s \in Orderings(S \ {e})} : e \in S}
-SequencesExt_SetToSeqs(S) == Orderings(S)
+SequencesExt_SetToSeqs(S) ==  \* a memo has the orderings of each size
+    {[i \in DOMAIN p |-> SetToSeq(S)[p[i]]] : p \in Orderings(1..Cardinality(S))}
 SequencesExt_SetToAllKPermutations(S) == UNION {Orderings(T) : T \in SUBSET S}
 SequencesExt_TupleOf(S, n) == [1..n -> S]
 SequencesExt_SeqOf(S, n) == UNION {[1..size -> S] : size \in 0..n}
@@ -231,6 +233,10 @@ UndirectedGraphs_SimplePath(G) == UNION {Extensions(EitherWay(G), <<a>>) : a \in
 UndirectedGraphs_AreConnectedIn(a, b, G) == a \in Nodes(G) /\ b \in Reach(EitherWay(G), {a})
 UndirectedGraphs_ConnectedComponents(G) == Components(G)
 UndirectedGraphs_IsStronglyConnected(G) == Cardinality(Components(G)) = 1
+
+---- \* Json
+Json_ToJsonArray(f) == CASE IsFiniteSet(DOMAIN f) -> ToJson(f)
+Json_ToJsonObject(f) == CASE \E key \in DOMAIN f : key \in STRING -> ToJson(f)
 
 ---- \* numbers
 Bitwise_Not(n) ==

@@ -9,17 +9,22 @@ import shutil
 import time
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterator, Sequence
-from functools import cache, lru_cache, partial
+from functools import cache
 from itertools import islice
 from math import inf
-from operator import call
 from pathlib import Path
 from typing import TypeVar
 
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import describe_error
 from spectrace.base.thread_stack import with_deep_stack
-from spectrace.checking.tla.transitions import Label, Node, Repetition, prepare_repetition
+from spectrace.checking.tla.transitions import (
+    Expansion,
+    Label,
+    Node,
+    Repetition,
+    prepare_repetition,
+)
 from spectrace.report.tla.check import TlaReport
 from spectrace.tla.replay import Inspector
 from spectrace.tla.semantics.terms import Level, Location
@@ -29,8 +34,7 @@ from spectrace.tools.tlc.layout import wrap_values
 from spectrace.tools.tlc.messages import MessageWriter
 from spectrace.tools.tlc.traces import TracePrinter, Values, format_location
 
-CACHED_VALUES = 1 << 16  # for each variable
-BATCH_STATES = 4096  # that are formatted together
+BATCH_STATES = 256  # that are formatted together
 COLOUR_SCHEME = "paired12"
 FIRST_COLOUR = 2
 INTERRUPTED_SECONDS = 3.0  # for the dump after Ctrl-C
@@ -119,7 +123,7 @@ def _escape(text: str) -> str:
 
 
 class _StateText:
-    """Formats states. The same values recur in many of them, so it keeps their lines."""
+    """Formats many states at once, since the same values recur in them."""
 
     def __init__(
         self, repetition: Repetition, printer: TracePrinter, escape: Callable[[str], str]
@@ -132,32 +136,20 @@ class _StateText:
         self._order = repetition.model.comparison_order
         bullet = "/\\ " if len(variables) > 1 else ""
         self._starts = [f"{bullet}{variables[index].name} = " for index in self._order]
-        self._formatters = [
-            lru_cache(CACHED_VALUES)(partial(self._format_line, start)) for start in self._starts
-        ]
 
     def _format_lines(self, start: str, tokens: Sequence[Hashable]) -> list[str]:
         width = self._printer.settings.width
         texts = self._repetition.show_values(tokens)
         return [self._escape(start + wrap_values(text, width)) for text in texts]
 
-    def _format_line(self, start: str, token: Hashable) -> str:
-        return self._format_lines(start, [token])[0]
-
     def format_nodes(self, nodes: Sequence[Node]) -> Iterator[str]:
-        """`format_node` for many at once, which is faster if their values are new."""
-        tokens = list(zip(*map(self._repetition.read_tokens, nodes), strict=True))
+        tokens = list(zip(*nodes, strict=True)) or [()] * len(self._order)
         columns = []
         for index, start in zip(self._order, self._starts, strict=True):
             distinct = list(dict.fromkeys(tokens[index]))
             lines = dict(zip(distinct, self._format_lines(start, distinct), strict=True))
             columns.append(map(lines.__getitem__, tokens[index]))
         return map(self._newline.join, zip(*columns, strict=True))
-
-    def format_node(self, node: Node) -> str:
-        tokens = self._repetition.read_tokens(node)
-        ordered = map(tokens.__getitem__, self._order)
-        return self._newline.join(map(call, self._formatters, ordered))
 
     def format_alias(self, node: Node, before: Node | None) -> str:
         """The ALIAS of a state if it has one, without what `before` has, too."""
@@ -191,7 +183,7 @@ class _Graph:
         self._text = _StateText(repetition, printer, _escape)
         self._colours: dict[str, int] = {}  # of the actions, by their names
         self._numbers = numbers  # of all states by their keys, if steps that are cut are shown
-        self._format_token = cache(lambda token: self._format_edge(repetition.read_label(token)))
+        self._format_token = cache(lambda token: self._format_edge(repetition.read_value(token)))
 
     def list_parts(self, limit: _TimeLimit) -> Iterator[str]:
         yield "strict digraph DiskGraph {\nnode [shape=box,style=rounded]\n"
@@ -212,7 +204,7 @@ class _Graph:
         is_strict = "strict" in self._options
         # TLC takes stuttering steps only for temporal properties.
         stutters = "stuttering" in self._options and self._repetition.model.temporal_properties
-        for source, level, node, transitions in limit.apply(self._repetition.run()):
+        for source, level, node, transitions in self._run_in_batches(limit):
             lines = []
             reached = set()
             for target, new, token in transitions:
@@ -228,7 +220,8 @@ class _Graph:
                     reached.add(target)
                 lines.append(f"{source} -> {target}{self._format_token(token)}")
                 if new is not None:
-                    lines.append(f"{self._format_node(target, new, node)}];\n")
+                    text = next(self._new_texts)
+                    lines.append(f"{self._format_node(target, new, node, text)}];\n")
             if source and "constrained" in self._options:
                 lines += self._list_cut(source, level, node)
             if source and stutters and source not in reached:
@@ -237,20 +230,31 @@ class _Graph:
                 ranks[level].append(source)
             yield "".join(lines)
 
+    def _run_in_batches(self, limit: _TimeLimit) -> Iterator[Expansion]:
+        """Formats the new states ahead. Cut steps are known only for the last source."""
+        expansions = limit.apply(self._repetition.run())
+        size = 1 if "constrained" in self._options else BATCH_STATES
+        while batch := list(islice(expansions, size)):
+            new = [node for source, _, _, steps in batch if source for _, node, _ in steps if node]
+            self._new_texts = self._text.format_nodes(new)
+            yield from batch
+
     def _list_cut(self, source: int, level: int, state: State) -> Iterator[str]:
         """Steps that a constraint cuts. Their targets are marked."""
         repetition = self._repetition
         for step, label in repetition.cut:
             key = repetition.find_key(step.state, level + 1)
             target = self._numbers.setdefault(key, len(self._numbers) + 1)
-            node = self._format_node(target, step.state, state)
+            node = self._format_node(
+                target, step.state, state, *self._text.format_nodes([step.state])
+            )
             for constraint in repetition.list_violated(state, step.state, level):
                 yield f"{source} -> {target}{self._format_edge(label, constraint.location)}"
                 yield f"{node},style = filled, fillcolor=lightyellow];\n"
 
-    def _format_node(self, number: int, node: Node, source: Node) -> str:
+    def _format_node(self, number: int, node: Node, source: Node, tooltip: str) -> str:
         """Without its closing bracket."""
-        label = tooltip = self._text.format_node(node)
+        label = tooltip
         if not self._has_plain_labels:
             label = self._text.format_alias(node, source if self._difftrace else None)
         return f'{number} [label="{label}",tooltip="{tooltip}"'

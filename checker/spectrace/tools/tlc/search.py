@@ -41,7 +41,6 @@ Model checking completed. No error has been found.
   calculated (optimistic):  val = 0.0"""
 CONTINUED = "Model checking completed. It has found the violations above."
 NOT_ALL_SHOWN = "Further states may violate the same properties. They are not shown."
-DEPTH_FIRST = "explored without machine code, which is slower: the queue is a StateDeque"
 MIN_ADVISED_SECONDS = 0.5  # of a search whose speed is worth a warning
 LISTED_STATES = 100_000  # -continue shows each violation among these
 
@@ -68,7 +67,7 @@ class Search:
             on_actions=self._coverage.update if self._coverage else None,
         )
         if settings.depth_first:
-            self.options = replace(self.options, depth_first=True, engine="python", threads=1)
+            self.options = replace(self.options, depth_first=True, threads=1)
         self._started = time.monotonic()
         self._has_counted_initial = False
         self._has_continued = False
@@ -162,19 +161,24 @@ class Search:
 
     def _list_violations(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
         """Also returns the limit that has stopped that search."""
-        effect = Inspector(evaluator.model, evaluator).name_effect()
-        if not (self.options.depth_first or effect):
-            with CpuMeter(TRIAL_SECONDS, evaluator.statistics).running():
-                failures, stopped_by = self._list_with_reference(evaluator)
-            if stopped_by != "work":
-                return failures, stopped_by
+        inspector = Inspector(evaluator.model, evaluator)
+        if inspector.is_repeatable() and not self._ends_soon(evaluator.copy(quiet=True)):
             from spectrace.checking.tla.violations import NotCompilable, list_violations
 
             limits = shorten_limits(self.session.limits, self.session.end)
+            limits = replace(limits, max_states=LISTED_STATES)
             with suppress(NotCompilable):
-                return list_violations(evaluator, replace(limits, max_states=LISTED_STATES))
+                return list_violations(evaluator, limits, self.options.depth_first)
+        effect = inspector.name_draw() or inspector.name_effect("TLCGet") or inspector.name_effect()
         with self.writer.warn_if_slow(f"-continue with {effect}" if effect else "-continue"):
             return self._list_with_reference(evaluator)
+
+    def _ends_soon(self, evaluator: Evaluator) -> bool:
+        with CpuMeter(TRIAL_SECONDS, evaluator.statistics).running():
+            stopped_by = self._list_with_reference(evaluator)[1]
+        if stopped_by == "interrupt":
+            raise KeyboardInterrupt
+        return stopped_by != "work"
 
     def _list_with_reference(self, evaluator: Evaluator) -> tuple[list[Failure], str | None]:
         failures: list[Failure] = []
@@ -257,9 +261,8 @@ class Search:
             writer.write(Code.CHECKING_TEMPORAL, text)
         for caveat in report.caveats:
             writer.write_warning(caveat)
-        advice = DEPTH_FIRST if result.depth_first else result.advice
-        if advice and result.cpu_seconds > MIN_ADVISED_SECONDS:
-            writer.write_warning(advice)
+        if result.advice and result.cpu_seconds > MIN_ADVISED_SECONDS:
+            writer.write_warning(result.advice)
         status = self._write_findings(result, failure)
         if has_temporal:
             seconds = max(0, time.monotonic() - self._started - sum(result.seconds.values()))

@@ -1,4 +1,4 @@
-"""The code for text and output, and for reading the clock and the progress of the search."""
+"""The code for text and output, and for reading the clock."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from spectrace.engines.native.tla.writer import Operand
 from spectrace.tla.semantics.builtins import GET_RECENT
 from spectrace.tla.semantics.terms import Kind, Term, with_operands
 
-# A clock or a statistic is updated when its reads have grown by this part, or by this many.
+# A clock is updated when its reads have grown by this part, or by this many.
 UPDATE_SHARE = 64
 MAX_READS_PER_UPDATE = 1 << 14
 

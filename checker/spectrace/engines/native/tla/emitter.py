@@ -26,11 +26,6 @@ _PEEKS: dict[Kind | str, str] = {
     SELECTION: "select",
 }
 _DELAYING = ("TLCExt!AssertError", "TLCExt!TLCCache", "TLC!ToString")  # they need more than ids
-# Their definitions cannot search a string: each part that they compared would get a rank.
-_SEARCHING = tuple(
-    f"SequencesExt!{name}"
-    for name in ("IndexFirstSubSeq", "ReplaceFirstSubSeq", "ReplaceAllSubSeqs")
-)
 
 Rule = Callable[["Emitter", Term], Operand]
 
@@ -110,12 +105,7 @@ class Emitter(Writer):
             return self._rules.values[operator](self, term)
         if not self.units.expand_builtin(term):
             return self._ask_reference(term)
-        compiled = partial(self.value, self.expand(term))
-        if term.data not in _SEARCHING:
-            return compiled()
-        own_class = self.compute(f"and i64 {self.value(term.operands[-1])}, {h.CLASS_MASK}")
-        is_string = self.compare("eq", own_class, h.STRING)
-        return self.choose(is_string, partial(self._ask_reference, term), compiled)
+        return self.value(self.expand(term))
 
     def _evaluate_effects(self, term: Term) -> dict[int, Operand]:
         """The operands with effects, by position. A rule might repeat them, or change the order."""

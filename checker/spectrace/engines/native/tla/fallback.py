@@ -70,6 +70,7 @@ class Fallback:
         self.prepare: Callable[[Context], AbstractContextManager[object]] = nullcontext
         """Gives a block in which the evaluator has the registers of a context."""
         self.emit_steps: Callable[[Context], int] = self._emit_steps
+        self.emit: Callable[[int], object] = STEPS.emit
         self.seconds: defaultdict[int, float] = defaultdict(float)
         """The CPU time in Python, by the number of the unit that has caused it; 0 for output."""
         self.synchronise: Callable[[], None] = lambda: None
@@ -232,6 +233,7 @@ class Fallback:
     def _emit(self, context: Context, state: State) -> None:
         ids = [self._heap.encode(value, context) for value in state]
         context.write_ids(h.SUCCESSOR, self._layout.arrange(ids))
-        STEPS.emit(context.address)
+        self.emit(context.address)
+        self.synchronise()
         if context.words[h.STATUS]:
             raise _Stopped

@@ -39,6 +39,7 @@ from spectrace.tla.semantics.values import (
 ACCESS = get_kernels("heap/access")
 OPERATORS = get_kernels("heap/operators")
 SCALARS = get_kernels("heap/scalars")
+SEQUENTIAL = get_kernels("heap/sequential")
 STEPS = get_kernels("heap/steps")
 
 MIN_HEAP_BYTES = 1 << 20

@@ -116,15 +116,56 @@ def _tail(code: Emitter, term: Term) -> Operand:
 
 def _flatten(code: Emitter, term: Term) -> Operand:
     parts, length = _list_sequence(code, term.operands[0])
-    first = code.mark()
 
     def visit(index: str) -> None:
         part = code.call("item", parts, index)
         code.call("count_entries", part)
         code.call("push_values", part)
 
-    code.loop(length, visit)
-    return code.call("make_sequence", first)
+    def join_sequences() -> Operand:
+        first = code.mark()
+        code.loop(length, visit)
+        return code.call("make_sequence", first)
+
+    def join_strings() -> Operand:
+        rest = code.call("subsequence", parts, TWO, code.to_id(length))
+        size = code.call("count_entries", rest)
+        return _fold(
+            code, rest, size, head, lambda part, text: code.call("concatenate", text, part)
+        )
+
+    head = code.call("peek", parts, ONE)
+    return code.choose(_is_string(code, head), join_strings, join_sequences)
+
+
+def _is_string(code: Emitter, value: Operand) -> Operand:
+    return code.compare("eq", code.compute(f"and i64 {value}, {h.CLASS_MASK}"), h.STRING)
+
+
+def _list_texts(code: Emitter, term: Term) -> tuple[Operand, list[Operand]]:
+    """Whether the operands are strings, and the operands as sequences.
+
+    A search among code points makes no strings on the way, which would each get a rank.
+    """
+    values = list(map(code.value, term.operands))
+    is_text = _is_string(code, values[-1])
+
+    def convert(value: Operand) -> Operand:
+        push = partial(code.call, "push_code_points", value)
+        return code.choose(is_text, lambda: code.call("make_sequence", push()), lambda: value)
+
+    return is_text, list(map(convert, values))
+
+
+def _search(code: Emitter, term: Term) -> Operand:
+    is_text, values = _list_texts(code, term)
+    names = [code.units.name_for((term, index)) for index in range(len(values))]
+    call = make(term.kind, *names, data=term.data)
+    code.units.origins[call] = term
+    with code.bind(dict(zip(names, values, strict=True))):
+        result = code.value(code.expand(call))
+    join = partial(code.call, "join_code_points", result)
+    return result if "Index" in term.data else code.choose(is_text, join, lambda: result)
 
 
 def _sort(code: Emitter, term: Term) -> Operand:
@@ -280,7 +321,9 @@ def _map_then_fold(code: Emitter, term: Term) -> Operand:
 TESTS: dict[Kind | str, Rule] = {
     "Naturals!<": strict_test("less"),
     "Naturals!<=": strict_test("at_most"),
-    "SequencesExt!IsPrefix": strict_test("is_prefix"),
+    "SequencesExt!IsPrefix": lambda code, term: code.check(
+        "is_prefix", *_list_texts(code, term)[1]
+    ),
     "FiniteSets!IsFiniteSet": _test_finite,
 }
 
@@ -295,6 +338,7 @@ VALUES: dict[Kind | str, Rule] = {
     "Sequences!\\o": strict("concatenate"),
     "Sequences!SubSeq": strict("subsequence"),
     "Sequences!SelectSeq": _select_sequence,
+    "Json!ToJson": strict("to_json"),
     "TLC!:>": strict("singleton"),
     "TLC!@@": strict("override"),
     APPLY_OPERATOR: _apply,
@@ -310,6 +354,9 @@ VALUES: dict[Kind | str, Rule] = {
     "TLC!SortSeq": _sort,
     "SequencesExt!SetToSortSeq": _sort,
     "SequencesExt!FlattenSeq": _flatten,
+    "SequencesExt!IndexFirstSubSeq": _search,
+    "SequencesExt!ReplaceFirstSubSeq": _search,
+    "SequencesExt!ReplaceAllSubSeqs": _search,
     "SequencesExt!ToSet": strict("image"),
     "SequencesExt!SetToSeq": _set_to_sequence,
     "SequencesExt!Last": _last,

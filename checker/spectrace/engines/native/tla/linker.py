@@ -29,7 +29,7 @@ from spectrace.engines.native.tla import (
 )
 from spectrace.engines.native.tla.analysis import is_constant
 from spectrace.engines.native.tla.emitter import Emitter, Rules
-from spectrace.engines.native.tla.heap import ACCESS, OPERATORS, SCALARS, STEPS
+from spectrace.engines.native.tla.heap import ACCESS, OPERATORS, SCALARS, SEQUENTIAL, STEPS
 from spectrace.engines.native.tla.rewriting import count_uses
 from spectrace.engines.native.tla.units import Mode, Unit, Units
 from spectrace.engines.native.tla.writer import Operand
@@ -194,7 +194,7 @@ def _address_kernel(kernel: str) -> str:
 
     A call by symbol would take three times as long to compile, which is more than a cache saves.
     """
-    modules = ACCESS, OPERATORS, SCALARS, STEPS, registers.REGISTERS, WALKS
+    modules = ACCESS, OPERATORS, SCALARS, STEPS, registers.REGISTERS, WALKS, SEQUENTIAL
     module = next(module for module in modules if module.defines(kernel))
     return f"inttoptr (i64 {module.address(kernel)} to ptr)"
 

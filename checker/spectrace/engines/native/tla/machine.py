@@ -93,6 +93,7 @@ class Machine:
     """
 
     make_rewriter: Callable[[Analysis, Term], Rewriter] = Rewriter
+    emit_kernel = "emit"
 
     def __init__(
         self,
@@ -154,7 +155,7 @@ class Machine:
         in_background = 1 < threads <= count_cores()
         self.units.is_stateful = self._rewriter.is_stateful or for_init.is_stateful
         self._first_registers = dict(evaluator.context.registers)
-        self._bank = bank = Bank(self.heap) if self.units.is_stateful else None
+        self.bank = bank = Bank(self.heap) if self.units.is_stateful else None
         if bank is not None:
             bank.words[RANDOM] = evaluator.context.options.seed % 2**64
             self.fallback.prepare = lambda _: bank.lend(evaluator)
@@ -235,7 +236,7 @@ class Machine:
         """The heap must already have the values of a saved search."""
         variables = self.model.variables
         goals = {
-            field: Goal(frozenset(make(kind, data=variable) for variable in variables))
+            field: Goal(frozenset(make(kind, data=v) for v in variables), kernel=self.emit_kernel)
             for field, kind in ((h.INIT, Kind.VARIABLE), (h.STEPS, Kind.NEXT))
         }
         modes = {h.INIT: Mode.STEPS, h.STEPS: Mode.STEPS, h.VIEW: Mode.VIEW}
@@ -259,8 +260,8 @@ class Machine:
         shared[h.VARIABLE_ORDER] = address_of(self._variable_order)
         shared[h.ACTIONS] = self._counters
         shared[h.SKIPS_STUTTERING] = int(self._can_skip_stuttering())
-        if self._bank is not None:
-            self._bank.update(self._first_registers)
+        if self.bank is not None:
+            self.bank.update(self._first_registers)
         self._linker.compile_pending()
 
     def stop_naming_actions(self) -> None:
@@ -360,7 +361,7 @@ class Machine:
         memo_bytes = self._memo_bytes * has_memos
         context = Context(self.heap, self.state_words, self._counters, memo_bytes, is_thrifty)
         self.fallback.contexts[context.address] = context
-        context.words[BANK] = 0 if self._bank is None else self._bank.address
+        context.words[BANK] = 0 if self.bank is None else self.bank.address
         return context
 
     @contextmanager
@@ -391,7 +392,7 @@ class Machine:
     def forget_values(self, kept_bytes: int = 0) -> None:
         """Empties the heap beyond its first bytes and the constants. No thread may be running."""
         heap = self.heap
-        registers = None if self._bank is None else self._bank.save()
+        registers = None if self.bank is None else self.bank.save()
         in_code = [heap.words[h.GROUP], *self._known_constants.values()]
         units = np.flatnonzero(self._constants[: len(self.units.by_number) + 1])
         ends = np.array([heap.end_of(value) for value in self._constants[units].tolist()], np.int64)
@@ -405,16 +406,16 @@ class Machine:
             context.records[units, h.TABLE] = 0
         with self.borrow() as context:
             heap.truncate(end, context)
-        if self._bank is not None and registers:
-            self._bank.restore(registers)
+        if self.bank is not None and registers:
+            self.bank.restore(registers)
 
     @contextmanager
     def share_registers(self) -> Iterator[None]:
         """A block in and after which the evaluator sees what the code sets with `TLCSet`."""
         evaluator = self.fallback.evaluator
-        with nullcontext() if self._bank is None else self._bank.lend(evaluator):
+        with nullcontext() if self.bank is None else self.bank.lend(evaluator):
             yield
-        evaluator.context.registers.update(self._bank or {})
+        evaluator.context.registers.update(self.bank or {})
 
     def release_contexts(self) -> None:
         """Lets other work use the warm memos of a search that has ended."""

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from functools import cache
 from itertools import count
 
+from spectrace.engines.native.kernels.heap.sequential_fields import STATISTICS
 from spectrace.engines.native.tla.analysis import Analysis, list_updates, operator_of
 from spectrace.engines.native.tla.heap import NotCompilable
 from spectrace.tla.replay import uses_register
@@ -34,9 +35,6 @@ SET = "TLC!TLCSet"
 LEVEL = string("level")
 EXIT = string("exit")
 _STEADY_REGISTERS = frozenset({"config", "revision"})
-_SEARCH_REGISTERS = frozenset(
-    {"action", "all", "diameter", "distinct", "generated", "pause", "queue", "stats"}
-)
 _SEARCH_OPERATORS = frozenset(
     {"TLCExt!Trace", "TLCExt!CounterExample", "Toolbox!_TETrace", "Toolbox!_TEPosition"}
 )
@@ -44,11 +42,6 @@ _IDENTITIES = frozenset({"TLC!TLCEval", "TLCExt!TLCNoOp", "TLCExt!TLCCache"})
 _ACTION_FORMS = frozenset({Kind.AND, Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.EQUAL, Kind.IN})
 _MIRRORED = {"Naturals!>": "Naturals!<", "Naturals!>=": "Naturals!<="}
 _BOOLEAN_FORMS = frozenset({*_ACTION_FORMS, *_MIRRORED.values(), Kind.NOT, Kind.SUBSETEQ})
-# An estimate skips values: it passes a threshold, but may never equal a given number.
-_THRESHOLD_FORMS = frozenset(
-    {Kind.AND, Kind.OR, Kind.NOT, Kind.IMPLIES, Kind.IF}
-    | {f"Naturals!{name}" for name in ("<", "<=", ">", ">=", "+", "-", "*", r"\div")}
-)
 
 
 class Rewriter:
@@ -57,8 +50,10 @@ class Rewriter:
     level: what replaces `TLCGet("level")`. Other such facts raise NotCompilable.
     """
 
-    estimated = frozenset({"diameter", "distinct", "duration", "generated", "queue"})
-    """The statistics that need not be exact where they decide only when the search exits."""
+    refused = frozenset({*STATISTICS, "stats", "action", "all", "pause"})
+    """The registers that the search cannot give."""
+    is_stateful = False
+    """Has it seen registers or chance?"""
 
     def __init__(self, analysis: Analysis, level: Term) -> None:
         self._analysis = analysis
@@ -68,17 +63,16 @@ class Rewriter:
         self.uses_level = False
         self.sets_registers = False
         self.may_exit = False
-        self.is_stateful = False
-        """Has it seen registers or chance?"""
 
     def rewrite(self, term: Term) -> Term:
+        if term.kind is Kind.APPLY and _has_register(term.operands[0], GET, string("stats")):
+            key = term.operands[1]
+            if key.kind is Kind.STRING and key.data in (*STATISTICS, "duration"):
+                term = make(Kind.EFFECT, key, data=GET, location=term.location)
         result = self._done.get(term)
         if result is None:
             data = self._rewrite_function(term.data) if term.kind is Kind.CALL else term.data
             operands = term.operands[:1] if term.kind is Kind.ACTION else term.operands
-            if (position := _find_exit_condition(term)) is not None:
-                condition = self._estimate_statistics(operands[position])
-                operands = (*operands[:position], condition, *operands[position + 1 :])
             plain = make(term.kind, *map(self.rewrite, operands), data=data)
             try:
                 result = self._done[term] = self._simplify(plain)
@@ -90,16 +84,6 @@ class Rewriter:
     def find_originals(self) -> dict[Term, Term]:
         """For each result, the first term with a location that has led to it."""
         return {new: old for old, new in reversed(self._done.items()) if old.location}
-
-    def _estimate_statistics(self, term: Term) -> Term:
-        key = term.operands[-1] if term.operands else TRUE
-        is_field = term.kind is Kind.APPLY and _has_register(term.operands[0], GET, string("stats"))
-        is_read = key.kind is Kind.STRING and (is_field or _has_register(term, GET, key))
-        if is_read and key.data in self.estimated:
-            return make(Kind.EFFECT, key, data=GET_RECENT, location=term.location)
-        if operator_of(term) not in _THRESHOLD_FORMS or not term.has_effects:
-            return term
-        return with_operands(term, map(self._estimate_statistics, term.operands))
 
     def number_actions(self, term: Term, numbers: Iterator[int] | None = None) -> Term:
         """Rewrites a next-state relation. The data of each ACTION becomes its position."""
@@ -182,7 +166,7 @@ class Rewriter:
         if register.kind is not Kind.STRING:
             self.uses_level = True  # it might be that
             return term
-        if register.data in _SEARCH_REGISTERS:
+        if register.data in self.refused or (term.data == SET and register.data in STATISTICS):
             raise NotCompilable(f'the register "{register.data}" needs the reference search')
         if term.data == GET and register is LEVEL:
             self.uses_level = True
@@ -194,14 +178,6 @@ class Rewriter:
 
 def _has_register(term: Term, operator: str, register: Term) -> bool:
     return term.kind is Kind.EFFECT and term.data == operator and term.operands[0] is register
-
-
-def _find_exit_condition(term: Term) -> int | None:
-    """The position of an operand that decides nothing but whether the search exits."""
-    if term.kind not in (Kind.IMPLIES, Kind.IF, Kind.OR) or len(term.operands) < 2:
-        return 1 if _has_register(term, SET, EXIT) else None
-    others = [operand for operand in term.operands[1:] if operand is not TRUE]
-    return 0 if others and all(_has_register(other, SET, EXIT) for other in others) else None
 
 
 def _as_formula(term: Term) -> Term:

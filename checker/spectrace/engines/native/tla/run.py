@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -24,12 +25,13 @@ from spectrace.engines.native.searching.findings import SearchCounters, SearchEv
 from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome, memory_budget
 from spectrace.engines.native.searching.worker import Kernel, Rows
-from spectrace.engines.native.tla.graph import TlaGraph
+from spectrace.engines.native.tla.graph import RecordedGraph, TlaGraph
 from spectrace.engines.native.tla.heap import MIN_HEAP_BYTES, STEPS, Context
 from spectrace.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.engines.native.tla.machine import Machine, Tuning, limit_threads
 from spectrace.engines.native.tla.saving import FolderWithHeap
 from spectrace.engines.native.tla.search import ActionTally, TlaMemorySearch
+from spectrace.engines.native.tla.sequential import SequentialMachine, SequentialSearch
 from spectrace.engines.profiles import ActionCounts
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Model
@@ -91,6 +93,7 @@ class TlaExploration(SearchRunner):
         self.model = model
         self.evaluator = evaluator
         self.deadlock = deadlock
+        self.depth_first = self.continues = False  # as for `SequentialSearch`
         self.on_actions: Callable[[ActionCounts], None] | None = None
         """If it is set before `run`, it is called with each progress, and at the end."""
         self._tuning = tuning or Tuning()
@@ -121,12 +124,12 @@ class TlaExploration(SearchRunner):
         self.end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
         self._memory = memory_budget(limits)
         threads = limit_threads(threads)
-        self.machine = machine = Machine(
-            self.model, self.evaluator, self._memory, threads, self._tuning, bool(self.on_actions)
-        )
+        self.machine = machine = self._make_machine(threads)
         tally = ActionTally(machine)
-        if machine.has_effects:  # the order of evaluation matters
+        if machine.has_effects or self.is_sequential:  # the order of evaluation matters
             threads = 1
+        if folder and self.is_sequential:
+            raise NotCompilable("it goes depth first, or the spec reads statistics")
         if folder and machine.sets_registers:
             raise UsageError(
                 "a search that uses TLCSet or _POSSIBLE cannot be saved", "leave out --save"
@@ -163,6 +166,17 @@ class TlaExploration(SearchRunner):
             self.close()
             raise
 
+    def _make_machine(self, threads: int) -> Machine:
+        start = self.model, self.evaluator, self._memory
+        if not (self.depth_first or self.continues):
+            with suppress(NotCompilable):  # the spec may need exact statistics
+                return Machine(*start, threads, self._tuning, bool(self.on_actions))
+        return SequentialMachine(*start, 1, self._tuning, bool(self.on_actions))
+
+    @property
+    def is_sequential(self) -> bool:
+        return isinstance(self.machine, SequentialMachine)
+
     def _update_statistics(self, progress: Progress) -> None:
         count = self.search.count_to_level if self.search else lambda _: 0
         statistics = self.evaluator.statistics
@@ -179,6 +193,8 @@ class TlaExploration(SearchRunner):
         """What keeps all states in memory. The move to disk takes some steps twice."""
         if self.machine.sets_registers:
             return "TLCSet or _POSSIBLE"
+        if self.is_sequential:
+            return "a depth-first search" if self.depth_first else "TLCGet"
         return "a temporal property" if self.model.temporal_properties else None
 
     @property
@@ -208,6 +224,12 @@ class TlaExploration(SearchRunner):
     def _make_search(self, *settings: Any) -> MemorySearch:
         kernel, limits, *others = settings
         limits = replace(limits, max_memory=self._memory, time_limit=seconds_until(self.end))
+        if self.is_sequential:
+            exact = SequentialSearch(self.machine, kernel, limits, *others)
+            exact.depth_first, exact.continues = self.depth_first, self.continues
+            if self.model.temporal_properties and not (self.model.symmetry or self.continues):
+                exact.edge_words = 1 + self.machine.state_words * bool(self.model.view)
+            return exact
         search = TlaMemorySearch(self.machine, kernel, limits, *others)
         search.may_compress = not (self.model.temporal_properties or self.on_actions)
         return search
@@ -325,6 +347,8 @@ class TlaExploration(SearchRunner):
         if not isinstance(search, TlaMemorySearch):
             return []
         last = reversed(range(sum(search.level_sizes))[-count:])
+        if isinstance(search, SequentialSearch):
+            last = np.argsort(-search.depths, kind="stable")[:count].tolist()
         return [(self.machine.decode_row(search.row(n)), search.depth_of(n) + 1) for n in last]
 
     def expand_row(self, row: Rows, context: Context) -> Rows | None:
@@ -345,4 +369,5 @@ class TlaExploration(SearchRunner):
     def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> TlaGraph:
         """The graph of a search in memory."""
         assert isinstance(self.search, TlaMemorySearch)
-        return TlaGraph(self.machine, self.search, state_atoms, action_atoms, self._searched)
+        make_graph = RecordedGraph if self.is_sequential else TlaGraph
+        return make_graph(self.machine, self.search, state_atoms, action_atoms, self._searched)

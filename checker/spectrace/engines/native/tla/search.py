@@ -10,18 +10,12 @@ import numpy as np
 from spectrace.engines.native.kernels import fields as k
 from spectrace.engines.native.kernels.event_fields import CUT
 from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.searching.memory import address_of
 from spectrace.engines.native.searching.search import MemorySearch, SearchOutcome
 from spectrace.engines.native.searching.states import StateStore
 from spectrace.engines.native.searching.worker import Rows
-from spectrace.engines.native.tla.heap import STEPS
 from spectrace.engines.native.tla.machine import Machine
-from spectrace.engines.native.tla.serialiser import SERIAL
 from spectrace.engines.profiles import ActionCounts
 from spectrace.system.clocks import perf_counter
-from spectrace.tla.semantics.model import Model
-from spectrace.tla.semantics.terms import Kind, make
-from spectrace.tla.semantics.values import State
 
 EXIT_SECONDS = 1.0  # for finishing the level in which the spec evaluates `TLCSet("exit", TRUE)`
 
@@ -38,23 +32,16 @@ class TlaMemorySearch(MemorySearch):
     def run(self) -> SearchOutcome:
         fallback = self._machine.fallback
         outer = fallback.synchronise
-        if self._machine.may_exit:
-            fallback.synchronise = self._synchronise
+        fallback.synchronise = self._synchronise
         try:
             return super().run()
         finally:
             fallback.synchronise = outer
 
     def _synchronise(self) -> None:
-        """Tells the spec how far the running kernel is, and the kernel whether to exit."""
-        part = self.partition
-        statistics = self._context.statistics
-        statistics.distinct = part.count
-        statistics.generated = (self._machine.initial_generated or 0) + int(part.p[k.TRANSITIONS])
-        statistics.queue = max(0, part.count - part.source - 1)  # the source has left it
-        statistics.diameter = part.depth + bool(part.count)
+        """Tells the running kernel whether to exit."""
         if self._context.exit_requested:
-            part.put(LAST=part.depth)
+            self.partition.put(LAST=self.partition.depth)
 
     @property
     def _last_level(self) -> int:
@@ -109,36 +96,6 @@ class TlaMemorySearch(MemorySearch):
     def path(self, state_id: int) -> Rows:
         """Follows the parents. The order of rows would not make the path unique, as ids vary."""
         return self.follow_parents(state_id)
-
-    def find_violations(self, model: Model, last: int | None) -> dict[int, set[State]]:
-        """Checks properties that the search has left out, in the steps of its states up to `last`.
-
-        For each state with a step that may violate one, returns the violating states that it has
-        reached first. The initial states are those of -1. An error counts as a violation.
-        """
-        machine = self._machine
-        shared = machine.heap.words
-        shared[h.INVARIANT], shared[h.STEP_PROPERTY] = machine.add_formulas(
-            make(Kind.AND, *(formula.term for formula in formulas))
-            for formulas in (model.invariants, model.action_properties)
-        )
-        rows = np.concatenate(list(self.states()))
-        end = self.partition.source if last is None else last + 1
-        found: dict[int, set[State]] = {-1: set()} if model.constraints else {}
-        with machine.borrow() as context:
-            context.words[h.UNCHECKED] = 0
-            for source in range(end if model.action_properties or model.bounds else 0):
-                count = STEPS.list_steps(context.address, address_of(rows[source]), 0, 0)
-                if count < 0 or context.words[h.VIOLATED]:
-                    found[source] = set()
-            number = -1
-            while (skipped := SERIAL.find_violation(context.address, rows[number + 1 :])) >= 0:
-                machine.raise_error()
-                number += 1 + skipped
-                source = -1 if (parent := self.parent(number)) is None else parent
-                if last is None or source <= last:
-                    found.setdefault(source, set()).add(machine.decode_row(rows[number]))
-        return found
 
     def count_steps(self) -> list[int]:
         """The steps of each action so far."""

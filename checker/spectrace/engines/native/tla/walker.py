@@ -45,8 +45,6 @@ _ACTIONS = make(Kind.APPLY, make(Kind.APPLY, _STATS, string("behavior")), string
 class WalkRewriter(Rewriter):
     """Keeps the statistics that specs read in each step away from the reference evaluator."""
 
-    estimated = frozenset()
-
     def __init__(self, actions: tuple[str, ...], analysis: Analysis, level: Term) -> None:
         super().__init__(analysis, level)
         self._actions = actions
@@ -61,10 +59,8 @@ class WalkRewriter(Rewriter):
             return make(
                 Kind.FUNCTION, make(Kind.FILTER, names, is_taken, data=name), count, data=name
             )
-        if term.kind is Kind.APPLY and term.operands[0] is _STATS:
-            field = term.operands[1]
-            if field.kind is Kind.STRING and field.data in (*_NUMBERS, "traces"):
-                return self._read_statistic(field.data)
+        if term is make(Kind.APPLY, _STATS, string("traces")):
+            return self._read_statistic("traces")
         return super()._simplify(term)
 
     def _simplify_effect(self, term: Term) -> Term:

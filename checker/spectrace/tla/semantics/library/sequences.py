@@ -271,6 +271,8 @@ def replace_part_at(
 
 @define("SequencesExt!ReplaceFirstSubSeq")
 def replace_first_part(context: Context, new: Value, old: Value, sequence: Value) -> Value:
+    if type(new) is type(old) is type(sequence) is str:
+        return context.note_string(sequence.replace(old, new, 1))
     offset = _index(*_alike(old, sequence))
     return sequence if offset is None else replace_part_at(context, offset + 1, new, old, sequence)
 

@@ -18,6 +18,7 @@ from .values import (
     class_of,
     content_of,
     domain_of,
+    from_number,
     is_function,
     is_sequence,
     is_string,
@@ -39,9 +40,12 @@ SET = pack("{", ", ", "", "}")
 SEQUENCE = pack("<<", ", ", "", ">>")
 RECORD = pack("[", ", ", " |-> ", "]")
 FUNCTION = pack("(", " @@ ", " :> ", ")")
-FALSE, TRUE, GAP, WEAK_FAIRNESS, STRONG_FAIRNESS = pack("FALSE", "TRUE", "  ", "WF_", "SF_")
+GAP, WEAK_FAIRNESS, STRONG_FAIRNESS = pack("  ", "WF_", "SF_")
 QUOTE, BACKSLASH, MINUS, UNDERSCORE, ZERO, NINE, LOWER_A, LOWER_Z = pack(*'"\\-_09az')
-NEWLINE = ord("\n")
+NEWLINE, SPACE = pack(*"\n ")
+JSON_ARRAY, JSON_OBJECT = pack("[", ",", "", "]"), pack("{", ",", ":", "}")
+BOOLEANS = pack("FALSE", "TRUE", "false", "true")
+TLA, JSON = np.int64(0), np.int64(1)
 ESCAPED = pack(*'"\\\n\t\r\f')
 ESCAPES = pack(*'"\\ntrf')
 
@@ -99,6 +103,11 @@ def push_digits(context, number):
 def push_name(context, atom, quote):
     """quote: the character around it, or 0."""
     characters, count = content_of(context, fields.TEXTS, atom)
+    push_characters(context, characters, count, quote)
+
+
+@called
+def push_characters(context, characters, count, quote):
     push_packed(context, quote)
     for position in range(count if count <= fields.MAX_ITEMS else raise_doubt(context)):
         character = get32(characters, position)
@@ -127,7 +136,9 @@ def is_identifier(context, string):
 
 
 @inlined
-def choose_notation(context, value):
+def choose_notation(context, value, is_json):
+    if is_json:
+        return JSON_OBJECT if is_function(value) and not is_sequence(context, value) else JSON_ARRAY
     if not is_function(value):
         return SET
     if is_sequence(context, value):
@@ -139,39 +150,85 @@ def choose_notation(context, value):
     return RECORD
 
 
-@njit("void(int64, int64)", **CALLED)
-def push_text(context, value):
+@inlined
+def quote_text(context, first):
+    """Turns the text from this address on into a string literal."""
+    quoted = load(context, fields.STACK)
+    push_characters(context, first, quoted - first >> 2, QUOTE)
+    count = load(context, fields.STACK) - quoted >> 2
+    store(context, fields.STACK, first)
+    for position in range(count):
+        push_id(context, get32(quoted, position))
+
+
+@njit("void(int64, int64, int64)", **CALLED)
+def push_text(context, value, is_json):
     is_deep = frame_address() < load(context, fields.FRAME_LIMIT)
     if is_deep or load(context, fields.STACK) > load(context, fields.STACK_END):
         raise_doubt(context)
     elif class_of(value) == fields.NUMBER:
         push_digits(context, any_number(context, value))
     elif class_of(value) == fields.BOOLEAN:
-        push_packed(context, TRUE if value == fields.TRUE else FALSE)
+        push_packed(context, BOOLEANS[2 * is_json + (value == fields.TRUE)])
     elif value & 2:
-        push_name(context, value, QUOTE * is_string(value))
+        push_name(context, value, QUOTE * (is_json | is_string(value)))
     else:
-        opening, separator, arrow, closing = choose_notation(context, value)
+        opening, separator, arrow, closing = choose_notation(context, value, is_json)
         push_packed(context, opening)
         for position in range(length_of(context, value)):
             if load(context, fields.STATUS):
                 break
             push_packed(context, separator if position else 0)
             if arrow:
-                key = get32(items_of(context, domain_of(context, value)), position)
+                keys = items_of(context, domain_of(context, value))
+                key, first = get32(keys, position), load(context, fields.STACK)
                 if opening == RECORD[0]:
                     push_name(context, key, np.int64(0))
                 else:
-                    push_text(context, key)
+                    push_text(context, key, TLA)
+                if is_json and is_string(key) != is_string(get32(keys, 0)):
+                    raise_doubt(context)  # two keys might have the same text
+                elif is_json and not is_string(key):
+                    quote_text(context, first)
                 push_packed(context, arrow)
-            push_text(context, get32(items_of(context, value), position))
+            push_text(context, get32(items_of(context, value), position), is_json)
         push_packed(context, closing)
 
 
 @kernel("int64(int64, int64)")
 def to_string(context, value):
     first = load(context, fields.STACK)
-    push_text(context, value)
+    push_text(context, value, TLA)
+    return intern_string(context, first)
+
+
+@kernel("int64(int64, int64)")
+def push_code_points(context, string):
+    """Returns the address of the first."""
+    first = load(context, fields.STACK)
+    if not is_string(string):
+        return first + raise_doubt(context)
+    characters, count = content_of(context, fields.TEXTS, string)
+    for position in range(count if count <= fields.MAX_ITEMS else raise_doubt(context)):
+        push_id(context, from_number(get32(characters, position)))
+    return first
+
+
+@kernel("int64(int64, int64)")
+def join_code_points(context, sequence):
+    first = load(context, fields.STACK)
+    for position in range(0 if load(context, fields.STATUS) else length_of(context, sequence)):
+        push_id(context, get32(items_of(context, sequence), position) >> 1)
+    return intern_string(context, first)
+
+
+@kernel("int64(int64, int64)")
+def to_json(context, value):
+    first = load(context, fields.STACK)
+    push_text(context, value, JSON)
+    for position in range(load(context, fields.STACK) - first >> 2):
+        if get32(first, position) < SPACE:  # JSON has more escapes than TLA+
+            raise_doubt(context)
     return intern_string(context, first)
 
 
@@ -181,7 +238,7 @@ def write_lines(context, ids, count):
     begin(context)
     first = load(context, fields.STACK)
     for position in range(count):
-        push_text(context, get32(ids, position))
+        push_text(context, get32(ids, position), TLA)
         push_id(context, NEWLINE)
     size = load(context, fields.STACK) - first
     store(context, fields.STACK, first)
@@ -192,10 +249,10 @@ def write_lines(context, ids, count):
 def print_line(context, output, result):
     """`Print`, or `PrintT` if the result is 0."""
     first = load(context, fields.STACK)
-    push_text(context, output)
+    push_text(context, output, TLA)
     if result:
         push_packed(context, GAP)
-        push_text(context, result)
+        push_text(context, result, TLA)
     if load(context, fields.STATUS) == 0:
         call_at(load(load(context, fields.HEAP), fields.PRINT), first, load(context, fields.STACK))
     store(context, fields.STACK, first)

@@ -1,8 +1,9 @@
-; made from dc3a006ec37f1994f5ffc895d909bc2fca36e7fbc6f6d99557e117bf00eb7b7e
+; made from e9a478fa2d6216b012cafb1e7dad0c045e5b8d518d7023154e17a692af5013f0
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
-@0 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8
-@1 = private constant [6 x i64] [i64 34, i64 92, i64 10, i64 9, i64 13, i64 12], align 8
-define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+@0 = private constant [4 x i64] [i64 297750249798, i64 1163219540, i64 435728179558, i64 1702195828], align 8
+@1 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8
+@2 = private constant [6 x i64] [i64 34, i64 92, i64 10, i64 9, i64 13, i64 12], align 8
+define internal fastcc void @3(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = shl i64 %3, 32
   %6 = xor i64 %5, -7046029254386353131
   %7 = icmp sgt i64 %3, 3
@@ -206,7 +207,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define i64 @rank_atom(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @2(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @3(ptr %4, i64 %0, i64 %1, i64 %2)
   %5 = load i64, ptr %4, align 8
   ret i64 %5
 }
@@ -394,7 +395,7 @@ define i64 @calculate_any(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %146 = inttoptr i64 %145 to ptr
   %147 = load i64, ptr %146, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @2(ptr %5, i64 %147, i64 %135, i64 1)
+  call fastcc void @3(ptr %5, i64 %147, i64 %135, i64 1)
   %148 = load i64, ptr %5, align 8
   %149 = icmp sgt i64 %148, -1
   br i1 %149, label %150, label %153
@@ -473,571 +474,645 @@ define i64 @calculate_any(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %206 = phi i64 [ %47, %46 ], [ 0, %109 ], [ 0, %17 ], [ %124, %122 ], [ %131, %128 ], [ 0, %132 ], [ %152, %150 ], [ 0, %153 ]
   ret i64 %206
 }
-define internal fastcc i32 @3(ptr noalias nonnull writeonly %0, ptr noalias nonnull writeonly %1, i64 %2, i64 %3) nounwind {
-  %5 = alloca ptr, align 8
+define internal fastcc i32 @4(ptr noalias nonnull writeonly %0, ptr noalias nonnull writeonly %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca ptr, align 8
   %7 = alloca ptr, align 8
-  store ptr null, ptr %7, align 8
   %8 = alloca ptr, align 8
   %9 = alloca ptr, align 8
   store ptr null, ptr %9, align 8
-  %10 = tail call ptr @llvm.frameaddress.p0(i32 0)
-  %11 = ptrtoint ptr %10 to i64
-  %12 = add i64 %2, 128
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i64, ptr %13, align 8
-  %15 = icmp sgt i64 %14, %11
-  br i1 %15, label %24, label %16
-16:
-  %17 = add i64 %2, 48
-  %18 = inttoptr i64 %17 to ptr
-  %19 = load i64, ptr %18, align 8
-  %20 = add i64 %2, 120
-  %21 = inttoptr i64 %20 to ptr
-  %22 = load i64, ptr %21, align 8
-  %23 = icmp sgt i64 %19, %22
-  br i1 %23, label %24, label %29
-24:
-  %25 = add i64 %2, 40
-  %26 = inttoptr i64 %25 to ptr
-  %27 = load i64, ptr %26, align 8
-  %28 = or i64 %27, 1
-  store i64 %28, ptr %26, align 8
-  store ptr null, ptr %0, align 8
-  br label %247
-29:
-  %30 = and i64 %3, 1
-  %31 = icmp ne i64 %30, 0
-  %32 = and i64 %3, 255
-  %33 = icmp eq i64 %32, 10
-  %34 = or i1 %31, %33
-  br i1 %34, label %35, label %59
-35:
-  br i1 %31, label %36, label %39
-36:
-  %37 = shl i64 %3, 32
-  %38 = ashr i64 %37, 33
-  br label %249
-39:
-  %40 = ashr i64 %3, 32
-  %41 = icmp eq i64 %40, 0
-  br i1 %41, label %42, label %249
-42:
-  %43 = add i64 %2, 32
-  %44 = inttoptr i64 %43 to ptr
-  %45 = load i64, ptr %44, align 8
-  %46 = add i64 %45, 200
-  %47 = inttoptr i64 %46 to ptr
-  %48 = load i64, ptr %47, align 8
-  %49 = lshr i64 %3, 8
-  %50 = xor i64 %49, -1
-  %51 = shl nsw i64 %50, 3
-  %52 = add i64 %48, %51
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i64, ptr %53, align 8
-  %55 = add nsw i64 %54, 40
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i32, ptr %56, align 4
-  %58 = sext i32 %57 to i64
-  br label %249
-59:
-  %60 = and i64 %3, 2
-  %61 = icmp eq i64 %60, 0
-  %62 = select i1 %61, i64 4, i64 254
-  %63 = and i64 %62, %3
-  %64 = icmp eq i64 %63, 2
-  br i1 %64, label %65, label %77
-65:
-  %66 = icmp eq i64 %3, 258
-  %67 = select i1 %66, i64 1163219540, i64 297750249798
-  br label %68
-68:
-  %69 = phi i64 [ %19, %65 ], [ %74, %68 ]
-  %70 = phi i64 [ %67, %65 ], [ %75, %68 ]
-  %71 = trunc i64 %70 to i32
-  %72 = and i32 %71, 255
-  %73 = inttoptr i64 %69 to ptr
-  store i32 %72, ptr %73, align 4
-  %74 = add nsw i64 %69, 4
-  store i64 %74, ptr %18, align 8
-  %75 = lshr i64 %70, 8
-  %76 = icmp eq i64 %75, 0
-  br i1 %76, label %284, label %68
-77:
-  br i1 %61, label %83, label %78
-78:
-  %79 = icmp eq i64 %32, 6
-  %80 = select i1 %79, i64 34, i64 0
-  %81 = call fastcc i32 @4(ptr %5, i64 %2, i64 %3, i64 %80)
-  %82 = icmp eq i32 %81, 0
-  br i1 %82, label %286, label %285
-83:
-  %84 = and i64 %3, 4
-  %85 = icmp eq i64 %84, 0
-  br i1 %85, label %287, label %86
-86:
-  %87 = add i64 %2, 32
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i64, ptr %88, align 8
-  %90 = shl nsw i64 %3, 1
-  %91 = add nsw i64 %89, %90
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load i32, ptr %92, align 4
-  %94 = and i32 %93, 1
-  %95 = icmp eq i32 %94, 0
-  br i1 %95, label %96, label %287
-96:
-  %97 = lshr exact i32 %93, 1
-  %98 = zext nneg i32 %97 to i64
-  %99 = add i64 %91, 4
-  %100 = inttoptr i64 %99 to ptr
-  %101 = add i64 %89, 8
-  %102 = add i64 %89, 208
-  %103 = inttoptr i64 %102 to ptr
-  br label %104
-104:
-  %105 = phi i64 [ 0, %96 ], [ %160, %145 ]
-  %106 = icmp eq i64 %105, %98
-  br i1 %106, label %287, label %159
-107:
-  %108 = load i64, ptr %103, align 8
-  %109 = lshr i64 %169, 5
-  %110 = xor i64 %109, -8
-  %111 = add i64 %108, %110
-  %112 = inttoptr i64 %111 to ptr
-  %113 = load i64, ptr %112, align 8
-  %114 = add nsw i64 %113, 40
-  %115 = add i64 %113, 36
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i32, ptr %116, align 4
-  %118 = zext i32 %117 to i64
-  %119 = icmp eq i32 %117, 0
-  br i1 %119, label %287, label %120
-120:
-  %121 = phi i1 [ true, %137 ], [ false, %107 ]
-  %122 = phi i64 [ %142, %137 ], [ 0, %107 ]
-  %123 = phi i64 [ %150, %137 ], [ 0, %107 ]
-  br label %147
-124:
-  %125 = icmp ugt i32 %154, 47
-  br i1 %125, label %126, label %287
-126:
-  %127 = icmp ult i32 %154, 58
-  %128 = icmp eq i32 %154, 95
-  %129 = or i1 %127, %128
-  br i1 %129, label %130, label %287
-130:
-  %131 = icmp samesign ult i64 %149, 3
-  %132 = shl nsw i64 %149, 3
-  %133 = shl nuw nsw i64 %155, %132
-  %134 = select i1 %131, i64 %133, i64 0
-  %135 = or i64 %134, %148
-  %136 = icmp eq i64 %150, %118
-  br i1 %136, label %144, label %147
-137:
-  %138 = icmp samesign ult i64 %149, 3
-  %139 = shl nsw i64 %149, 3
-  %140 = shl nuw nsw i64 %155, %139
-  %141 = select i1 %138, i64 %140, i64 0
-  %142 = or i64 %141, %148
-  %143 = icmp eq i64 %150, %118
-  br i1 %143, label %145, label %120
-144:
-  br i1 %121, label %145, label %287
-145:
-  %146 = phi i64 [ %135, %144 ], [ %142, %137 ]
-  switch i64 %146, label %104 [
-    i64 6243927, label %287
-    i64 6243923, label %287
-  ]
-147:
-  %148 = phi i64 [ %135, %130 ], [ %122, %120 ]
-  %149 = phi i64 [ %150, %130 ], [ %123, %120 ]
-  %150 = add nuw nsw i64 %149, 1
-  %151 = shl i64 %149, 2
-  %152 = add i64 %114, %151
-  %153 = inttoptr i64 %152 to ptr
-  %154 = load i32, ptr %153, align 4
-  %155 = zext i32 %154 to i64
-  %156 = or i64 %155, 32
-  %157 = add nsw i64 %156, -97
-  %158 = icmp ult i64 %157, 26
-  br i1 %158, label %137, label %124
-159:
-  %160 = add nuw nsw i64 %105, 1
-  %161 = shl i64 %105, 2
-  %162 = load i32, ptr %100, align 4
-  %163 = zext i32 %162 to i64
-  %164 = shl nuw nsw i64 %163, 1
-  %165 = add i64 %101, %161
-  %166 = add i64 %165, %164
-  %167 = inttoptr i64 %166 to ptr
-  %168 = load i32, ptr %167, align 4
-  %169 = zext i32 %168 to i64
-  %170 = and i64 %169, 255
-  %171 = icmp eq i64 %170, 6
-  br i1 %171, label %107, label %287
-172:
-  %173 = phi i64 [ 0, %303 ], [ %318, %342 ]
-  %174 = icmp eq i64 %173, %312
-  br i1 %174, label %236, label %317
-175:
-  %176 = icmp eq i64 %173, 0
-  br i1 %176, label %321, label %177
-177:
-  %178 = load i64, ptr %18, align 8
-  br label %179
-179:
-  %180 = phi i64 [ %185, %179 ], [ %178, %177 ]
-  %181 = phi i64 [ %186, %179 ], [ %291, %177 ]
-  %182 = trunc nuw nsw i64 %181 to i32
-  %183 = and i32 %182, 255
-  %184 = inttoptr i64 %180 to ptr
-  store i32 %183, ptr %184, align 4
-  %185 = add nsw i64 %180, 4
-  store i64 %185, ptr %18, align 8
-  %186 = lshr i64 %181, 8
-  %187 = icmp eq i64 %186, 0
-  br i1 %187, label %321, label %179
-188:
-  %189 = add i64 %322, 208
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = lshr i64 %337, 8
-  %193 = xor i64 %192, -1
-  %194 = shl nsw i64 %193, 3
-  %195 = add i64 %191, %194
-  %196 = inttoptr i64 %195 to ptr
-  %197 = load i64, ptr %196, align 8
-  %198 = add nsw i64 %197, 40
-  %199 = add i64 %197, 36
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load i32, ptr %200, align 4
-  %202 = zext nneg i32 %201 to i64
-  %203 = icmp ult i32 %201, 16777217
-  br i1 %203, label %207, label %204
-204:
-  %205 = load i64, ptr %314, align 8
-  %206 = or i64 %205, 1
-  store i64 %206, ptr %314, align 8
-  br label %225
-207:
-  %208 = icmp eq i32 %201, 0
-  br i1 %208, label %225, label %209
-209:
-  %210 = load i64, ptr %18, align 8
-  br label %211
-211:
-  %212 = phi i64 [ %220, %211 ], [ %210, %209 ]
-  %213 = phi i64 [ %214, %211 ], [ 0, %209 ]
-  %214 = add nuw nsw i64 %213, 1
-  %215 = shl i64 %213, 2
-  %216 = add i64 %198, %215
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load i32, ptr %217, align 4
-  %219 = inttoptr i64 %212 to ptr
-  store i32 %218, ptr %219, align 4
-  %220 = add nsw i64 %212, 4
-  store i64 %220, ptr %18, align 8
-  %221 = icmp eq i64 %214, %202
-  br i1 %221, label %225, label %211
-222:
-  %223 = call fastcc i32 @3(ptr %6, ptr %7, i64 %2, i64 %337)
-  %224 = icmp eq i32 %223, 0
-  br i1 %224, label %225, label %338
-225:
-  %226 = load i64, ptr %18, align 8
-  br label %227
-227:
-  %228 = phi i64 [ %226, %225 ], [ %233, %227 ]
-  %229 = phi i64 [ %290, %225 ], [ %234, %227 ]
-  %230 = trunc i64 %229 to i32
-  %231 = and i32 %230, 255
-  %232 = inttoptr i64 %228 to ptr
-  store i32 %231, ptr %232, align 4
-  %233 = add nsw i64 %228, 4
-  store i64 %233, ptr %18, align 8
-  %234 = lshr i64 %229, 8
-  %235 = icmp eq i64 %234, 0
-  br i1 %235, label %340, label %227
-236:
-  %237 = load i64, ptr %18, align 8
-  br label %238
-238:
-  %239 = phi i64 [ %237, %236 ], [ %244, %238 ]
-  %240 = phi i64 [ %288, %236 ], [ %245, %238 ]
-  %241 = trunc nuw nsw i64 %240 to i32
-  %242 = and i32 %241, 255
-  %243 = inttoptr i64 %239 to ptr
-  store i32 %242, ptr %243, align 4
-  %244 = add nsw i64 %239, 4
-  store i64 %244, ptr %18, align 8
-  %245 = lshr i64 %240, 8
-  %246 = icmp eq i64 %245, 0
-  br i1 %246, label %354, label %238
-247:
-  %248 = phi i32 [ 0, %24 ], [ 1, %352 ], [ 1, %338 ], [ 0, %354 ], [ 0, %283 ], [ 0, %286 ], [ 1, %285 ], [ 0, %284 ]
-  ret i32 %248
-249:
-  %250 = phi i64 [ %38, %36 ], [ %58, %42 ], [ %40, %39 ]
-  %251 = icmp slt i64 %250, 0
-  br i1 %251, label %252, label %255
-252:
-  %253 = inttoptr i64 %19 to ptr
-  store i32 45, ptr %253, align 4
-  %254 = add nsw i64 %19, 4
-  br label %255
-255:
-  %256 = phi i64 [ %254, %252 ], [ %19, %249 ]
-  %257 = tail call i64 @llvm.abs.i64(i64 %250, i1 true)
-  %258 = icmp samesign ugt i64 %257, 9
-  br i1 %258, label %259, label %264
-259:
-  %260 = phi i64 [ %261, %259 ], [ 1, %255 ]
-  %261 = mul nuw nsw i64 %260, 10
-  %262 = mul nuw nsw i64 %260, 100
-  %263 = icmp samesign ugt i64 %262, %257
-  br i1 %263, label %264, label %259
-264:
-  %265 = phi i64 [ 1, %255 ], [ %261, %259 ]
-  br label %266
-266:
-  %267 = phi i64 [ %280, %273 ], [ %256, %264 ]
-  %268 = phi i64 [ %281, %273 ], [ %265, %264 ]
-  %269 = icmp eq i64 %268, 0
-  br i1 %269, label %270, label %273
-270:
-  %271 = inttoptr i64 %267 to ptr
-  store i32 48, ptr %271, align 4
-  %272 = add nsw i64 %267, 4
-  store i64 %272, ptr %18, align 8
-  br label %283
-273:
-  %274 = udiv i64 %257, %268
-  %275 = freeze i64 %274
-  %276 = urem i64 %275, 10
-  %277 = trunc nuw nsw i64 %276 to i32
-  %278 = or disjoint i32 %277, 48
-  %279 = inttoptr i64 %267 to ptr
-  store i32 %278, ptr %279, align 4
-  %280 = add nsw i64 %267, 4
-  store i64 %280, ptr %18, align 8
-  %281 = udiv i64 %268, 10
-  %282 = icmp samesign ult i64 %268, 10
-  br i1 %282, label %283, label %266
-283:
-  store ptr null, ptr %0, align 8
-  br label %247
-284:
-  store ptr null, ptr %0, align 8
-  br label %247
-285:
-  store ptr null, ptr %1, align 8
-  br label %247
-286:
-  store ptr null, ptr %0, align 8
-  br label %247
-287:
-  %288 = phi i64 [ 125, %83 ], [ 15934, %86 ], [ 41, %126 ], [ 41, %124 ], [ 41, %145 ], [ 41, %144 ], [ 93, %104 ], [ 41, %145 ], [ 41, %159 ], [ 41, %107 ]
-  %289 = phi i1 [ true, %83 ], [ true, %86 ], [ false, %126 ], [ false, %124 ], [ false, %107 ], [ false, %104 ], [ false, %159 ], [ false, %144 ], [ false, %145 ], [ false, %145 ]
-  %290 = phi i64 [ 0, %83 ], [ 0, %86 ], [ 540949024, %126 ], [ 540949024, %124 ], [ 540949024, %145 ], [ 540949024, %144 ], [ 138482121760, %104 ], [ 540949024, %145 ], [ 540949024, %159 ], [ 540949024, %107 ]
-  %291 = phi i64 [ 8236, %83 ], [ 8236, %86 ], [ 541081632, %126 ], [ 541081632, %124 ], [ 541081632, %145 ], [ 541081632, %144 ], [ 8236, %104 ], [ 541081632, %145 ], [ 541081632, %159 ], [ 541081632, %107 ]
-  %292 = phi i1 [ false, %83 ], [ false, %86 ], [ false, %126 ], [ false, %124 ], [ %106, %107 ], [ %106, %104 ], [ %106, %159 ], [ %106, %144 ], [ %106, %145 ], [ %106, %145 ]
-  %293 = phi i64 [ 123, %83 ], [ 15420, %86 ], [ 40, %126 ], [ 40, %124 ], [ 40, %145 ], [ 40, %144 ], [ 91, %104 ], [ 40, %145 ], [ 40, %159 ], [ 40, %107 ]
-  br label %294
-294:
-  %295 = phi i64 [ %19, %287 ], [ %300, %294 ]
-  %296 = phi i64 [ %293, %287 ], [ %301, %294 ]
-  %297 = trunc nuw nsw i64 %296 to i32
-  %298 = and i32 %297, 255
-  %299 = inttoptr i64 %295 to ptr
-  store i32 %298, ptr %299, align 4
-  %300 = add nsw i64 %295, 4
-  store i64 %300, ptr %18, align 8
-  %301 = lshr i64 %296, 8
-  %302 = icmp eq i64 %301, 0
-  br i1 %302, label %303, label %294
-303:
-  %304 = add i64 %2, 32
-  %305 = inttoptr i64 %304 to ptr
-  %306 = shl nsw i64 %3, 1
-  %307 = load i64, ptr %305, align 8
-  %308 = add nsw i64 %307, %306
-  %309 = inttoptr i64 %308 to ptr
-  %310 = load i32, ptr %309, align 4
-  %311 = lshr i32 %310, 1
-  %312 = zext nneg i32 %311 to i64
-  %313 = add i64 %2, 40
-  %314 = inttoptr i64 %313 to ptr
-  %315 = or disjoint i64 %306, 4
-  %316 = add i64 %306, 8
-  br label %172
-317:
-  %318 = add nuw nsw i64 %173, 1
-  %319 = load i64, ptr %314, align 8
-  %320 = icmp eq i64 %319, 0
-  br i1 %320, label %175, label %236
-321:
-  %322 = load i64, ptr %305, align 8
-  br i1 %289, label %323, label %325
-323:
-  %324 = shl i64 %173, 2
-  br label %342
-325:
-  %326 = add i64 %315, %322
-  %327 = inttoptr i64 %326 to ptr
-  %328 = load i32, ptr %327, align 4
-  %329 = zext i32 %328 to i64
-  %330 = shl nuw nsw i64 %329, 1
-  %331 = shl i64 %173, 2
-  %332 = add nuw nsw i64 %331, 8
-  %333 = add i64 %332, %322
-  %334 = add i64 %333, %330
-  %335 = inttoptr i64 %334 to ptr
-  %336 = load i32, ptr %335, align 4
-  %337 = zext i32 %336 to i64
-  br i1 %292, label %188, label %222
-338:
-  %339 = load ptr, ptr %7, align 8
-  store ptr %339, ptr %1, align 8
-  br label %247
-340:
-  %341 = load i64, ptr %305, align 8
-  br label %342
-342:
-  %343 = phi i64 [ %324, %323 ], [ %331, %340 ]
-  %344 = phi i64 [ %322, %323 ], [ %341, %340 ]
-  %345 = add i64 %316, %343
-  %346 = add i64 %345, %344
-  %347 = inttoptr i64 %346 to ptr
-  %348 = load i32, ptr %347, align 4
-  %349 = zext i32 %348 to i64
-  %350 = call fastcc i32 @3(ptr %8, ptr %9, i64 %2, i64 %349)
-  %351 = icmp eq i32 %350, 0
-  br i1 %351, label %172, label %352
-352:
-  %353 = load ptr, ptr %9, align 8
-  store ptr %353, ptr %1, align 8
-  br label %247
-354:
-  store ptr null, ptr %0, align 8
-  br label %247
-}
-declare ptr @llvm.frameaddress.p0(i32 immarg)
-define internal fastcc i32 @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
-  %5 = add i64 %1, 32
-  %6 = inttoptr i64 %5 to ptr
-  %7 = load i64, ptr %6, align 8
-  %8 = add i64 %7, 208
-  %9 = inttoptr i64 %8 to ptr
-  %10 = load i64, ptr %9, align 8
-  %11 = ashr i64 %2, 8
-  %12 = xor i64 %11, -1
-  %13 = shl nsw i64 %12, 3
-  %14 = add i64 %10, %13
+  %10 = alloca ptr, align 8
+  %11 = alloca ptr, align 8
+  store ptr null, ptr %11, align 8
+  %12 = tail call ptr @llvm.frameaddress.p0(i32 0)
+  %13 = ptrtoint ptr %12 to i64
+  %14 = add i64 %2, 128
   %15 = inttoptr i64 %14 to ptr
   %16 = load i64, ptr %15, align 8
-  %17 = add nsw i64 %16, 40
-  %18 = add i64 %16, 36
-  %19 = inttoptr i64 %18 to ptr
-  %20 = load i32, ptr %19, align 4
-  %21 = zext nneg i32 %20 to i64
-  %22 = icmp eq i64 %3, 0
-  br i1 %22, label %67, label %58
-23:
-  %24 = add i64 %1, 40
-  %25 = inttoptr i64 %24 to ptr
-  %26 = load i64, ptr %25, align 8
-  %27 = or i64 %26, 1
-  store i64 %27, ptr %25, align 8
-  br label %50
-28:
-  %29 = icmp eq i32 %20, 0
-  br i1 %29, label %50, label %30
-30:
-  %31 = add i64 %1, 48
-  %32 = inttoptr i64 %31 to ptr
-  br label %69
-33:
-  %34 = load i64, ptr %32, align 8
-  %35 = inttoptr i64 %34 to ptr
-  store i32 92, ptr %35, align 4
-  %36 = add nsw i64 %34, 4
-  store i64 %36, ptr %32, align 8
-  %37 = getelementptr inbounds nuw i64, ptr @0, i64 %81
-  %38 = load i64, ptr %37, align 8
-  br label %39
-39:
-  %40 = phi i64 [ %79, %85 ], [ %38, %33 ]
-  %41 = icmp sgt i64 %80, 1
-  br i1 %41, label %78, label %42
-42:
-  %43 = trunc nuw i64 %40 to i32
-  br label %44
-44:
-  %45 = phi i32 [ %75, %69 ], [ %43, %42 ]
-  %46 = load i64, ptr %32, align 8
-  %47 = inttoptr i64 %46 to ptr
-  store i32 %45, ptr %47, align 4
-  %48 = add nsw i64 %46, 4
-  store i64 %48, ptr %32, align 8
-  %49 = icmp eq i64 %71, %21
-  br i1 %49, label %50, label %69
-50:
-  br i1 %22, label %89, label %51
-51:
-  %52 = add i64 %1, 48
-  %53 = inttoptr i64 %52 to ptr
-  %54 = load i64, ptr %53, align 8
-  %55 = trunc nuw nsw i64 %3 to i32
-  %56 = inttoptr i64 %54 to ptr
-  store i32 %55, ptr %56, align 4
-  %57 = add nsw i64 %54, 4
-  store i64 %57, ptr %53, align 8
-  br label %89
-58:
-  %59 = add i64 %1, 48
-  %60 = inttoptr i64 %59 to ptr
-  %61 = load i64, ptr %60, align 8
-  %62 = trunc nuw nsw i64 %3 to i32
-  %63 = inttoptr i64 %61 to ptr
-  store i32 %62, ptr %63, align 4
-  %64 = add nsw i64 %61, 4
-  store i64 %64, ptr %60, align 8
-  br label %67
-65:
-  %66 = phi i32 [ 0, %89 ], [ 1, %78 ]
-  ret i32 %66
-67:
-  %68 = icmp ult i32 %20, 16777217
-  br i1 %68, label %28, label %23
-69:
-  %70 = phi i64 [ 0, %30 ], [ %71, %44 ]
-  %71 = add nuw nsw i64 %70, 1
-  %72 = shl i64 %70, 2
-  %73 = add i64 %17, %72
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i32, ptr %74, align 4
-  br i1 %22, label %44, label %76
-76:
-  %77 = zext i32 %75 to i64
-  br label %78
-78:
-  %79 = phi i64 [ %40, %39 ], [ %77, %76 ]
-  %80 = phi i64 [ %82, %39 ], [ 6, %76 ]
-  %81 = phi i64 [ %83, %39 ], [ 0, %76 ]
-  %82 = add nsw i64 %80, -1
-  %83 = add nuw nsw i64 %81, 1
-  %84 = icmp samesign ult i64 %81, 6
-  br i1 %84, label %85, label %65
-85:
-  %86 = getelementptr inbounds nuw i64, ptr @1, i64 %81
-  %87 = load i64, ptr %86, align 8
-  %88 = icmp eq i64 %79, %87
-  br i1 %88, label %33, label %39
-89:
+  %17 = icmp sgt i64 %16, %13
+  br i1 %17, label %26, label %18
+18:
+  %19 = add i64 %2, 48
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = add i64 %2, 120
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = icmp sgt i64 %21, %24
+  br i1 %25, label %26, label %31
+26:
+  %27 = add i64 %2, 40
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = or i64 %29, 1
+  store i64 %30, ptr %28, align 8
   store ptr null, ptr %0, align 8
-  br label %65
+  br label %311
+31:
+  %32 = and i64 %3, 1
+  %33 = icmp ne i64 %32, 0
+  %34 = and i64 %3, 255
+  %35 = icmp eq i64 %34, 10
+  %36 = or i1 %33, %35
+  br i1 %36, label %37, label %61
+37:
+  br i1 %33, label %38, label %41
+38:
+  %39 = shl i64 %3, 32
+  %40 = ashr i64 %39, 33
+  br label %313
+41:
+  %42 = ashr i64 %3, 32
+  %43 = icmp eq i64 %42, 0
+  br i1 %43, label %44, label %313
+44:
+  %45 = add i64 %2, 32
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = add i64 %47, 200
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = lshr i64 %3, 8
+  %52 = xor i64 %51, -1
+  %53 = shl nsw i64 %52, 3
+  %54 = add i64 %50, %53
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = add nsw i64 %56, 40
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i32, ptr %58, align 4
+  %60 = sext i32 %59 to i64
+  br label %313
+61:
+  %62 = and i64 %3, 2
+  %63 = icmp eq i64 %62, 0
+  %64 = select i1 %63, i64 4, i64 254
+  %65 = and i64 %64, %3
+  %66 = icmp eq i64 %65, 2
+  br i1 %66, label %67, label %74
+67:
+  %68 = icmp eq i64 %3, 258
+  %69 = zext i1 %68 to i64
+  %70 = shl nuw nsw i64 %4, 4
+  %71 = getelementptr inbounds nuw i8, ptr @0, i64 %70
+  %72 = getelementptr inbounds nuw i64, ptr %71, i64 %69
+  %73 = load i64, ptr %72, align 8
+  br label %348
+74:
+  br i1 %63, label %99, label %75
+75:
+  %76 = icmp eq i64 %34, 6
+  %77 = zext i1 %76 to i64
+  %78 = or i64 %4, %77
+  %79 = mul nuw nsw i64 %78, 34
+  %80 = add i64 %2, 32
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load i64, ptr %81, align 8
+  %83 = add i64 %82, 208
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = ashr i64 %3, 8
+  %87 = xor i64 %86, -1
+  %88 = shl nsw i64 %87, 3
+  %89 = add i64 %85, %88
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i64, ptr %90, align 8
+  %92 = add i64 %91, 36
+  %93 = inttoptr i64 %92 to ptr
+  %94 = load i32, ptr %93, align 4
+  %95 = zext i32 %94 to i64
+  %96 = add nsw i64 %91, 40
+  %97 = call fastcc i32 @5(ptr %6, i64 %2, i64 %96, i64 %95, i64 %79)
+  %98 = icmp eq i32 %97, 0
+  br i1 %98, label %359, label %358
+99:
+  %100 = icmp eq i64 %4, 0
+  %101 = and i64 %3, 4
+  %102 = icmp eq i64 %101, 0
+  br i1 %100, label %115, label %103
+103:
+  br i1 %102, label %114, label %104
+104:
+  %105 = add i64 %2, 32
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i64, ptr %106, align 8
+  %108 = shl nsw i64 %3, 1
+  %109 = add nsw i64 %107, %108
+  %110 = inttoptr i64 %109 to ptr
+  %111 = load i32, ptr %110, align 4
+  %112 = and i32 %111, 1
+  %113 = icmp eq i32 %112, 0
+  br i1 %113, label %360, label %114
+114:
+  br label %360
+115:
+  br i1 %102, label %360, label %116
+116:
+  %117 = add i64 %2, 32
+  %118 = inttoptr i64 %117 to ptr
+  %119 = load i64, ptr %118, align 8
+  %120 = shl nsw i64 %3, 1
+  %121 = add nsw i64 %119, %120
+  %122 = inttoptr i64 %121 to ptr
+  %123 = load i32, ptr %122, align 4
+  %124 = and i32 %123, 1
+  %125 = icmp eq i32 %124, 0
+  br i1 %125, label %126, label %360
+126:
+  %127 = lshr exact i32 %123, 1
+  %128 = zext nneg i32 %127 to i64
+  %129 = add i64 %121, 4
+  %130 = inttoptr i64 %129 to ptr
+  %131 = add i64 %119, 8
+  %132 = add i64 %119, 208
+  %133 = inttoptr i64 %132 to ptr
+  br label %134
+134:
+  %135 = phi i64 [ 0, %126 ], [ %190, %175 ]
+  %136 = icmp eq i64 %135, %128
+  br i1 %136, label %360, label %189
+137:
+  %138 = load i64, ptr %133, align 8
+  %139 = lshr i64 %199, 5
+  %140 = xor i64 %139, -8
+  %141 = add i64 %138, %140
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i64, ptr %142, align 8
+  %144 = add nsw i64 %143, 40
+  %145 = add i64 %143, 36
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i32, ptr %146, align 4
+  %148 = zext i32 %147 to i64
+  %149 = icmp eq i32 %147, 0
+  br i1 %149, label %360, label %150
+150:
+  %151 = phi i1 [ true, %167 ], [ false, %137 ]
+  %152 = phi i64 [ %172, %167 ], [ 0, %137 ]
+  %153 = phi i64 [ %180, %167 ], [ 0, %137 ]
+  br label %177
+154:
+  %155 = icmp ugt i32 %184, 47
+  br i1 %155, label %156, label %360
+156:
+  %157 = icmp ult i32 %184, 58
+  %158 = icmp eq i32 %184, 95
+  %159 = or i1 %157, %158
+  br i1 %159, label %160, label %360
+160:
+  %161 = icmp samesign ult i64 %179, 3
+  %162 = shl nsw i64 %179, 3
+  %163 = shl nuw nsw i64 %185, %162
+  %164 = select i1 %161, i64 %163, i64 0
+  %165 = or i64 %164, %178
+  %166 = icmp eq i64 %180, %148
+  br i1 %166, label %174, label %177
+167:
+  %168 = icmp samesign ult i64 %179, 3
+  %169 = shl nsw i64 %179, 3
+  %170 = shl nuw nsw i64 %185, %169
+  %171 = select i1 %168, i64 %170, i64 0
+  %172 = or i64 %171, %178
+  %173 = icmp eq i64 %180, %148
+  br i1 %173, label %175, label %150
+174:
+  br i1 %151, label %175, label %360
+175:
+  %176 = phi i64 [ %165, %174 ], [ %172, %167 ]
+  switch i64 %176, label %134 [
+    i64 6243927, label %360
+    i64 6243923, label %360
+  ]
+177:
+  %178 = phi i64 [ %165, %160 ], [ %152, %150 ]
+  %179 = phi i64 [ %180, %160 ], [ %153, %150 ]
+  %180 = add nuw nsw i64 %179, 1
+  %181 = shl i64 %179, 2
+  %182 = add i64 %144, %181
+  %183 = inttoptr i64 %182 to ptr
+  %184 = load i32, ptr %183, align 4
+  %185 = zext i32 %184 to i64
+  %186 = or i64 %185, 32
+  %187 = add nsw i64 %186, -97
+  %188 = icmp ult i64 %187, 26
+  br i1 %188, label %167, label %154
+189:
+  %190 = add nuw nsw i64 %135, 1
+  %191 = shl i64 %135, 2
+  %192 = load i32, ptr %130, align 4
+  %193 = zext i32 %192 to i64
+  %194 = shl nuw nsw i64 %193, 1
+  %195 = add i64 %131, %191
+  %196 = add i64 %195, %194
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i32, ptr %197, align 4
+  %199 = zext i32 %198 to i64
+  %200 = and i64 %199, 255
+  %201 = icmp eq i64 %200, 6
+  br i1 %201, label %137, label %360
+202:
+  %203 = phi i64 [ 0, %376 ], [ %391, %417 ]
+  %204 = icmp eq i64 %203, %385
+  br i1 %204, label %300, label %390
+205:
+  %206 = icmp eq i64 %203, 0
+  br i1 %206, label %394, label %207
+207:
+  %208 = load i64, ptr %20, align 8
+  br label %209
+209:
+  %210 = phi i64 [ %215, %209 ], [ %208, %207 ]
+  %211 = phi i64 [ %216, %209 ], [ %364, %207 ]
+  %212 = trunc nuw nsw i64 %211 to i32
+  %213 = and i32 %212, 255
+  %214 = inttoptr i64 %210 to ptr
+  store i32 %213, ptr %214, align 4
+  %215 = add nsw i64 %210, 4
+  store i64 %215, ptr %20, align 8
+  %216 = lshr i64 %211, 8
+  %217 = icmp eq i64 %216, 0
+  br i1 %217, label %394, label %209
+218:
+  %219 = add i64 %395, 208
+  %220 = inttoptr i64 %219 to ptr
+  %221 = load i64, ptr %220, align 8
+  %222 = lshr i64 %410, 8
+  %223 = xor i64 %222, -1
+  %224 = shl nsw i64 %223, 3
+  %225 = add i64 %221, %224
+  %226 = inttoptr i64 %225 to ptr
+  %227 = load i64, ptr %226, align 8
+  %228 = add i64 %227, 36
+  %229 = inttoptr i64 %228 to ptr
+  %230 = load i32, ptr %229, align 4
+  %231 = freeze i32 %230
+  %232 = zext i32 %231 to i64
+  %233 = add nsw i64 %227, 40
+  %234 = icmp ult i32 %231, 16777217
+  br i1 %234, label %238, label %235
+235:
+  %236 = load i64, ptr %387, align 8
+  %237 = or i64 %236, 1
+  store i64 %237, ptr %387, align 8
+  br label %254
+238:
+  %239 = icmp eq i32 %231, 0
+  br i1 %239, label %254, label %240
+240:
+  %241 = phi i64 [ %249, %240 ], [ %411, %238 ]
+  %242 = phi i64 [ %243, %240 ], [ 0, %238 ]
+  %243 = add nuw nsw i64 %242, 1
+  %244 = shl i64 %242, 2
+  %245 = add i64 %233, %244
+  %246 = inttoptr i64 %245 to ptr
+  %247 = load i32, ptr %246, align 4
+  %248 = inttoptr i64 %241 to ptr
+  store i32 %247, ptr %248, align 4
+  %249 = add nsw i64 %241, 4
+  store i64 %249, ptr %20, align 8
+  %250 = icmp eq i64 %243, %232
+  br i1 %250, label %254, label %240
+251:
+  %252 = call fastcc i32 @4(ptr %8, ptr %9, i64 %2, i64 %410, i64 0)
+  %253 = icmp eq i32 %252, 0
+  br i1 %253, label %254, label %412
+254:
+  br i1 %100, label %289, label %255
+255:
+  %256 = and i64 %410, 255
+  %257 = icmp eq i64 %256, 6
+  %258 = inttoptr i64 %405 to ptr
+  %259 = load i32, ptr %258, align 4
+  %260 = and i32 %259, 255
+  %261 = icmp eq i32 %260, 6
+  %262 = xor i1 %257, %261
+  br i1 %262, label %263, label %266
+263:
+  %264 = load i64, ptr %387, align 8
+  %265 = or i64 %264, 1
+  store i64 %265, ptr %387, align 8
+  br label %289
+266:
+  br i1 %257, label %289, label %267
+267:
+  %268 = load i64, ptr %20, align 8
+  %269 = sub nsw i64 %268, %411
+  %270 = ashr i64 %269, 2
+  %271 = call fastcc i32 @5(ptr %7, i64 %2, i64 %411, i64 %270, i64 34)
+  %272 = icmp eq i32 %271, 0
+  br i1 %272, label %273, label %414
+273:
+  %274 = load i64, ptr %20, align 8
+  %275 = sub nsw i64 %274, %268
+  %276 = ashr i64 %275, 2
+  store i64 %411, ptr %20, align 8
+  %277 = icmp slt i64 %276, 1
+  br i1 %277, label %289, label %278
+278:
+  %279 = phi i64 [ %287, %278 ], [ %411, %273 ]
+  %280 = phi i64 [ %281, %278 ], [ 0, %273 ]
+  %281 = add nuw nsw i64 %280, 1
+  %282 = shl i64 %280, 2
+  %283 = add i64 %282, %268
+  %284 = inttoptr i64 %283 to ptr
+  %285 = load i32, ptr %284, align 4
+  %286 = inttoptr i64 %279 to ptr
+  store i32 %285, ptr %286, align 4
+  %287 = add nsw i64 %279, 4
+  store i64 %287, ptr %20, align 8
+  %288 = icmp eq i64 %276, %281
+  br i1 %288, label %289, label %278
+289:
+  %290 = load i64, ptr %20, align 8
+  br label %291
+291:
+  %292 = phi i64 [ %290, %289 ], [ %297, %291 ]
+  %293 = phi i64 [ %363, %289 ], [ %298, %291 ]
+  %294 = trunc i64 %293 to i32
+  %295 = and i32 %294, 255
+  %296 = inttoptr i64 %292 to ptr
+  store i32 %295, ptr %296, align 4
+  %297 = add nsw i64 %292, 4
+  store i64 %297, ptr %20, align 8
+  %298 = lshr i64 %293, 8
+  %299 = icmp eq i64 %298, 0
+  br i1 %299, label %415, label %291
+300:
+  %301 = load i64, ptr %20, align 8
+  br label %302
+302:
+  %303 = phi i64 [ %301, %300 ], [ %308, %302 ]
+  %304 = phi i64 [ %361, %300 ], [ %309, %302 ]
+  %305 = trunc nuw nsw i64 %304 to i32
+  %306 = and i32 %305, 255
+  %307 = inttoptr i64 %303 to ptr
+  store i32 %306, ptr %307, align 4
+  %308 = add nsw i64 %303, 4
+  store i64 %308, ptr %20, align 8
+  %309 = lshr i64 %304, 8
+  %310 = icmp eq i64 %309, 0
+  br i1 %310, label %429, label %302
+311:
+  %312 = phi i32 [ 0, %26 ], [ 1, %427 ], [ 1, %414 ], [ 0, %429 ], [ 0, %347 ], [ 0, %359 ], [ 1, %412 ], [ 1, %358 ], [ 0, %357 ]
+  ret i32 %312
+313:
+  %314 = phi i64 [ %40, %38 ], [ %60, %44 ], [ %42, %41 ]
+  %315 = icmp slt i64 %314, 0
+  br i1 %315, label %316, label %319
+316:
+  %317 = inttoptr i64 %21 to ptr
+  store i32 45, ptr %317, align 4
+  %318 = add nsw i64 %21, 4
+  br label %319
+319:
+  %320 = phi i64 [ %318, %316 ], [ %21, %313 ]
+  %321 = tail call i64 @llvm.abs.i64(i64 %314, i1 true)
+  %322 = icmp samesign ugt i64 %321, 9
+  br i1 %322, label %323, label %328
+323:
+  %324 = phi i64 [ %325, %323 ], [ 1, %319 ]
+  %325 = mul nuw nsw i64 %324, 10
+  %326 = mul nuw nsw i64 %324, 100
+  %327 = icmp samesign ugt i64 %326, %321
+  br i1 %327, label %328, label %323
+328:
+  %329 = phi i64 [ 1, %319 ], [ %325, %323 ]
+  br label %330
+330:
+  %331 = phi i64 [ %344, %337 ], [ %320, %328 ]
+  %332 = phi i64 [ %345, %337 ], [ %329, %328 ]
+  %333 = icmp eq i64 %332, 0
+  br i1 %333, label %334, label %337
+334:
+  %335 = inttoptr i64 %331 to ptr
+  store i32 48, ptr %335, align 4
+  %336 = add nsw i64 %331, 4
+  store i64 %336, ptr %20, align 8
+  br label %347
+337:
+  %338 = udiv i64 %321, %332
+  %339 = freeze i64 %338
+  %340 = urem i64 %339, 10
+  %341 = trunc nuw nsw i64 %340 to i32
+  %342 = or disjoint i32 %341, 48
+  %343 = inttoptr i64 %331 to ptr
+  store i32 %342, ptr %343, align 4
+  %344 = add nsw i64 %331, 4
+  store i64 %344, ptr %20, align 8
+  %345 = udiv i64 %332, 10
+  %346 = icmp samesign ult i64 %332, 10
+  br i1 %346, label %347, label %330
+347:
+  store ptr null, ptr %0, align 8
+  br label %311
+348:
+  %349 = phi i64 [ %354, %348 ], [ %21, %67 ]
+  %350 = phi i64 [ %355, %348 ], [ %73, %67 ]
+  %351 = trunc i64 %350 to i32
+  %352 = and i32 %351, 255
+  %353 = inttoptr i64 %349 to ptr
+  store i32 %352, ptr %353, align 4
+  %354 = add nsw i64 %349, 4
+  store i64 %354, ptr %20, align 8
+  %355 = lshr i64 %350, 8
+  %356 = icmp eq i64 %355, 0
+  br i1 %356, label %357, label %348
+357:
+  store ptr null, ptr %0, align 8
+  br label %311
+358:
+  store ptr null, ptr %1, align 8
+  br label %311
+359:
+  store ptr null, ptr %0, align 8
+  br label %311
+360:
+  %361 = phi i64 [ 15934, %116 ], [ 125, %115 ], [ 125, %104 ], [ 41, %156 ], [ 93, %114 ], [ 41, %154 ], [ 41, %175 ], [ 41, %174 ], [ 93, %134 ], [ 41, %175 ], [ 41, %189 ], [ 41, %137 ]
+  %362 = phi i1 [ true, %116 ], [ true, %115 ], [ false, %104 ], [ false, %156 ], [ true, %114 ], [ false, %154 ], [ false, %137 ], [ false, %134 ], [ false, %189 ], [ false, %174 ], [ false, %175 ], [ false, %175 ]
+  %363 = phi i64 [ 0, %116 ], [ 0, %115 ], [ 58, %104 ], [ 540949024, %156 ], [ 0, %114 ], [ 540949024, %154 ], [ 540949024, %175 ], [ 540949024, %174 ], [ 138482121760, %134 ], [ 540949024, %175 ], [ 540949024, %189 ], [ 540949024, %137 ]
+  %364 = phi i64 [ 8236, %116 ], [ 8236, %115 ], [ 44, %104 ], [ 541081632, %156 ], [ 44, %114 ], [ 541081632, %154 ], [ 541081632, %175 ], [ 541081632, %174 ], [ 8236, %134 ], [ 541081632, %175 ], [ 541081632, %189 ], [ 541081632, %137 ]
+  %365 = phi i1 [ false, %116 ], [ false, %115 ], [ false, %104 ], [ false, %156 ], [ true, %114 ], [ false, %154 ], [ %136, %137 ], [ %136, %134 ], [ %136, %189 ], [ %136, %174 ], [ %136, %175 ], [ %136, %175 ]
+  %366 = phi i64 [ 15420, %116 ], [ 123, %115 ], [ 123, %104 ], [ 40, %156 ], [ 91, %114 ], [ 40, %154 ], [ 40, %175 ], [ 40, %174 ], [ 91, %134 ], [ 40, %175 ], [ 40, %189 ], [ 40, %137 ]
+  br label %367
+367:
+  %368 = phi i64 [ %21, %360 ], [ %373, %367 ]
+  %369 = phi i64 [ %366, %360 ], [ %374, %367 ]
+  %370 = trunc nuw nsw i64 %369 to i32
+  %371 = and i32 %370, 255
+  %372 = inttoptr i64 %368 to ptr
+  store i32 %371, ptr %372, align 4
+  %373 = add nsw i64 %368, 4
+  store i64 %373, ptr %20, align 8
+  %374 = lshr i64 %369, 8
+  %375 = icmp eq i64 %374, 0
+  br i1 %375, label %376, label %367
+376:
+  %377 = add i64 %2, 32
+  %378 = inttoptr i64 %377 to ptr
+  %379 = shl nsw i64 %3, 1
+  %380 = load i64, ptr %378, align 8
+  %381 = add nsw i64 %380, %379
+  %382 = inttoptr i64 %381 to ptr
+  %383 = load i32, ptr %382, align 4
+  %384 = lshr i32 %383, 1
+  %385 = zext nneg i32 %384 to i64
+  %386 = add i64 %2, 40
+  %387 = inttoptr i64 %386 to ptr
+  %388 = or disjoint i64 %379, 4
+  %389 = add i64 %379, 8
+  br label %202
+390:
+  %391 = add nuw nsw i64 %203, 1
+  %392 = load i64, ptr %387, align 8
+  %393 = icmp eq i64 %392, 0
+  br i1 %393, label %205, label %300
+394:
+  %395 = load i64, ptr %378, align 8
+  br i1 %362, label %396, label %398
+396:
+  %397 = shl i64 %203, 2
+  br label %417
+398:
+  %399 = add i64 %388, %395
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load i32, ptr %400, align 4
+  %402 = zext i32 %401 to i64
+  %403 = shl nuw nsw i64 %402, 1
+  %404 = add i64 %395, 8
+  %405 = add i64 %404, %403
+  %406 = shl i64 %203, 2
+  %407 = add i64 %405, %406
+  %408 = inttoptr i64 %407 to ptr
+  %409 = load i32, ptr %408, align 4
+  %410 = zext i32 %409 to i64
+  %411 = load i64, ptr %20, align 8
+  br i1 %365, label %218, label %251
+412:
+  %413 = load ptr, ptr %9, align 8
+  store ptr %413, ptr %1, align 8
+  br label %311
+414:
+  store ptr null, ptr %1, align 8
+  br label %311
+415:
+  %416 = load i64, ptr %378, align 8
+  br label %417
+417:
+  %418 = phi i64 [ %397, %396 ], [ %406, %415 ]
+  %419 = phi i64 [ %395, %396 ], [ %416, %415 ]
+  %420 = add i64 %389, %418
+  %421 = add i64 %420, %419
+  %422 = inttoptr i64 %421 to ptr
+  %423 = load i32, ptr %422, align 4
+  %424 = zext i32 %423 to i64
+  %425 = call fastcc i32 @4(ptr %10, ptr %11, i64 %2, i64 %424, i64 %4)
+  %426 = icmp eq i32 %425, 0
+  br i1 %426, label %202, label %427
+427:
+  %428 = load ptr, ptr %11, align 8
+  store ptr %428, ptr %1, align 8
+  br label %311
+429:
+  store ptr null, ptr %0, align 8
+  br label %311
+}
+declare ptr @llvm.frameaddress.p0(i32 immarg)
+define internal fastcc i32 @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
+  %6 = freeze i64 %3
+  %7 = icmp eq i64 %4, 0
+  br i1 %7, label %50, label %8
+8:
+  %9 = add i64 %1, 48
+  %10 = inttoptr i64 %9 to ptr
+  %11 = load i64, ptr %10, align 8
+  %12 = trunc nuw nsw i64 %4 to i32
+  %13 = inttoptr i64 %11 to ptr
+  store i32 %12, ptr %13, align 4
+  %14 = add nsw i64 %11, 4
+  store i64 %14, ptr %10, align 8
+  br label %50
+15:
+  %16 = add i64 %1, 40
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i64, ptr %17, align 8
+  %19 = or i64 %18, 1
+  store i64 %19, ptr %17, align 8
+  br label %42
+20:
+  %21 = icmp slt i64 %6, 1
+  br i1 %21, label %42, label %22
+22:
+  %23 = add i64 %1, 48
+  %24 = inttoptr i64 %23 to ptr
+  br label %54
+25:
+  %26 = load i64, ptr %24, align 8
+  %27 = inttoptr i64 %26 to ptr
+  store i32 92, ptr %27, align 4
+  %28 = add nsw i64 %26, 4
+  store i64 %28, ptr %24, align 8
+  %29 = getelementptr inbounds nuw i64, ptr @1, i64 %66
+  %30 = load i64, ptr %29, align 8
+  br label %31
+31:
+  %32 = phi i64 [ %64, %70 ], [ %30, %25 ]
+  %33 = icmp sgt i64 %65, 1
+  br i1 %33, label %63, label %34
+34:
+  %35 = trunc nuw i64 %32 to i32
+  br label %36
+36:
+  %37 = phi i32 [ %60, %54 ], [ %35, %34 ]
+  %38 = load i64, ptr %24, align 8
+  %39 = inttoptr i64 %38 to ptr
+  store i32 %37, ptr %39, align 4
+  %40 = add nsw i64 %38, 4
+  store i64 %40, ptr %24, align 8
+  %41 = icmp eq i64 %56, %6
+  br i1 %41, label %42, label %54
+42:
+  br i1 %7, label %74, label %43
+43:
+  %44 = add i64 %1, 48
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = trunc nuw nsw i64 %4 to i32
+  %48 = inttoptr i64 %46 to ptr
+  store i32 %47, ptr %48, align 4
+  %49 = add nsw i64 %46, 4
+  store i64 %49, ptr %45, align 8
+  br label %74
+50:
+  %51 = icmp slt i64 %6, 16777217
+  br i1 %51, label %20, label %15
+52:
+  %53 = phi i32 [ 0, %74 ], [ 1, %63 ]
+  ret i32 %53
+54:
+  %55 = phi i64 [ 0, %22 ], [ %56, %36 ]
+  %56 = add nuw nsw i64 %55, 1
+  %57 = shl i64 %55, 2
+  %58 = add i64 %57, %2
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i32, ptr %59, align 4
+  br i1 %7, label %36, label %61
+61:
+  %62 = zext i32 %60 to i64
+  br label %63
+63:
+  %64 = phi i64 [ %32, %31 ], [ %62, %61 ]
+  %65 = phi i64 [ %67, %31 ], [ 6, %61 ]
+  %66 = phi i64 [ %68, %31 ], [ 0, %61 ]
+  %67 = add nsw i64 %65, -1
+  %68 = add nuw nsw i64 %66, 1
+  %69 = icmp samesign ult i64 %66, 6
+  br i1 %69, label %70, label %52
+70:
+  %71 = getelementptr inbounds nuw i64, ptr @2, i64 %66
+  %72 = load i64, ptr %71, align 8
+  %73 = icmp eq i64 %64, %72
+  br i1 %73, label %25, label %31
+74:
+  store ptr null, ptr %0, align 8
+  br label %52
 }
 define i64 @to_string(i64 %0, i64 %1) nounwind {
   %3 = alloca i64, align 8
@@ -1046,7 +1121,7 @@ define i64 @to_string(i64 %0, i64 %1) nounwind {
   %6 = add i64 %0, 48
   %7 = inttoptr i64 %6 to ptr
   %8 = load i64, ptr %7, align 8
-  %9 = call fastcc i32 @3(ptr %4, ptr %5, i64 %0, i64 %1)
+  %9 = call fastcc i32 @4(ptr %4, ptr %5, i64 %0, i64 %1, i64 0)
   %10 = icmp eq i32 %9, 0
   br i1 %10, label %11, label %41
 11:
@@ -1077,7 +1152,7 @@ define i64 @to_string(i64 %0, i64 %1) nounwind {
   %31 = inttoptr i64 %30 to ptr
   %32 = load i64, ptr %31, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @2(ptr %3, i64 %32, i64 %8, i64 %28)
+  call fastcc void @3(ptr %3, i64 %32, i64 %8, i64 %28)
   %33 = load i64, ptr %3, align 8
   %34 = icmp sgt i64 %33, -1
   br i1 %34, label %35, label %38
@@ -1093,6 +1168,229 @@ define i64 @to_string(i64 %0, i64 %1) nounwind {
 41:
   %42 = phi i64 [ undef, %2 ], [ 0, %20 ], [ %37, %35 ], [ 0, %38 ]
   ret i64 %42
+}
+define i64 @push_code_points(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 48
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = and i64 %1, 255
+  %7 = icmp eq i64 %6, 6
+  br i1 %7, label %8, label %29
+8:
+  %9 = add i64 %0, 32
+  %10 = inttoptr i64 %9 to ptr
+  %11 = load i64, ptr %10, align 8
+  %12 = add i64 %11, 208
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = ashr i64 %1, 8
+  %16 = xor i64 %15, -1
+  %17 = shl nsw i64 %16, 3
+  %18 = add i64 %14, %17
+  %19 = inttoptr i64 %18 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = add nsw i64 %20, 40
+  %22 = add i64 %20, 36
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i32, ptr %23, align 4
+  %25 = zext nneg i32 %24 to i64
+  %26 = icmp ult i32 %24, 16777217
+  br i1 %26, label %27, label %29
+27:
+  %28 = icmp eq i32 %24, 0
+  br i1 %28, label %47, label %34
+29:
+  %30 = add i64 %0, 40
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = or i64 %32, 1
+  store i64 %33, ptr %31, align 8
+  br label %47
+34:
+  %35 = phi i64 [ %45, %34 ], [ %5, %27 ]
+  %36 = phi i64 [ %37, %34 ], [ 0, %27 ]
+  %37 = add nuw nsw i64 %36, 1
+  %38 = shl i64 %36, 2
+  %39 = add i64 %21, %38
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i32, ptr %40, align 4
+  %42 = shl i32 %41, 1
+  %43 = or disjoint i32 %42, 1
+  %44 = inttoptr i64 %35 to ptr
+  store i32 %43, ptr %44, align 4
+  %45 = add nsw i64 %35, 4
+  store i64 %45, ptr %4, align 8
+  %46 = icmp eq i64 %37, %25
+  br i1 %46, label %47, label %34
+47:
+  ret i64 %5
+}
+define i64 @join_code_points(i64 %0, i64 %1) nounwind {
+  %3 = alloca i64, align 8
+  %4 = add i64 %0, 48
+  %5 = inttoptr i64 %4 to ptr
+  %6 = load i64, ptr %5, align 8
+  %7 = add i64 %0, 40
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = icmp eq i64 %9, 0
+  %11 = add i64 %0, 32
+  %12 = inttoptr i64 %11 to ptr
+  br i1 %10, label %13, label %24
+13:
+  %14 = load i64, ptr %12, align 8
+  %15 = shl nsw i64 %1, 1
+  %16 = add nsw i64 %14, %15
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i32, ptr %17, align 4
+  %19 = lshr i32 %18, 1
+  %20 = zext nneg i32 %19 to i64
+  %21 = icmp eq i32 %19, 0
+  br i1 %21, label %24, label %22
+22:
+  %23 = add i64 %15, 8
+  br label %52
+24:
+  %25 = phi i64 [ %6, %13 ], [ %6, %2 ], [ %64, %52 ]
+  %26 = load i64, ptr %12, align 8
+  %27 = add i64 %26, 192
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = icmp eq i64 %29, 0
+  br i1 %30, label %31, label %33
+31:
+  store i64 1, ptr %28, align 8
+  %32 = load i64, ptr %5, align 8
+  br label %33
+33:
+  %34 = phi i64 [ %32, %31 ], [ %25, %24 ]
+  store i64 %6, ptr %5, align 8
+  %35 = load i64, ptr %8, align 8
+  %36 = icmp eq i64 %35, 0
+  br i1 %36, label %37, label %66
+37:
+  %38 = sub nsw i64 %34, %6
+  %39 = ashr i64 %38, 2
+  %40 = load i64, ptr %12, align 8
+  %41 = add i64 %40, 208
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i64, ptr %42, align 8
+  store i64 0, ptr %3, align 8
+  call fastcc void @3(ptr %3, i64 %43, i64 %6, i64 %39)
+  %44 = load i64, ptr %3, align 8
+  %45 = icmp sgt i64 %44, -1
+  br i1 %45, label %46, label %49
+46:
+  %47 = shl i64 %44, 8
+  %48 = or disjoint i64 %47, 6
+  br label %66
+49:
+  %50 = load i64, ptr %8, align 8
+  %51 = or i64 %50, 1
+  store i64 %51, ptr %8, align 8
+  br label %66
+52:
+  %53 = phi i64 [ %6, %22 ], [ %64, %52 ]
+  %54 = phi i64 [ 0, %22 ], [ %55, %52 ]
+  %55 = add nuw nsw i64 %54, 1
+  %56 = shl i64 %54, 2
+  %57 = load i64, ptr %12, align 8
+  %58 = add i64 %23, %56
+  %59 = add i64 %58, %57
+  %60 = inttoptr i64 %59 to ptr
+  %61 = load i32, ptr %60, align 4
+  %62 = lshr i32 %61, 1
+  %63 = inttoptr i64 %53 to ptr
+  store i32 %62, ptr %63, align 4
+  %64 = add nsw i64 %53, 4
+  store i64 %64, ptr %5, align 8
+  %65 = icmp eq i64 %55, %20
+  br i1 %65, label %24, label %52
+66:
+  %67 = phi i64 [ 0, %33 ], [ %48, %46 ], [ 0, %49 ]
+  ret i64 %67
+}
+define i64 @to_json(i64 %0, i64 %1) nounwind {
+  %3 = alloca i64, align 8
+  %4 = alloca ptr, align 8
+  %5 = alloca ptr, align 8
+  %6 = add i64 %0, 48
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = call fastcc i32 @4(ptr %4, ptr %5, i64 %0, i64 %1, i64 1)
+  %10 = icmp eq i32 %9, 0
+  br i1 %10, label %46, label %62
+11:
+  %12 = load i64, ptr %53, align 8
+  %13 = or i64 %12, 1
+  store i64 %13, ptr %53, align 8
+  br label %14
+14:
+  %15 = icmp eq i64 %56, %49
+  br i1 %15, label %16, label %54
+16:
+  %17 = add i64 %0, 32
+  %18 = inttoptr i64 %17 to ptr
+  %19 = load i64, ptr %18, align 8
+  %20 = add i64 %19, 192
+  %21 = inttoptr i64 %20 to ptr
+  %22 = load i64, ptr %21, align 8
+  %23 = icmp eq i64 %22, 0
+  br i1 %23, label %24, label %25
+24:
+  store i64 1, ptr %21, align 8
+  br label %25
+25:
+  %26 = load i64, ptr %7, align 8
+  store i64 %8, ptr %7, align 8
+  %27 = add i64 %0, 40
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = icmp eq i64 %29, 0
+  br i1 %30, label %31, label %62
+31:
+  %32 = sub nsw i64 %26, %8
+  %33 = ashr i64 %32, 2
+  %34 = load i64, ptr %18, align 8
+  %35 = add i64 %34, 208
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  store i64 0, ptr %3, align 8
+  call fastcc void @3(ptr %3, i64 %37, i64 %8, i64 %33)
+  %38 = load i64, ptr %3, align 8
+  %39 = icmp sgt i64 %38, -1
+  br i1 %39, label %40, label %43
+40:
+  %41 = shl i64 %38, 8
+  %42 = or disjoint i64 %41, 6
+  br label %62
+43:
+  %44 = load i64, ptr %28, align 8
+  %45 = or i64 %44, 1
+  store i64 %45, ptr %28, align 8
+  br label %62
+46:
+  %47 = load i64, ptr %7, align 8
+  %48 = sub nsw i64 %47, %8
+  %49 = ashr i64 %48, 2
+  %50 = icmp slt i64 %49, 1
+  br i1 %50, label %16, label %51
+51:
+  %52 = add i64 %0, 40
+  %53 = inttoptr i64 %52 to ptr
+  br label %54
+54:
+  %55 = phi i64 [ 0, %51 ], [ %56, %14 ]
+  %56 = add nuw nsw i64 %55, 1
+  %57 = shl i64 %55, 2
+  %58 = add i64 %57, %8
+  %59 = inttoptr i64 %58 to ptr
+  %60 = load i32, ptr %59, align 4
+  %61 = icmp ult i32 %60, 32
+  br i1 %61, label %11, label %14
+62:
+  %63 = phi i64 [ undef, %2 ], [ 0, %25 ], [ %42, %40 ], [ 0, %43 ]
+  ret i64 %63
 }
 define i64 @write_lines(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca ptr, align 8
@@ -1136,7 +1434,7 @@ define i64 @write_lines(i64 %0, i64 %1, i64 %2) nounwind {
   %36 = inttoptr i64 %35 to ptr
   %37 = load i32, ptr %36, align 4
   %38 = zext i32 %37 to i64
-  %39 = call fastcc i32 @3(ptr %4, ptr %5, i64 %0, i64 %38)
+  %39 = call fastcc i32 @4(ptr %4, ptr %5, i64 %0, i64 %38, i64 0)
   %40 = icmp eq i32 %39, 0
   br i1 %40, label %41, label %47
 41:
@@ -1160,7 +1458,7 @@ define i64 @print_line(i64 %0, i64 %1, i64 %2) nounwind {
   %8 = add i64 %0, 48
   %9 = inttoptr i64 %8 to ptr
   %10 = load i64, ptr %9, align 8
-  %11 = call fastcc i32 @3(ptr %4, ptr %5, i64 %0, i64 %1)
+  %11 = call fastcc i32 @4(ptr %4, ptr %5, i64 %0, i64 %1, i64 0)
   %12 = icmp eq i32 %11, 0
   br i1 %12, label %39, label %46
 13:
@@ -1203,7 +1501,7 @@ define i64 @print_line(i64 %0, i64 %1, i64 %2) nounwind {
   %42 = load i64, ptr %9, align 8
   br label %13
 43:
-  %44 = call fastcc i32 @3(ptr %6, ptr %7, i64 %0, i64 %2)
+  %44 = call fastcc i32 @4(ptr %6, ptr %7, i64 %0, i64 %2, i64 0)
   %45 = icmp eq i32 %44, 0
   br i1 %45, label %22, label %46
 46:

@@ -1,0 +1,211 @@
+"""The loop of ../../tla/sequential.py. `own` is the address of its fields."""
+
+import numpy as np
+
+from .. import fields as k
+from ..event_fields import CUT
+from ..instructions import call_at, get32, load, put32, store
+from ..kernel_code import kernel
+from ..table import HIGH, add_entry, called, copy, hash_row, home_group, inlined, seek
+from . import heap_fields as h
+from . import sequential_fields as fields
+from . import steps
+from .register_fields import BANK, WALKER
+from .values import from_number
+
+emit = called(steps.emit.function)
+
+
+@inlined
+def add(address, word, amount):
+    store(address, word, load(address, word) + amount)
+
+
+@inlined
+def locate_row(search, state):
+    return load(search, k.ARENA) + 8 * load(search, k.WORDS) * state
+
+
+@called
+def publish_statistics(context, own):
+    """A number without an id empties its register, so that the reference evaluator is asked."""
+    search = load(own, fields.SEARCH)
+    distinct = load(search, k.COUNT)
+    levels = load(search, k.DEPTH) + 1 + (distinct > load(own, fields.OLD_DISTINCT))
+    generated = load(own, fields.OLD_GENERATED) + load(context, h.GENERATED)
+    diameter = max(levels, load(own, fields.OLD_DIAMETER))
+    values = generated, distinct, distinct - load(own, fields.TAKEN), diameter
+    for index in range(len(values)):
+        value = values[index]
+        store(own, fields.VALUES + index, value)
+        word = load(own, fields.REGISTERS + index)
+        if word:
+            store(load(context, BANK), word, from_number(value) * (value <= h.MAX_NUMBER))
+
+
+@inlined
+def record_edge(own, position, target, state):
+    words = load(own, fields.EDGE_WORDS)
+    if words:
+        record = load(own, fields.EDGES) + 8 * words * position
+        put32(record, 0, load(load(own, fields.SEARCH), k.SOURCE))
+        put32(record, 1, target)
+        copy(state, record + 8, words - 1)
+
+
+@inlined
+def insert_row(search, row):
+    """Returns its number; -1 at the limit on states."""
+    table, bits, words = load(search, k.TABLE), load(search, k.BITS), load(search, k.WORDS)
+    hashed = hash_row(row, load(search, k.COMPARED))
+    state = seek(table, bits, load(search, k.ARENA), words, load(search, k.COMPARED), row, hashed)
+    if state < 0 and load(search, k.COUNT) < load(search, k.QUOTA):
+        state = load(search, k.COUNT)
+        store(search, k.COUNT, state + 1)
+        copy(row, locate_row(search, state), words)
+        put32(load(search, k.PARENTS), state, load(search, k.SOURCE))
+        distance = add_entry(table, bits, hashed & HIGH | np.uint64(state + 1))
+        store(search, k.MAX_PROBE, max(distance, load(search, k.MAX_PROBE)))
+    return state
+
+
+@kernel("int64(int64, int64)")
+def undo_expansion(context, own):
+    """Removes the new states. They are the last in their groups, so this leaves no gaps."""
+    search = load(own, fields.SEARCH)
+    table, bits = load(search, k.TABLE), load(search, k.BITS)
+    for state in range(load(own, fields.OLD_DISTINCT), load(search, k.COUNT)):
+        offset = home_group(hash_row(locate_row(search, state), load(search, k.COMPARED)), bits)
+        while get32(table + offset, 0) != state + 1:
+            offset = offset + 8 & (k.GROUP_BYTES << bits) - 1
+        store(table + offset, 0, 0)
+    store(search, k.COUNT, load(own, fields.OLD_DISTINCT))
+    store(context, h.GENERATED, 0)
+    publish_statistics(context, own)
+    return 0
+
+
+@inlined
+def end_expansion(context, own, ending):
+    store(own, fields.ENDING, ending)
+    store(context, h.STATUS, h.STOPPED)
+    return 0
+
+
+@inlined
+def passes(context, own, field):
+    holds = steps.holds(context, load(load(context, h.HEAP), field))
+    if holds or load(context, h.STATUS) or not load(own, fields.NOTE):
+        return holds
+    source = load(load(own, fields.SEARCH), k.SOURCE)
+    call_at(load(own, fields.NOTE), source, load(context, h.GENERATED) - 1, np.int64(field))
+    return True
+
+
+@kernel("int64(int64)")
+def emit_and_store(context):
+    """`emit`, which during the search also stores and checks the state."""
+    own = load(load(context, BANK), WALKER)
+    rows = load(context, h.ROWS)
+    emit(context)
+    if load(context, h.STATUS) & h.FAILED:  # a row without a key is no edge
+        store(context, h.ROWS, rows)
+    if own == 0 or load(context, h.STATUS):
+        return 0
+    if load(context, h.ROWS) > load(context, h.CAP):
+        return end_expansion(context, own, 0)
+    search, heap = load(own, fields.SEARCH), load(context, h.HEAP)
+    source, state = load(context, h.SOURCE), load(context, h.SUCCESSOR)
+    is_inside = load(context, h.ROWS) > rows
+    target = count = load(search, k.COUNT)
+    if is_inside:
+        target = insert_row(search, load(context, h.OUT) + 8 * rows * load(search, k.WORDS))
+        record_edge(own, 1 + rows, target, state)
+    if target < 0:
+        return end_expansion(context, own, fields.STATES)
+    if target == count:  # it is new, or outside the constraints
+        publish_statistics(context, own)
+        steps.use_states(context, state, load(context, h.SPARE))
+        is_correct = passes(context, own, h.INVARIANT)
+        if not (is_correct and (source or steps.holds(context, load(heap, h.INITIAL_PROPERTY)))):
+            return end_expansion(context, own, fields.PREDICATE if is_inside else fields.STEP)
+    if source:
+        steps.use_states(context, source, state)
+        if not passes(context, own, h.STEP_PROPERTY):
+            return end_expansion(context, own, fields.STEP)
+    return 0
+
+
+@inlined
+def take_next_state(search, own):
+    """The states that one source has found are adjacent, so the parents serve as the stack."""
+    source, parents = search[k.SOURCE], search[k.PARENTS]
+    if not load(own, fields.IS_DEPTH_FIRST):
+        source += 1
+        if source == search[k.END]:
+            search[k.END] = search[k.COUNT]
+            search[k.DEPTH] += 1
+    elif search[k.COUNT] > load(own, fields.OLD_DISTINCT):
+        source = search[k.COUNT] - 1
+        search[k.DEPTH] += 1
+    else:
+        while get32(parents, source - 1) != get32(parents, source):
+            source = get32(parents, source)
+            search[k.DEPTH] -= 1
+        source -= 1
+    search[k.SOURCE] = source
+    if search[k.DEPTH] > search[k.LAST]:
+        return fields.DEPTH
+    add(own, fields.TAKEN, 1)
+    return 0
+
+
+@inlined
+def finish_expansion(search, context, own):
+    """Counts its steps. Returns an ending, or 0 if the search goes on."""
+    generated, fired = load(context, h.GENERATED), load(context, h.FIRED)
+    publish_statistics(context, own)
+    store(own, fields.OLD_DIAMETER, load(own, fields.VALUES + 3))
+    add(own, fields.OLD_GENERATED, generated + load(fired, 0) * (search[k.SOURCE] >= 0))
+    search[k.BUDGET] -= 1 + generated
+    ending = load(own, fields.ENDING)
+    if search[k.SOURCE] >= 0:
+        search[k.TRANSITIONS] += generated
+        add(search[k.EVENT], CUT, load(context, h.CUT))
+        for action in range(search[k.ACTIONS]):
+            add(search[k.STATS], action, load(fired, action))
+        record_edge(own, 0, search[k.SOURCE], load(context, h.SOURCE))
+        add(own, fields.EDGES, 8 * load(own, fields.EDGE_WORDS) * (1 + load(context, h.ROWS)))
+        is_deadlock = generated == 0 and search[k.DEADLOCK] != 0
+        ending = (
+            ending or fields.EXIT * load(own, fields.MUST_EXIT) or fields.DEADLOCK * is_deadlock
+        )
+    return ending or fields.DONE * (search[k.COUNT] == load(own, fields.TAKEN))
+
+
+@kernel("int64(int64[::1], int64, int64)")
+def explore(search, context, own):
+    """After BUFFER_FULL, the last expansion must be undone."""
+    while search[k.BUDGET] > 0 and load(own, fields.ENDING) == 0:
+        if search[k.COUNT] + search[k.CAP] > search[k.CAPACITY]:
+            return k.ARENA_FULL
+        store(own, fields.OLD_DISTINCT, search[k.COUNT])
+        store(context, h.GENERATED, 0)
+        publish_statistics(context, own)
+        row = locate_row(load(own, fields.SEARCH), search[k.SOURCE]) * (search[k.SOURCE] >= 0)
+        if not steps.generate(context, row, search[k.OUT], search[k.CAP]):
+            store(own, fields.ENDING, fields.FAULT)
+        if load(search[k.HALT], 0):
+            break
+        if load(context, h.ROWS) > search[k.CAP]:
+            return k.BUFFER_FULL
+        ending = finish_expansion(search, context, own) or take_next_state(search, own)
+        store(own, fields.ENDING, ending)
+    return k.BUDGET_SPENT
+
+
+@kernel("int64(uint32[::1], int32[::1])")
+def measure_depths(parents, depths):
+    for state in range(len(parents)):
+        depths[state] = 0 if parents[state] == k.NO_PARENT else depths[parents[state]] + 1
+    return 0

@@ -1,0 +1,114 @@
+"""The compiled search that goes depth first, or gives exact statistics, is the reference's search."""
+
+from __future__ import annotations
+
+from contextlib import closing
+from pathlib import Path
+from random import Random
+
+import pytest
+import random_graph
+from random_tla import RandomTla
+from tiers import long
+from tla_text import evaluator_for, module_text
+
+import spectrace
+from spectrace.engines.native.searching import partition, worker
+from spectrace.engines.native.tla import sequential
+from spectrace.engines.native.tla.run import TlaExploration
+from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.tla.replay import Inspector
+
+STATISTICS = ["distinct", "generated", "queue", "diameter"]
+SEEDS = [range(2), pytest.param(range(2, 24), marks=pytest.mark.slow), long(range(24, 200))]
+
+
+@pytest.fixture(autouse=True)
+def small_buffers(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(worker, "first_cap", lambda _: 3)
+    monkeypatch.setattr(partition, "FIRST_BITS", 2)
+    monkeypatch.setattr(sequential, "SLICE", 5)
+
+
+def compare(module: str, config: str, depth_first: bool) -> None:
+    reference, compiled = (evaluator_for(module, config) for _ in range(2))
+    expected = search(reference, TlaSearchOptions(max_states=2000, depth_first=depth_first))
+    if expected.stopped_by == "states":
+        return
+    print(module, config, depth_first)
+    exploration = TlaExploration(compiled.model, compiled, compiled.model.check_deadlock)
+    exploration.depth_first = depth_first
+    with closing(exploration):
+        outcome = exploration.run()
+        assert set(exploration.states()) == set(expected.states)
+    assert (outcome.generated, outcome.levels) == (expected.generated, expected.levels)
+    assert bool(outcome.kind) == (expected.outcome not in ("complete", "limit"))
+    trace = [step.state for step in expected.trace]
+    assert outcome.states in (trace, trace[:-1])
+    inspector = Inspector(compiled.model, compiled)
+    if outcome.kind and inspector.is_repeatable():
+        assert inspector.find_failure(outcome.states).kind == expected.outcome
+
+
+@pytest.mark.parametrize("seeds", SEEDS)
+def test_random_specs_depth_first(seeds: range) -> None:
+    for seed in seeds:
+        module, config = RandomTla(Random(seed), mistakes=0.03 * (seed % 3 == 0)).spec()
+        compare(module, config + "CHECK_DEADLOCK FALSE" * (seed % 4 > 0), True)
+
+
+@pytest.mark.parametrize("seeds", SEEDS)
+def test_statistics_decide_steps_constraints_and_invariants(seeds: range) -> None:
+    def read() -> str:
+        forms = ['TLCGet("{}")', 'TLCGet("stats").{}', 'TLCGet("stats")["{}" \\o ""]']
+        return random.choice(forms).format(random.choice(STATISTICS))
+
+    for seed in seeds:
+        random = Random(seed)
+        # Only the reference evaluator can take the last kind of step.
+        body = rf"""VARIABLE x
+Init == x \in 1..{random.randint(1, 9)}
+Next == \/ \E n \in 1..(x % 6) : (x > 9 \/ x < 99) /\ x' = (n * x + {read()}) % 150
+        \/ x % 7 = 1 /\ \A n \in {{1}} : x' = (x + n + {read()}) % 150
+Bound == (x + {read()}) % 9 # 0
+Allowed == (x' + {read()}) % 11 # 0
+Inv == x + {read()} # 160
+Stop == TLCSet("exit", x + {read()} = 170)"""
+        parts = [
+            "CONSTRAINT Bound",
+            "ACTION_CONSTRAINT Allowed",
+            "INVARIANT Inv",
+            "CONSTRAINT Stop",
+        ]
+        config = " ".join(["INIT Init NEXT Next CHECK_DEADLOCK FALSE", *random.sample(parts, 2)])
+        compare(module_text(body), config, seed % 2 == 0)
+
+
+@pytest.mark.parametrize("seeds", SEEDS)
+def test_output_limits_and_temporal_properties(seeds: range, tmp_path: Path) -> None:
+    more = r"""Fair == Spec /\ WF_node(node' \in Targets[node])
+Live == []<>(node % 4 # 0)
+View == node % 7
+===="""
+    path = tmp_path / "Graph.tla"
+    for seed in seeds:
+        random = Random(seed)
+        graph = random_graph.RandomGraph.draw(seed)
+        module = graph.format_module().replace("====", more)
+        if is_audited := seed % 3 == 0:
+            module = module.replace(', TLCGet("queue"), TLCGet("stats").diameter', "")
+        path.write_text(module)
+        claim = random.choice(["", "PROPERTY Narrow", "PROPERTY Live", "PROPERTY Live VIEW View"])
+        path.with_suffix(".cfg").write_text(
+            f"{random_graph.CONFIG.replace('Spec', 'Fair')} {claim}"
+        )
+        options = {
+            "depth_first": is_audited or seed % 2 == 0,
+            "early_liveness": False,
+            "max_depth": random.choice([3, 99, 99]),
+        }
+        expected = spectrace.check(path, engine="python", **options)
+        actual = spectrace.check(path, engine="compiled", **options)
+        assert actual.engine == "native"
+        for name in ("verdict", "stopped_by", "printed", "distinct_states", "depth"):
+            assert getattr(actual, name) == getattr(expected, name), (seed, name)
