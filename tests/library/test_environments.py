@@ -8,6 +8,7 @@ import shlex
 import subprocess
 import sys
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
@@ -155,3 +156,9 @@ def test_pages_are_freed_where_advice_is_ignored(monkeypatch):
 @pytest.mark.parametrize("megabytes", [200, 500, 1000, 64_000])
 def test_the_default_memory_leaves_room_for_the_program(megabytes):
     assert megabytes / 4 < memory.choose_budget(megabytes << 20) >> 20 < megabytes - 128
+
+
+def test_the_time_limit_applies_with_a_frozen_clock(monkeypatch):
+    monkeypatch.setattr(time, "perf_counter", lambda: 1e9)
+    large = {"sizes": {"RM": 14}, "engine": "python", "max_states": 50_000}
+    assert spectrace.check("two_phase_commit", **large, time_limit=0.05).stopped_by == "time"

@@ -5,7 +5,6 @@ Engines and reports are imported on demand, to keep start-up fast.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
@@ -19,6 +18,7 @@ from spectrace.base.spec_files import is_tla
 from spectrace.checking.auditing.budget import parse_budget
 from spectrace.checking.loading import PlusCalChoice, choose_loader
 from spectrace.checking.options import SearchOptions, find_end, loading_within
+from spectrace.system.clocks import perf_counter
 from spectrace.system.cores import choose_threads
 
 if TYPE_CHECKING:
@@ -114,7 +114,7 @@ def check(
     from spectrace.checking.search import check_model
     from spectrace.engines.results import Result, Verdict
 
-    started = time.perf_counter()
+    started = perf_counter()
     arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
     arguments.check_numbers(1, threads=threads)
     if depth_first:
@@ -179,7 +179,7 @@ def check(
 
         add_reproducer(error, ["check", *model.flags(), *options.flags()])
         raise
-    result.total = time.perf_counter() - started
+    result.total = perf_counter() - started
     return result
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import field, replace
@@ -14,6 +13,7 @@ from spectrace.base.exits import require_posix
 from spectrace.base.fast_dataclass import dataclass
 from spectrace.base.limits import Limits, Progress
 from spectrace.checking.auditing.budget import Budget
+from spectrace.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.engines.profiles import ActionCounts
@@ -114,13 +114,13 @@ class SearchOptions:
 
 
 def find_end(limits: Limits) -> float | None:
-    """The time limit as a time of `time.perf_counter`, counted from now."""
-    return None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+    """The time limit as a time of `perf_counter`, counted from now."""
+    return None if limits.time_limit is None else perf_counter() + limits.time_limit
 
 
 def shorten_limits(limits: Limits, end: float | None) -> Limits:
     """The limits with the time that is left."""
-    return limits if end is None else replace(limits, time_limit=max(0, end - time.perf_counter()))
+    return limits if end is None else replace(limits, time_limit=max(0, end - perf_counter()))
 
 
 @contextmanager

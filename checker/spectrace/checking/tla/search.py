@@ -25,6 +25,7 @@ from spectrace.engines.python import tla as reference
 from spectrace.engines.results import Limits, Result, Verdict
 from spectrace.models.loading.tla import OpenModel
 from spectrace.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
+from spectrace.system.clocks import perf_counter
 from spectrace.tla.replay import Behaviour, Failure, FailureKind, Inspector, rehearse
 from spectrace.tla.semantics.context import Statistics
 from spectrace.tla.semantics.errors import EvaluationError
@@ -179,13 +180,13 @@ class ModelSearch:
         context.options = replace(settings, print=lines.append)
         seconds = TRIAL_SECONDS * max(1, len(list(self.inspector.walk_terms())) / TRIAL_TERMS)
         # One operator may take long without counting any work.
-        end = min(time.perf_counter() + TRIAL_OVERRUN * seconds, self.end or math.inf)
+        end = min(perf_counter() + TRIAL_OVERRUN * seconds, self.end or math.inf)
         try:
             meter = CpuMeter(seconds, context.statistics)
             conclusion = self._search_with_reference(end, meter)
         finally:
             context.options = settings
-        has_time = self.end is None or time.perf_counter() < self.end
+        has_time = self.end is None or perf_counter() < self.end
         if conclusion.result.stopped_by in ("work", "time") and has_time:
             context.registers = registers
             context.exit_requested = False
@@ -207,7 +208,7 @@ class ModelSearch:
             depth_first=self.options.depth_first,
         )
         conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0, engine="python"))
-        started = time.perf_counter()
+        started = perf_counter()
         cpu_started = time.process_time()
         with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
             with meter.running() if meter else nullcontext():
@@ -224,7 +225,7 @@ class ModelSearch:
             check_liveness(self.evaluator, expanded, conclusion, self.options, self.end)
             if conclusion.failure:
                 conclusion.result.stopped_by = "event"
-        conclusion.result.seconds = {"explore": time.perf_counter() - started}
+        conclusion.result.seconds = {"explore": perf_counter() - started}
         conclusion.result.cpu_seconds = time.process_time() - cpu_started
         return conclusion
 

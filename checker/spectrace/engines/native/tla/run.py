@@ -5,7 +5,6 @@ The machine code says only where something is wrong. The reference evaluator fin
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -33,6 +32,7 @@ from spectrace.engines.native.tla.saving import FolderWithHeap
 from spectrace.engines.native.tla.search import ActionTally, TlaMemorySearch
 from spectrace.engines.native.tla.sequential import SequentialMachine, SequentialSearch
 from spectrace.engines.profiles import ActionCounts
+from spectrace.system.clocks import perf_counter
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.model import Model
 from spectrace.tla.semantics.terms import Term
@@ -121,7 +121,7 @@ class TlaExploration(SearchRunner):
         TimeLimitExceeded or MemoryLimitExceeded before the search starts.
         """
         limits = limits or Limits()
-        self.end = None if limits.time_limit is None else time.perf_counter() + limits.time_limit
+        self.end = None if limits.time_limit is None else perf_counter() + limits.time_limit
         self._memory = memory_budget(limits)
         threads = limit_threads(threads)
         self.machine = machine = self._make_machine(threads)
@@ -214,11 +214,11 @@ class TlaExploration(SearchRunner):
 
     def _make_kernel(self) -> Kernel:
         if not self._is_compiled:
-            started = time.perf_counter()
+            started = perf_counter()
             with enforce_deadline(self.end):
                 self.machine.compile()
             self._is_compiled = True
-            self._compile_seconds = time.perf_counter() - started
+            self._compile_seconds = perf_counter() - started
         return self.machine.make_kernel(self.deadlock)
 
     def _make_search(self, *settings: Any) -> MemorySearch:
