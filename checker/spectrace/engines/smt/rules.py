@@ -31,6 +31,7 @@ from spectrace.spec.typed.ir import (
     Choose,
     Const,
     Expr,
+    Fit,
     ForAll,
     IfStmt,
     LetStmt,
@@ -262,6 +263,8 @@ class _InitialBuilder(RuleBuilder):
 
 
 def _has_all_values(domain: Expr, t: Type) -> bool:
+    if isinstance(domain, Fit) and domain.type == domain.value.type:
+        domain = domain.value
     if isinstance(domain, Const) and isinstance(domain.type, Set):
         return domain.type.elem == t and len(domain.value) == card(t)
     return isinstance(domain, Apply) and domain.op == "all" and domain.attr == t

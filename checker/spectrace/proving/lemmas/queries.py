@@ -76,12 +76,16 @@ class InstanceQueries:
         random = np.random.default_rng(0)
         states: list[Flags] = []
         is_new = self._switch(self._start, z3.BoolVal(True))
+        impossible: dict[int, z3.BoolRef] = {}  # most bits are the same in all initial states
         while len(states) < MAX_INITIAL_STATES:
             wishes = []
             if len(states) > 1:
                 wishes = _cube(bits, random.random(len(bits)) < random.random())
+                wishes = [bit for bit in wishes if bit.get_id() not in impossible]
             while not (exists := self._check(self._start, [is_new, *wishes])) and wishes:
                 conflict = [bit for bit in self._start.unsat_core() if not bit.eq(is_new)]
+                if len(conflict) == 1:
+                    impossible[conflict[0].get_id()] = conflict[0]  # this keeps the id in use
                 dropped = {bit.get_id() for bit in conflict[len(conflict) // 2 :]}
                 wishes = [bit for bit in wishes if dropped and bit.get_id() not in dropped]
             if not exists:

@@ -19,6 +19,10 @@ def fold_constant(e: ir.Expr) -> ir.Expr:
                 return e
     if isinstance(e, ir.Sent) or is_all(e) or (not inner and not isinstance(e, ir.Apply)):
         return e
+    if isinstance(e, ir.Fit) and is_all(e.value) and isinstance(e.type, types.Set):
+        capacity = e.type.cap
+        if isinstance(capacity, int) and capacity < estimate_work(e.value):
+            return e  # it would list all values, only to find that they do not fit
     is_literal = type(e) is ir.Apply and e.op in ("set", "seq") and not any(map(is_all, inner))
     if not is_literal and (free_names(e) or estimate_work(e) > FOLD_LIMIT):
         return e

@@ -75,13 +75,16 @@ class Unbounded(Encoding):
             return "proved"
         if self.is_large and query.kind in OPTIONAL:
             return "unknown"
-        if query.kind == p.PRESERVED and not self.numbers and len(self.good) >= MANY_LEMMAS:
-            alone = self._without_other_lemmas(case, (query.target or "",))
-            if self._check(self.formulas(alone), min(timeout, QUICK_TIMEOUT), 0) == z3.unsat:
-                return "proved"
+        has_many = query.kind == p.PRESERVED and len(self.good) >= MANY_LEMMAS
+        if has_many and self._follows(case, (query.target or "",), min(timeout, QUICK_TIMEOUT)):
+            return "proved"
         answer = self._check(self.formulas(case), timeout, 0)
         may_lack_axioms = answer == z3.sat and query.kind != p.POSSIBLE and self.last_axioms
         return "unknown" if may_lack_axioms else status_of(answer)
+
+    def _follows(self, case: list[Formula], needed: Needed, timeout: float) -> bool:
+        fewer = self._without_other_lemmas(case, needed)
+        return fewer != case and bool(self._check(self.formulas(fewer), timeout, 0) == z3.unsat)
 
     @property
     def is_large(self) -> bool:
@@ -104,6 +107,8 @@ class Unbounded(Encoding):
             is_final = query.kind == p.POSSIBLE or not self.model.messages
             if (status == "refuted" and is_final) or is_refuted():
                 return "refuted"
+            if self.numbers and self._follows(case, needed(), first_timeout):
+                continue
             if self._match(query, case, self.hints.last_attempts(query), timeout):
                 continue
             status = self._decide(case, needed(), timeout, query.kind)

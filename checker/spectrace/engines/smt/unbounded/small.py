@@ -50,7 +50,9 @@ class Small:
         sorts = {s: min(MAX_SORT_SIZE, sizes[s]) for s in model.sorts}
         free = [n for n, d in model.params.items() if isinstance(d.type, Int) and n not in tied]
         numbers = dict.fromkeys(free, MAX_PARAMETER)
-        for params in (numbers, {}):
+        # With one value, even a broken protocol has agreement.
+        pairs = {name: 2 for name, size in sorts.items() if size == 1}
+        for params in (numbers | pairs, numbers, {})[0 if pairs else 1 :]:
             try:
                 small = bind(model, self.instance.name, {**sizes, **sorts, **params})
                 return Induction(small, deadlock=False, ignored=CAPACITY_ERRORS)

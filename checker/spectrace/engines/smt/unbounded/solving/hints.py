@@ -62,16 +62,13 @@ class Hints:
         return tuple(name for name in self.lemmas if name in self._derived)
 
     def first_attempts(self, query: Query) -> list[Attempt]:
-        """The property alone; then each of its hints, or without one all lemmas.
-
-        If there are fewer lemmas than invariants, these probably support each other."""
+        """The property alone; then each of its hints, or without one all lemmas."""
         alone = self._attempt(query, QUICK, [])
         if query.kind == p.POSSIBLE:
             return [alone]
         hints = self.by_target.get(FAULTS if query.kind == p.FAULT else query.target or "")
         if hints is None:
-            are_few = 2 * len(self.lemmas) < len(self.names) and query.kind != p.IMPLIED
-            return [alone, self._attempt(query, SHALLOW, self.names if are_few else self.lemmas)]
+            return [alone, self._attempt(query, SHALLOW, self.lemmas)]
         return [alone, *(self._attempt(query, e, hint) for e in (SHALLOW, *DEEP) for hint in hints)]
 
     def last_attempts(self, query: Query) -> list[Attempt]:
