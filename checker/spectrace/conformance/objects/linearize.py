@@ -78,6 +78,7 @@ Taken = tuple[int, int, int]
 Row = tuple[int, Taken, int, OrderLink | None, int, bool]
 NO_UNANSWERED = -1
 MAX_RETRY = 20_000  # limit on configurations in the extra searches that explain a rejection
+RETRY_LEVELS = 2_000  # a long history gets that limit again for so many levels: bisection is dearer
 
 
 class SequentialObject(Protocol):
@@ -194,7 +195,8 @@ class Subhistory:
         if result.verdict != "reject" or rule is None:
             return result
         # a rule uses responses of later levels
-        plain = self._search_from_start(min(limit, MAX_RETRY), end, None)
+        budget = min(limit, MAX_RETRY) * (1 + end // RETRY_LEVELS)
+        plain = self._search_from_start(budget, end, None)
         if plain.verdict == "reject":
             return plain
         return self._bisect(limit, result.configurations)

@@ -14,6 +14,7 @@ MIN_OPERATIONS = 1_000  # a shorter history gains nothing
 # It gives up after this many configurations, and so many more for each operation called so far.
 FIRST_BUDGET = 2_000
 BUDGET_PER_OPERATION = 20
+MAX_RETREAT = 2_000  # it also gives up if it has to go back by this many operations
 
 # (response, call, is read-only, what `after` takes)
 Interval = tuple[int, int, bool, Any]
@@ -29,7 +30,7 @@ def find_order(
     """
     count = len(operations)
     responses = [operation[0] for operation in operations]
-    called = 0
+    called = furthest = 0
     pending: list[int] = []
     alternatives: list[tuple[int, tuple[int, ...], Any]] = []
     seen = set()
@@ -55,6 +56,9 @@ def find_order(
                         alternatives.append((called, others, successor))
             if not alternatives or configurations > FIRST_BUDGET + BUDGET_PER_OPERATION * called:
                 return None
+            furthest = max(furthest, called)
             called, others, state = alternatives.pop()
+            if furthest - called > MAX_RETREAT:
+                return None
             pending = list(others)
     return None

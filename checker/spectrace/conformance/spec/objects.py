@@ -60,6 +60,8 @@ class TypedObject(SpecObject):
         machine.has_large_maps = False  # whole states are hashed, so layers would not pay
         super().__init__(machine, machine.actions, operations, initial)
         self.compiled = machine.compiled
+        sections = self.compiled.by_name
+        self.updates = {name for name in sections if any(s.writes for s in sections[name])}
         self.has_named_arguments = model.name not in OBJECTS
         self.plain = JsonEncoder(self.instance)
         self.shown = [n for n, v in self.instance.vars.items() if not v.ghost and not v.hidden]
@@ -101,7 +103,7 @@ class TypedObject(SpecObject):
         return self.decoder.read(t, plain)
 
     def changes_nothing(self, action: Action) -> bool:
-        return all(not s.writes for s in self.compiled.by_name[action.name])
+        return action.name not in self.updates
 
     def _classify_result(self, action: Action) -> type:
         t = action.types["result"]
