@@ -66,11 +66,13 @@ def vary_sizes(given: Instance) -> Iterator[Instance]:
     roots += [*(x.init for x in model.vars.values()), *(x.expr for x in model.properties)]
     named = {x.value for x in walk_with_definitions(model, *roots) if _is_number(x)}  # type: ignore[attr-defined]
     values = [n + step for n in sorted(named) if n >= SORT_SIZES[-1] for step in (0, 1)]
-    rows = [{name: n} for n in values for name in sizes]
+    ones = dict.fromkeys(sizes, 1)  # with these, a short search gets deep
+    rows = [ones | {name: size + 1} for name, size in sizes.items()]
+    rows += [{name: n} for n in values for name in sizes]
     for step in GROWTH:
         larger = {name: size + step for name, size in sizes.items()}
         rows += [{name: n} for name, n in larger.items()] + [larger]
-    rows[len(sizes) : len(sizes)] = [{name: 1} for name in sizes]
+    rows += [{name: 1} for name in sizes]
     for row in map(dict, dict.fromkeys(tuple(row.items()) for row in rows if row)):
         if all(n <= (MAX_SORT_SIZE if x in model.sorts else MAX_NUMBER) for x, n in row.items()):
             yield from _bind_if_valid(model, given, row)

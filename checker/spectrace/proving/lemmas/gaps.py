@@ -90,8 +90,8 @@ def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:
 
 def _name_operation(node: ir.Node) -> str | None:
     match node:
-        case ir.Apply(op="div"):
-            return "quotients"
+        case ir.Apply(op="div", args=(_, divisor)) if getattr(divisor, "value", None) != 0:
+            return "quotients"  # `1 // 0` stands for an undefined value of TLA+
         case ir.Apply(op="mul"):
             return "products"
         case ir.Fold(kind="sum"):

@@ -226,7 +226,9 @@ class Attempt:
                 result.translation_audit = audit
             elif options.unbounded and isinstance(translated, Inductive) and not is_claim:
                 is_thorough = options.find_lemmas or translated.verdict is Verdict.UNKNOWN
-                settings = replace(translated.proof.settings, end=options.end)
+                settings = replace(
+                    translated.proof.settings, end=options.end, max_states=options.max_states
+                )
                 found = search_sizes(self.bridge, self.model, settings, is_thorough)
         except RealFailure as failure:
             found = failure.counterexample

@@ -248,7 +248,9 @@ def search_sizes(
             if (failure := configured.search()) and not failure.error:
                 return Counterexample(configured, failure)
         given = bind(model, "configured", {})
-        for instance in islice(vary_sizes(given), None if is_thorough else FEW_SIZES):
+        for instance in islice(
+            vary_sizes(given), None if is_thorough else len(given.sizes) + FEW_SIZES
+        ):
             starts = islice(initial_states(instance), bool(bridge.translation.problem.frozen))
             if found := confirm(bridge, instance, list(starts), True):
                 return found

@@ -145,6 +145,9 @@ class SetWriter(ValueWriter):
             return f"subsets({self.value(term.operands[0], item)})"
         if operator(term) == "..":
             return f"({code.infix('..', *(self.value(end, INT) for end in term.operands))})"
+        if term.kind is Kind.FUNCTION_SET:
+            reason = "to list these functions, both sets must be constant and not infinite"
+            raise forms.Untranslatable(reason)
         raise forms.Untranslatable("this set may be infinite, and its elements are needed")
 
     def _loop(self, stem: str, type: Type, domain: str, is_type: bool) -> Generator:
