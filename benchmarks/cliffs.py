@@ -87,8 +87,8 @@ MODES = {
     "chain and exit": ("", "Chain CONSTRAINT Time"),
 }
 # the part of --states for the modes in which TLC is much slower or faster
-SCALES = {"-dump": 0.7, "-dump dot": 0.45, "symmetry": 2, "printing": 0.7}
-SCALES |= dict.fromkeys(["liveness", "exit and liveness"], 0.15)
+SCALES = {"-dump": 0.6, "-dump dot": 0.3, "-generate": 2, "symmetry": 2, "printing": 0.7}
+SCALES |= dict.fromkeys(["liveness", "exit and liveness"], 0.13)
 
 
 class Case(NamedTuple):

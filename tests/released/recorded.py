@@ -29,6 +29,7 @@ import tempfile
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 HERE = Path(__file__).resolve().parent
 Ask = Callable[..., Any]  # calls a function of this module in another process
@@ -68,7 +69,9 @@ def run_line(line: str, folder: str | Path) -> list[dict[str, Any]]:
     """Runs the commands of a line in a folder with the specs, and returns their recordings."""
     for spec in (HERE / "specs").iterdir():
         shutil.copy(spec, folder)
-    with contextlib.chdir(folder):
+    # The clock chooses the engine for TLA+, and on a busy machine this search would be compiled.
+    trial = mock.patch("spectrace.checking.tla.search.TRIAL_SECONDS", 100)
+    with contextlib.chdir(folder), trial if "--depth-first" in line else contextlib.nullcontext():
         return [run_command(command) for command in line.split(" && ")]
 
 

@@ -112,3 +112,15 @@ View == node % 7
         assert actual.engine == "native"
         for name in ("verdict", "stopped_by", "printed", "distinct_states", "depth"):
             assert getattr(actual, name) == getattr(expected, name), (seed, name)
+
+
+def test_the_audit_has_the_queue_of_a_depth_first_search(tmp_path: Path) -> None:
+    body = r"""VARIABLE x
+Init == x = 1
+Next == x < 8 /\ x' \in {2 * x, 2 * x + 1}
+Narrow == [](x > 0 => [](x < 0 \/ TLCGet("queue") < 6))"""
+    path = tmp_path / "Test.tla"
+    path.write_text(module_text(body))
+    path.with_suffix(".cfg").write_text("INIT Init NEXT Next PROPERTY Narrow CHECK_DEADLOCK FALSE")
+    assert spectrace.check(path).verdict == "violated"
+    assert spectrace.check(path, engine="compiled", depth_first=True).audit.liveness

@@ -61,7 +61,9 @@ def check_liveness(
         conclusion.result.message = "while checking temporal properties"
 
 
-def confirm_liveness(evaluator: Evaluator, searched: TlaSearchResult | None = None) -> bool:
+def confirm_liveness(
+    evaluator: Evaluator, searched: TlaSearchResult | None, depth_first: bool = False
+) -> bool:
     """Whether plain Python finds that the temporal properties hold. Raises Refuted.
 
     A VIEW changes their meaning, so they are not compared then.
@@ -70,7 +72,7 @@ def confirm_liveness(evaluator: Evaluator, searched: TlaSearchResult | None = No
         return False
     from spectrace.checking.tla.temporal import confirm_temporal
 
-    return confirm_temporal(evaluator, searched)
+    return confirm_temporal(evaluator, searched, depth_first)
 
 
 def audit_liveness(

@@ -103,7 +103,9 @@ def check_temporal(
     return replace(outcome, caveats=(*check.caveats, *outcome.caveats))
 
 
-def confirm_temporal(evaluator: Evaluator, searched: TlaSearchResult | None) -> bool:
+def confirm_temporal(
+    evaluator: Evaluator, searched: TlaSearchResult | None, depth_first: bool = False
+) -> bool:
     """Checks the temporal properties again without machine code, on the active meter.
 
     Returns whether they were decided. Raises Refuted if one is violated.
@@ -111,7 +113,7 @@ def confirm_temporal(evaluator: Evaluator, searched: TlaSearchResult | None) -> 
     check = TemporalCheck(evaluator, Limits(), threads=1)
     # The first check may not have needed an atom in a state in which it has no value.
     with suppress(EvaluationError, FormulaTooLarge), check.evaluator.session():
-        return check.confirm(searched)
+        return check.confirm(searched, depth_first)
     return False
 
 
@@ -194,10 +196,12 @@ class TemporalCheck:
                 return self._check_all(self._build_native_graph(searched), fairness, properties)
         return self._check_all(self._build_reference_graph(searched), fairness, properties)
 
-    def confirm(self, searched: TlaSearchResult | None) -> bool:
+    def confirm(self, searched: TlaSearchResult | None, depth_first: bool) -> bool:
         fairness, properties = self._translate_all()
         if searched is None or self.has_symmetry:
-            searched = search(self.evaluator, TlaSearchOptions(keep_graph=True))
+            depth_first &= not self.has_symmetry  # as in the check; `TLCGet` depends on the order
+            options = TlaSearchOptions(keep_graph=True, depth_first=depth_first)
+            searched = search(self.evaluator, options)
         if searched.stopped_by == "interrupt":
             raise KeyboardInterrupt
         if searched.outcome != "complete":
