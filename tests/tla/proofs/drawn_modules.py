@@ -148,6 +148,9 @@ class Drawer:
         names = {"n": "node"}
         values = [f"{x} = {self.draw(kind, 0, names)}" for x, kind in self.kinds.items()]
         claims = [self.draw("bool", 2, self.kinds | names) for _ in range(invariants)]
+        first = "TRUE"
+        if self.kinds["u"] == "log":
+            first, values = r"u \in BoundedSeq({0, 2}, N) \ {<<2>>}", values[1:]
         junctor = r"\cdot" if self.random.random() < 0.1 else r"\/"
         lines = [
             "---- MODULE Drawn ----",
@@ -155,7 +158,7 @@ class Drawer:
             RECURSIONS,
             r"CONSTANTS S, N, Nil, Other ASSUME N \in Nat \ {0}",
             f"VARIABLES {', '.join(VARIABLES)}",
-            r"Init == \E n \in S : " + r" /\ ".join(values),
+            rf"Init == {first} /\ \E n \in S : " + r" /\ ".join(values),
             "Next == " + f"\n  {junctor} ".join(self.draw_action() for _ in range(2)),
             *(rf"P{index} == \A n \in S : {claim}" for index, claim in enumerate(claims)),
             "====",
