@@ -77,8 +77,6 @@ class LabelledSearch:
         self.search = SequentialSearch(machine, kernel, Limits(max_states=max_states))
         self.search.heeds_exit = False  # the clock would end it elsewhere
         self._context = machine.make_context()
-        # SCALARS converts arguments slowly.
-        self._write_lines = ctypes.PYFUNCTYPE(*[ctypes.c_int64] * 4)(SCALARS.address("write_lines"))
 
     def run_slices(self) -> Iterator[slice]:
         """Yields the numbers of the initial states, and then of those that each slice has found."""
@@ -106,6 +104,6 @@ class LabelledSearch:
     def show(self, values: Sequence[int]) -> list[str] | None:
         """The text of each id on one line; None if they are too long or too deep."""
         ids = array("I", values)
-        size = self._write_lines(self._context.address, *ids.buffer_info())
+        size = SCALARS.write_lines(self._context.address, *ids.buffer_info())
         *lines, _ = decode_text(ctypes.string_at(self._context.words[h.STACK], size)).split("\n")
         return lines if len(lines) == len(ids) else None
