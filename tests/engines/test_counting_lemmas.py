@@ -7,6 +7,9 @@ from pathlib import Path
 import pytest
 
 import spectrace
+from spectrace.base.source import Source
+from spectrace.proving.lemmas.gaps import describe_gaps
+from spectrace.spec.language.load import load_model
 
 FOLDER = Path(__file__).parent / "counting"
 SLOW = pytest.mark.slow(drafts=True)
@@ -45,10 +48,20 @@ BUGS = {
     "mailbox_lock": (" and not locked", ""),
     "compound_keys": ("has[a] := false", "has[a] := a == none"),
     "timed_lease": ("until <= now", "until <= now + 1"),
+    "heartbeat": ("ttl + grace", "grace"),
+    "placement": ("place[p] := none", "pass"),
+    "batching": ("flight + buffer", "buffer + flight"),
+    "write_behind": ("dirty[k] += 1", "dirty[k] := 1"),
 }
 QUICK = ("consumer_total", "reference_counts")
 ALWAYS = ("consumer_per_key", "outbox_ids", "commit_flags", "commit_bare_counter", "semaphore")
-NEED_ANY_INT = ("consumer_last_seen", "outbox_sequence", "sliding_window", "timed_lease")
+NEED_ANY_INT = (
+    "consumer_last_seen",
+    "outbox_sequence",
+    "sliding_window",
+    "timed_lease",
+    "heartbeat",
+)
 
 
 def with_tiers(names):
@@ -99,6 +112,8 @@ def test_lemmas_over_all_integers_are_proved_but_not_written(name: str, tmp_path
         ("gossip_barrier", ": set[Node]"),
         ("selective_acks", ": set[int]"),
         ("mailbox_lock", "Release"),
+        ("batching", "disk + flight + buffer"),
+        ("placement", "size[p] if place[p] == h"),
         ("log_shipping", "exists j in indices(log)"),
     ],
 )
@@ -177,6 +192,18 @@ invariant Once: forall j in seen. runs[j] == 1
 invariant NotFive: position != 5
 instance two: Job = 2
 """
+
+
+@pytest.mark.parametrize(("amount", "count"), [("wire[1]", 1), ("1", 0)])
+def test_amounts_in_a_set_are_known_to_be_out_of_reach(amount: str, count: int) -> None:
+    text = f"""
+var wires: set[(bool, int)] = {{}}
+var total: int = 0
+action Credit
+    choose wire in wires
+    total += {amount}
+"""
+    assert len(describe_gaps(load_model(Source("wires.spec", text)), (), True)) == count
 
 
 @SLOW

@@ -150,8 +150,8 @@ def test_the_text_of_a_clause_about_numbers_means_what_the_kernel_computes(name)
         Vocabulary(model), list, Induction, Statistics(), time.perf_counter() + 1e6
     )
     search.add_instances(SizeChooser(bind(model), True).main_instances(), 1)
-    search._add_relations()
-    atoms = search.atoms + search._read(search._postponed)
+    search._add_relations(with_aggregates=True)
+    atoms = search.atoms
     small = search.instances[0].small
     small.encode_atoms(atoms)
     states = search._samples[0].states

@@ -141,13 +141,22 @@ class FiniteExpressions(SymbolicOperations):
 
 
 class SharedQuantifiers(FiniteExpressions):
-    """Builds a quantifier or comprehension once for the same values of its free names."""
+    """Builds a quantifier, comprehension or sum once for the same values of its free names."""
 
     def __init__(self, state: dict[str, Sym]) -> None:
         super().__init__(state)
         # Keys contain ids, so each entry keeps its expression and the values alive.
         self._terms: dict[tuple[Value, ...], tuple[Sym, ir.Expr, list[Sym]]] = {}
         self._elements: dict[Type, dict[Value, Sym]] = {}
+        self._sums: dict[tuple[str, int, int], tuple[OneHot, ...]] = {}
+
+    def arith(self, op: str, a: OneHot, b: OneHot) -> OneHot:
+        if len(a.cases) == 1 or len(b.cases) == 1:
+            return super().arith(op, a, b)
+        key = op, id(a), id(b)
+        if key not in self._sums:
+            self._sums[key] = super().arith(op, a, b), a, b
+        return self._sums[key][0]
 
     def each(self, t: Type, v: Any) -> list[tuple[Bit, Sym]]:
         if not isinstance(v, Mask):

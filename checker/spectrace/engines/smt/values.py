@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Callable, Iterable
+from functools import lru_cache
 from typing import Any
 
 from spectrace.engines.smt.bits import Bit, all_of, any_of, both, either, negation
@@ -90,6 +91,12 @@ class SymbolicOperations:
         return self._less(a, b, lambda n: n)
 
     def _less(self, a: OneHot, b: OneHot, position: Callable[[Any], int]) -> Bit:
+        if len(a.cases) == 1:
+            ((n, is_n),) = a.cases.items()
+            return both(is_n, any_of(x for k, x in b.cases.items() if position(n) < position(k)))
+        if len(b.cases) == 1:
+            ((n, is_n),) = b.cases.items()
+            return both(is_n, any_of(x for k, x in a.cases.items() if position(k) < position(n)))
         below: Bit = False
         witnesses: list[Bit] = []
         for k in sorted({*a.cases, *b.cases}, key=position):
@@ -331,7 +338,8 @@ class SymbolicOperations:
         if isinstance(v, Mask):
             if flat and isinstance(e, types.Bool | types.Enum | types.Sort):
                 return v
-            bits = {k: bit for k, bit in v.bits.items() if types.is_member(k, e)}
+            outside = _find_outside(v, e)
+            bits = {k: bit for k, bit in v.bits.items() if k not in outside} if outside else v.bits
             if flat:
                 return Mask(bits)
             return SlotList(tuple((bit, self.constant(e, k)) for k, bit in bits.items()), bag)
@@ -369,6 +377,19 @@ def _combine_bits(op: str, a: Bit, b: Bit) -> Bit:
     if op == "or":
         return either(a, b)
     return both(a, b if op == "and" else negation(b))
+
+
+@lru_cache(maxsize=64)
+def _known_members(t: types.Type) -> set[Value]:
+    return set()
+
+
+def _find_outside(s: Mask, t: types.Type) -> set[Value]:
+    """The possible elements that do not fit a type. Each rule asks this about the same ones."""
+    known = _known_members(t)
+    new = set(s.bits) - known
+    known.update(element for element in new if types.is_member(element, t))
+    return new - known
 
 
 def _merge_masks(op: str, a: Mask, b: Mask) -> Mask:

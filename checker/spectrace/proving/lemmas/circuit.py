@@ -45,6 +45,12 @@ class Circuit:
         self._operands = {bit.ast.value: 2 * node for node, bit in enumerate(inputs, 1)}
         self._nodes = len(inputs) + 1
         self._code: list[int] = []
+        self._terms: list[Bit] = []  # keeps the addresses in use
+        self.set_outputs(outputs)
+
+    def set_outputs(self, outputs: Sequence[Bit]) -> None:
+        """The gates of earlier outputs stay, and are shared."""
+        self._terms += outputs
         results = np.array([self._add(bit) for bit in outputs], np.int64)
         self._gates = np.array(self._code, np.int64)
         self._rows = results >> 1

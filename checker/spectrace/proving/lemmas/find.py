@@ -59,11 +59,13 @@ SALVAGE_SHARE = 0.05  # of the time, kept for sorting out the lemmas after a fai
 PATIENT_SHARE = 0.5  # of the remaining time, for a proof with long time-outs
 MAX_EXACT_SIZE = 8  # for the proof of an instance with larger sizes, smaller ones are searched
 MAX_EXPLORED = 10_000  # states in a search for a violation, if numbers or collections can grow
+MAX_REFUTATIONS = 5  # of proofs for any size with counters; those with long lemmas count more
 MAX_ANNOUNCED = 2  # of the things that no lemma can express, before the search
 INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again for their proof
 INTERRUPTED = "interrupted"
 OUT_OF_TIME = "time limit reached"
 VIOLATED = "a property is violated"
+OVERFITTED = "the lemmas that were found suffice only for small sizes and numbers"
 INEXPRESSIBLE = "there is a counterexample to induction that no such lemma excludes"
 
 
@@ -169,7 +171,7 @@ def prove_with_search(
             with recording_bugs(errors, "hint"), suppress(*STOPS), enforce_deadline(end):
                 search.suspects = find_suspects(proof.cti_instance, proof.cti.trace.initial, end)
         search.gaps = describe_gaps(instance.model, search.suspects, unbounded)
-        if search.failure == INEXPRESSIBLE and not search.gaps:
+        if search.failure in (INEXPRESSIBLE, OVERFITTED) and not search.gaps:
             search.gaps = [GENERAL_GAP]
     return proof, search
 
@@ -333,12 +335,17 @@ class Finder:
     def _prove_any_size(self, search: ClauseSearch, main: Instance) -> str | None:
         larger = chain(self.sizes.larger(main, 1), self.sizes.larger(main, 2))
         timeout = min(self.settings.timeout or FIRST_TIMEOUT, FIRST_TIMEOUT)
+        refutations = 0
         while True:
             clauses = self._find_clauses(search)
             self._name_lemmas(clauses)
             proof = self._prove(replace(self.settings, timeout=timeout))
             if proof.verdict is Verdict.HOLDS:
                 return None
+            if self.sizes.may_overfit and proof.status("refuted"):
+                refutations += 1 + search.level
+                if refutations > MAX_REFUTATIONS:
+                    return OVERFITTED
             if search.allow_more_conflicts() and set(self._find_clauses(search)) != set(clauses):
                 continue
             if self._try_larger(search, larger, clauses, proof):
@@ -436,7 +443,7 @@ class Finder:
         for queries in self.search.instances:
             queries.small.end = self.last_end
         with suppress(TimeLimitExceeded, MemoryLimitExceeded), enforce_deadline(self.last_end):
-            for clauses in self.search.salvage():
+            for clauses in self.search.salvage(self.sizes.may_overfit):
                 self._name_lemmas(clauses)
 
     def _instance_with_lemmas(self) -> Instance:

@@ -11,13 +11,14 @@ from spectrace.engines.results import State
 from spectrace.engines.smt.expr import FiniteExpressions
 from spectrace.engines.smt.induction import Induction
 from spectrace.proving.lemmas.instances import SmallInstance
+from spectrace.proving.lemmas.quantities import list_increments
 from spectrace.proving.lemmas.queries import InstanceQueries
 from spectrace.proving.lemmas.search import LANGUAGES, MAX_STATES
 from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.spec.typed import ir, types
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.traversal import statements
+from spectrace.spec.typed.traversal import free_names, reads, statements
 from spectrace.spec.typed.uses import walk_with_definitions
 
 MAX_SUSPECTS = 3
@@ -80,6 +81,13 @@ def _of_types(model: Model) -> Iterator[tuple[str, str]]:
 def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:
     """Yields the variables that are computed by more than linear arithmetic, each with a text."""
     for action in model.actions:
+        choices = (x for x in statements(action.body) if isinstance(x, ir.Choose))
+        received = {x.name for x in choices if not types.is_scalar(x.type)}
+        received.update(action.receive.fields if action.receive else ())
+        for assignment, amount in list_increments(model, action):
+            if received.intersection(free_names(amount)) and not reads(amount):
+                name = assignment.var
+                yield name, f"sums over messages or records in a set, which change `{name}`"
         for step in statements(action.body):
             if isinstance(step, ir.Assign):
                 for node in walk_with_definitions(model, step.value):

@@ -119,7 +119,7 @@ class SmallInstance:
 
     def _build_circuit(self) -> None:
         outputs = [bit for bits in self._bits for bit in bits.values()]
-        self._circuit = Circuit(self.template.pre.bits, outputs)
+        self._circuit.set_outputs(outputs)
 
     def _bind(self, atom: Atom) -> ir.Expr:
         assert isinstance(atom.meaning, Expression)

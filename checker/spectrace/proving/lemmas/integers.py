@@ -23,6 +23,7 @@ from spectrace.spec.typed.traversal import rewrite
 
 SLOT = r"\$(?P<slot>\d)"
 TERM = r"(?P<term>[^ ]+)"
+MESSAGE = re.compile(r"sent |\w*\(.*\) in [^ ]+$")
 # The text of an atom and its truth in a premise; the set, and whether that says all of the premise.
 PREMISES = (
     (rf"{SLOT} in {TERM}", True, "{}", True),
@@ -44,12 +45,24 @@ def find_domains(clause: Clause, atoms: Sequence[Atom]) -> dict[int, tuple[str, 
     A slot in the text of a set is a variable of the clause.
     """
     found = [entry for literal in clause.literals for entry in _read_premise(literal, atoms)]
+    # A range from 0 would leave out the messages with negative numbers, which a proof must exclude.
+    sent = {
+        v
+        for atom, variables, sign in clause.literals
+        if not sign and _is_message(atoms[atom])
+        for v in variables
+    }
+    found = [x for x in found if x[1] not in sent or not x[2].startswith(("range(0", "0.."))]
     domains: dict[int, tuple[str, Literal | None]] = {}
     for _, variable, text, literal in sorted(found, key=lambda entry: entry[0]):
         used = [clause.types[int(slot)] for slot in re.findall(r"\$(\d)", text)]
         if clause.types[variable] == ANY_INT and ANY_INT not in used:
             domains.setdefault(variable, (text, literal))
     return domains
+
+
+def _is_message(atom: Atom) -> bool:
+    return isinstance(atom.meaning, Expression) and bool(MESSAGE.match(atom.meaning.pattern.text))
 
 
 def _read_premise(

@@ -143,20 +143,21 @@ class ClausePool:
     def _find_cheapest(self, small: SmallInstance, bad: Table) -> set[Clause]:
         bad_rows: dict[tuple[str, ...], Numbers] = {}
         found: set[Clause] = set()
+        states = StateSets([bad])
         for cost in range(1, self.language.cost + 1):
             for kinds in self._prefixes:
                 if cost <= len(kinds) or len(found) >= MAX_COMPARED:
                     break
                 seconds_left(small.end)
                 if kinds not in bad_rows:
-                    bad_rows[kinds] = self._bad_rows(small, bad, kinds)
+                    bad_rows[kinds] = self._bad_rows(small, states, kinds)
                 if len(bad_rows[kinds]):
                     found.update(self._covers(kinds, bad_rows[kinds], cost - len(kinds)))
             if found:
                 break
         return found
 
-    def _bad_rows(self, small: SmallInstance, bad: Table, kinds: tuple[str, ...]) -> Numbers:
+    def _bad_rows(self, small: SmallInstance, bad: StateSets, kinds: tuple[str, ...]) -> Numbers:
         """The distinct rows of a state, for ascending values of the variables of each type."""
         choices = [
             combinations(range(len(small.domains[kind])), count)
@@ -166,34 +167,21 @@ class ClausePool:
         if not values:
             return np.empty((0, 0), np.int64)
         if kinds not in self._grids:
-            self._grids[kinds] = _Grid(self.atoms, kinds, self.language)
+            self._grids[kinds] = _Grid(self.atoms, kinds, self._pack_types(kinds), self.language)
         grid = self._grids[kinds]
         rows = np.empty((len(values), grid.width), np.int64)
-        states = StateSets([bad])
         assignments = np.array(values, np.int64)
-        KERNELS.fill_rows(grid.packed, self._pack_types(kinds), states.fields[0], assignments, rows)
+        KERNELS.fill_rows(grid.packed, grid.types, bad.fields[0], assignments, rows)
         return rows[list({row.tobytes(): i for i, row in enumerate(rows)}.values())]
 
     def _covers(self, kinds: tuple[str, ...], bad_rows: Numbers, budget: int) -> Iterator[Clause]:
         grid = self._grids[kinds]
-        depth = self.language.literals
-        types = self._pack_types(kinds)
-        masks = np.empty((2 * depth + budget + 3, grid.width), np.int64)
-        found = np.empty((MAX_FOUND, depth + 1), np.int64)
         search = grid.search
         search[k.BUDGET] = budget
-        search[k.DEPTH] = depth
+        search[k.DEPTH] = self.language.literals
         search[k.WORK] = MAX_WORK
         for row in bad_rows:
-            while True:
-                search[k.FOUND] = 0
-                status = KERNELS.find_covers(
-                    *(search, row, grid.packed, types, grid.costs, self.samples.fields),
-                    *(grid.rows, grid.by_column, grid.agree, masks, found, self._scratch),
-                )
-                if status != k.ROWS_FULL or not grid.make_room():
-                    break
-            for cover in found[: search[k.FOUND]].tolist():
+            for cover in grid.find_covers(row, self.samples.fields):
                 numbers = cover[: cover.index(-1)]
                 signed = ((grid.columns[n >> 1], bool(n & 1)) for n in numbers)
                 literals = tuple((atom, arguments, sign) for (atom, arguments), sign in signed)
@@ -221,7 +209,10 @@ class ClausePool:
 class _Grid:
     """The columns over variables of some types, and the sampled rows that are stored for them."""
 
-    def __init__(self, atoms: Sequence[Atom], kinds: tuple[str, ...], language: Language) -> None:
+    def __init__(
+        self, atoms: Sequence[Atom], kinds: tuple[str, ...], types: Numbers, language: Language
+    ) -> None:
+        self.types = types
         self.columns = [
             (i, variables) for i, atom in enumerate(atoms) for variables in _apply(atom, kinds)
         ]
@@ -235,13 +226,35 @@ class _Grid:
         self.rows = np.zeros((FIRST_ROWS, self.width), np.int64)
         self.by_column = np.zeros((len(self.columns), FIRST_ROWS // 64), np.int64)
         self.agree = np.zeros((language.literals + 1, FIRST_ROWS // 64), np.int64)
+        self._bad = np.empty(self.width, np.int64)
+        self._masks = np.empty((2 * language.literals + language.cost + 3, self.width), np.int64)
+        self._found = np.empty((MAX_FOUND, language.literals + 1), np.int64)
+        self._scratch = np.zeros(k.SCRATCH_WORDS, np.int64)
+        self._bound_samples: Numbers | None = None
 
-    def make_room(self) -> bool:
+    def find_covers(self, bad: Numbers, samples: Numbers) -> list[list[int]]:
+        """Most searches take less time than converting their arguments, so these are kept."""
+        self._bad[:] = bad
+        while True:
+            if samples is not self._bound_samples:
+                self._bound_samples = samples
+                self._run = KERNELS.bind(
+                    "find_covers",
+                    (self.search, self._bad, self.packed, self.types, self.costs, samples),
+                    (self.rows, self.by_column, self.agree),
+                    (self._masks, self._found, self._scratch),
+                )
+            self.search[k.FOUND] = 0
+            if self._run() != k.ROWS_FULL or not self._make_room():
+                return list(self._found[: self.search[k.FOUND]].tolist())
+
+    def _make_room(self) -> bool:
         """Doubles the capacity for rows. At the limit it forgets them, and returns False."""
         if len(self.rows) >= MAX_ROWS:
             self.search[k.ROWS] = 0
             self.by_column[:] = 0
             return False
+        self._bound_samples = None
         self.rows = np.vstack([self.rows, np.zeros_like(self.rows)])
         self.by_column = np.hstack([self.by_column, np.zeros_like(self.by_column)])
         self.agree = np.hstack([self.agree, self.agree])

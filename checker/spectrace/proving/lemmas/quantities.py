@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum, auto
-from itertools import product
+from itertools import chain, product
 
 from spectrace.proving.lemmas.patterns import (
     ANY_INT,
@@ -16,17 +16,19 @@ from spectrace.proving.lemmas.patterns import (
     fresh_name,
     is_collection,
     type_text,
+    with_guard,
 )
 from spectrace.proving.lemmas.phrases import NAME, find_operands, to_pattern
 from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.spec.typed import ir, types
-from spectrace.spec.typed.model import Model
+from spectrace.spec.typed.model import Action, Model
 from spectrace.spec.typed.traversal import free_names, reads, statements
 from spectrace.spec.typed.uses import walk_with_definitions
 
 MAX_SLOTS = 2
 MAX_DIVISOR = 11  # steps of 4 and of 6 keep a number even
 ENUM_COUNT = re.compile(r"(.*len\(\{\w+ for [^{]* if [^ ]+) == (\w+)\}\)")
+SUM = "sum({body} for {name} in {kind})"
 LINEAR = ("add", "sub", "mul")
 
 
@@ -61,16 +63,23 @@ def list_quantities(vocabulary: Vocabulary) -> list[Quantity]:
     """The quantities of a spec, ordered by role. Some will not type check."""
     model = vocabulary.model
     found = list(_of_parameters(model))
-    for term in vocabulary.terms:
+    has_amounts = adds_amounts(model)
+    for term in (*vocabulary.terms, *_unwrap_options(vocabulary.terms)):
         if any(map(is_collection, term.slots)):
             continue
+        if isinstance(term.type, types.Int) and has_amounts:
+            found += _selected_sums(term, vocabulary)
         if not term.guard:
-            found += [*_of_term(term, model), *_of_elements(term, vocabulary)]
+            found += [*_of_term(term, model), *_of_elements(term, vocabulary, has_amounts)]
         elif isinstance(term.type, types.Int) and " - 1 in " not in term.guard:
             found.append(Quantity(term, Role.STORED))
-    for message in vocabulary.list_messages():
+    sets = [t for t in vocabulary.terms if isinstance(t.type, types.Set) and not t.slots]
+    records = [x for t in sets for x in vocabulary.list_tests(t) if ") in " in x.text]
+    for message in (*vocabulary.list_messages(), *records):
         if message.cost == 1 and len(message.slots) == 1:
             found += _count(message, model)
+    for selection in _list_groups(vocabulary):
+        found += _count(selection, model, 1)
     found += _of_conditions(model)
     found += [Quantity(Pattern("$0", (kind,)), Role.SLOT) for kind in vocabulary.number_types]
 
@@ -80,6 +89,24 @@ def list_quantities(vocabulary: Vocabulary) -> list[Quantity]:
         if len(set(slots)) == len(slots) <= MAX_SLOTS:
             distinct.setdefault((quantity.pattern.text, slots), quantity)
     return list(distinct.values())
+
+
+def adds_amounts(model: Model) -> bool:
+    """Does the spec have a sum, or change a number by an amount that varies?"""
+    nodes = walk_with_definitions(model, *model.actions, *model.properties)
+    amounts = (x for action in model.actions for _, x in list_increments(model, action))
+    has_sum = any(isinstance(node, ir.Fold) and node.kind == "sum" for node in nodes)
+    return has_sum or any(map(free_names, amounts))
+
+
+def list_increments(model: Model, action: Action) -> Iterator[tuple[ir.Assign, ir.Expr]]:
+    """Yields the assignments that add to a number or subtract from it, each with the amount."""
+    for statement in (x for x in statements(action.body) if isinstance(x, ir.Assign)):
+        for node in walk_with_definitions(model, statement.value):
+            match node:
+                case ir.Apply(op="add" | "sub", type=types.Int(), args=(old, step)):
+                    if statement.var in reads(old):
+                        yield statement, step
 
 
 def list_literals(model: Model, stored: bool = False) -> set[int]:
@@ -171,7 +198,7 @@ def _of_term(term: TermTemplate, model: Model) -> Iterator[Quantity]:
     match term.type:
         case types.Int():
             yield Quantity(about(term.text), Role.STORED)
-            yield from _aggregate(about(term.text), model, "sum({body} for {name} in {kind})")
+            yield from _aggregate(about(term.text), model, SUM)
         case types.Bool():
             yield from _count(about(term.text), model)
             yield from _count(about(f"not {term.text}"), model)
@@ -188,7 +215,59 @@ def _of_term(term: TermTemplate, model: Model) -> Iterator[Quantity]:
                 yield from _count(about(f"{new_slot} in {term.text}", kind), model, 1)
 
 
-def _of_elements(term: TermTemplate, vocabulary: Vocabulary) -> Iterator[Quantity]:
+def _unwrap_options(terms: list[TermTemplate]) -> Iterator[TermTemplate]:
+    for term in terms:
+        if isinstance(term.type, types.Option) and isinstance(term.type.elem, types.Int):
+            guard = f"{term.guard}{term.text} != none and "
+            yield replace(term, text=f"the({term.text})", guard=guard, type=term.type.elem)
+
+
+def _selected_sums(number: TermTemplate, vocabulary: Vocabulary) -> Iterator[Quantity]:
+    """The sums of a number where it is defined, or where a test of the same key holds."""
+    conditions = [Pattern(number.guard.removesuffix(" and "), number.slots)]
+    if not number.guard:
+        conditions = _list_filters(vocabulary, number.slots)
+        conditions += [x for x in _list_groups(vocabulary) if x.slots[:1] == number.slots]
+    for condition in conditions:
+        summand = Pattern(f"({number.text} if {condition.text} else 0)", condition.slots)
+        if not number.slots:
+            yield Quantity(summand, Role.AGGREGATE)
+        yield from _aggregate(
+            summand, vocabulary.model, SUM, len(condition.slots) - len(number.slots)
+        )
+
+
+def _list_numbers(vocabulary: Vocabulary) -> list[TermTemplate]:
+    return [t for t in vocabulary.terms if isinstance(t.type, types.Int) and not t.guard]
+
+
+def _list_filters(vocabulary: Vocabulary, slots: tuple[str, ...]) -> list[Pattern]:
+    """The simplest tests with these slots, such as `status[$0] == open`."""
+    others = (t for t in vocabulary.terms if not isinstance(t.type, types.Int))
+    tests = (test for t in others for test in vocabulary.list_tests(t))
+    return [with_guard(test) for test in tests if test.cost == 1 and test.slots == slots]
+
+
+def _list_groups(vocabulary: Vocabulary) -> Iterator[Pattern]:
+    """Yields the conditions that `$0` belongs to `$1`, which has a counter.
+
+    An example is `host[$0] == $1 and running[$0]`, beside a variable `load[$1]`.
+    """
+    keys = {t.slots[0] for t in _list_numbers(vocabulary) if len(t.slots) == 1}
+    for test in chain(*map(vocabulary.list_tests, vocabulary.terms), vocabulary.list_messages()):
+        is_plain = test.cost == 1 and not test.guard and not re.search(" [<>] ", test.text)
+        if not (is_plain and len(test.slots) == len(set(test.slots)) == 2):
+            continue
+        for group in (test, Pattern(test.fill(["$1", "$0"]), test.slots[::-1])):
+            if group.slots[1] in keys and group.slots[0] in vocabulary.model.sorts:
+                yield group
+                for other in _list_filters(vocabulary, group.slots[:1]):
+                    yield Pattern(f"{group.text} and {other.text}", group.slots)
+
+
+def _of_elements(
+    term: TermTemplate, vocabulary: Vocabulary, has_amounts: bool
+) -> Iterator[Quantity]:
     """How many items of a sequence pass a test, and sums of their numbers; also from a cursor."""
     if not isinstance(term.type, types.Seq):
         return
@@ -198,7 +277,12 @@ def _of_elements(term: TermTemplate, vocabulary: Vocabulary) -> Iterator[Quantit
     tests = [test for x in parts if x not in numbers for test in vocabulary.list_tests(x)]
     tests = [test for test in tests if not test.text.endswith(")")]  # not whole records
     cursors = _list_cursors(vocabulary)
-    for number, test in product([*numbers, Pattern("1")], [Pattern("", (), 0), *tests]):
+    # A count for each key is of use only beside a stored number for each key.
+    keys = {kind for t in _list_numbers(vocabulary) for kind in t.slots}
+    tests = [test for test in tests if keys.issuperset(test.slots)]
+    for number, test in product(
+        [*numbers * has_amounts, Pattern("1")], [Pattern("", (), 0), *tests]
+    ):
         shifted = test.shift_slots(len(term.slots))
         condition = (number.guard + shifted.guard + shifted.text).removesuffix(" and ")
         summand = f"({number.text} if {condition} else 0)" if condition else number.text
@@ -223,8 +307,7 @@ def _list_cursors(vocabulary: Vocabulary) -> list[TermTemplate]:
         match node:
             case ir.Apply(op="index", args=(ir.Expr(type=types.Seq()), position)):
                 used |= reads(position)
-    numbers = (t for t in vocabulary.terms if isinstance(t.type, types.Int) and not t.guard)
-    return [t for t in numbers if t.text.partition("[")[0] in used]
+    return [t for t in _list_numbers(vocabulary) if t.text.partition("[")[0] in used]
 
 
 def _count(condition: Pattern, model: Model, kept: int = 0) -> Iterator[Quantity]:

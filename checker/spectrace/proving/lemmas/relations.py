@@ -7,9 +7,10 @@ condition. An example is `free + len(holders) == permits`. The search decides wh
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import combinations, islice, permutations, product
+from itertools import chain, combinations, islice, permutations, product
 
 import numpy as np
 from numpy.typing import NDArray
@@ -40,14 +41,19 @@ MAX_SUMMANDS = 4  # in an inequality
 MAX_SUMS = 300  # with the same number of summands, for one limit
 MAX_CONGRUENT = 3  # terms in a congruence
 MAX_FORMS = 35  # choices of the same number of such terms
+CONGRUENT_ROWS = 200  # in which one is tested under a condition
 TOLERANCE = 1e-6
 UNDEFINED = -199
+LENGTH = re.compile(r"len\((\S+)\)")
+BOUNDS_SLOT = re.compile(r" [<>] \$\d\)?$|^\$0 (<|==) 0$")  # such a condition selects no states
 
 EQUATION_COST = 1
 INEQUALITY_COST = 2
 # More, for a sum or the size of a set. It is a last resort: in small instances such a relation
 # replaces a plain lemma by a pigeonhole argument, which the proof for any size cannot follow.
 AGGREGATE_COST = 4
+LENGTH_COST = 2
+COUNT_COSTS = (AGGREGATE_COST + EQUATION_COST, AGGREGATE_COST + EQUATION_COST + LENGTH_COST)
 
 SIZES = (Role.SORT, Role.SIZE, Role.AGGREGATE, Role.TOTAL)
 Mask = NDArray[np.bool_]
@@ -80,6 +86,7 @@ def find_relations(
         and atom.meaning.pattern.cost == 1
         and len(set(atom.types)) == len(atom.types) <= MAX_SLOTS
         and not any(map(is_collection, atom.types))
+        and not BOUNDS_SLOT.search(atom.meaning.pattern.text)
     }
     random = np.random.default_rng(0)
     measured = [
@@ -204,7 +211,7 @@ class _Relations:
         rows = self.rows[mask]
         yield from self._equations(rows, self._solved)
         yield from self._bounds(rows, _largest_differences(rows), self._gaps)
-        yield from self._congruences(rows)
+        yield from self._congruences(rows[:CONGRUENT_ROWS])
 
     def _is_of_use(self, columns: Sequence[int]) -> bool:
         """Quantifiers are better at relating sets, and parameters need no lemma."""
@@ -249,7 +256,9 @@ class _Relations:
                 sign = np.sign(factors[columns[0]])
                 left = {j: abs(factors[j]) for j in columns if sign * factors[j] > 0}
                 right = {j: abs(factors[j]) for j in columns if j not in left}
-                yield self._write(left, "==", right, -sign * constant, EQUATION_COST)
+                equation = self._write(left, "==", right, -sign * constant, EQUATION_COST)
+                yield equation
+                yield from _concatenations(equation)
 
     def _congruences(self, rows: Numbers) -> Iterator[Pattern]:
         """Yields the shortest sums and differences that vary, but whose remainder does not."""
@@ -257,6 +266,8 @@ class _Relations:
         numbers = [i for i, role in enumerate(self.roles) if role in (Role.STORED, Role.SLOT)]
         for modulus, comes_first in self.moduli.items():
             cost = EQUATION_COST if comes_first else AGGREGATE_COST
+            if not comes_first and rows is not self.rows:
+                continue
             if isinstance(modulus, int):
                 divisors = np.full(len(rows), modulus)
             elif modulus in texts:
@@ -373,7 +384,12 @@ class _Relations:
             return " + ".join(merge_counts(summands))
 
         sizes = {self.roles[i] for i in patterns}.intersection(SIZES)
-        if sizes and (sizes, relation) != ({Role.TOTAL}, "=="):
+        stored = [x.text for i, x in patterns.items() if self.roles[i] is Role.STORED]
+        texts = " ".join(x.text for x in patterns.values())
+        # A length or cursor is no counter: lemmas about the items are easier to prove.
+        if sizes and all(LENGTH.fullmatch(x) or f" >= {x})" in texts for x in stored):
+            cost += AGGREGATE_COST + LENGTH_COST
+        elif sizes and (sizes, relation) != ({Role.TOTAL}, "=="):
             cost += AGGREGATE_COST
         limit = write_sum(right) or str(offset)
         if right and offset:
@@ -386,6 +402,16 @@ class _Relations:
         if guard and relation == "==":  # a lemma denies that the guard holds and the equation fails
             relation = "!="
         return with_guard(Pattern(f" {relation} ".join(sides), slots, cost, guard))
+
+
+def _concatenations(equation: Pattern) -> Iterator[Pattern]:
+    """If `len(a) == len(b) + len(c)`, then perhaps `a == b + c` or `a == c + b`."""
+    sides = sorted((side.split(" + ") for side in equation.text.split(" == ")), key=len)
+    if equation.cost == EQUATION_COST and all(map(LENGTH.fullmatch, chain(*sides))):
+        (whole, *others), parts = ([LENGTH.sub(r"\1", x) for x in side] for side in sides)
+        if not others and len(parts) <= MAX_SUMMANDS:
+            for order in permutations(parts):
+                yield replace(equation, text=f"{whole} == {' + '.join(order)}")
 
 
 def _list_forms(columns: list[int]) -> Iterator[tuple[list[int], list[int]]]:

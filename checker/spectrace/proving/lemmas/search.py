@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
+from math import prod
 
 import numpy as np
 
@@ -20,16 +21,16 @@ from spectrace.proving.lemmas.instances import SmallInstance, bind_types, list_v
 from spectrace.proving.lemmas.integers import can_be_written
 from spectrace.proving.lemmas.patterns import Pattern
 from spectrace.proving.lemmas.pool import ClausePool, Language, StateSets
-from spectrace.proving.lemmas.quantities import list_quantities
+from spectrace.proving.lemmas.quantities import Role, list_quantities
 from spectrace.proving.lemmas.queries import InstanceQueries, TooHard
 from spectrace.proving.lemmas.relations import (
     AGGREGATE_COST,
-    EQUATION_COST,
+    COUNT_COSTS,
     find_relations,
     to_comparison,
 )
 from spectrace.proving.lemmas.vocabulary import Vocabulary
-from spectrace.proving.lemmas.walks import Sample
+from spectrace.proving.lemmas.walks import MAX_STEPS, Sample
 from spectrace.spec.typed.instance import Instance
 from spectrace.spec.typed.types import Sort, Type
 
@@ -37,6 +38,8 @@ MAX_STATES = 30_000  # sampled from each instance
 # The instances after the first only make a proof for any size likelier, so they get limited effort.
 FIRST_CONFLICTS = 3000  # in one query
 PATIENCE = 8  # the factor by which that grows
+BRIEF_STEPS = 100  # of the walks, with counters: these yield new states long after new behaviour
+MAX_TERMS = 30_000  # of one atom
 SETUP_SHARE = 0.2  # of the remaining time, for encoding and sampling one
 
 # A small language comes first: it is quicker to search, and fewer of its clauses hold by accident.
@@ -48,6 +51,7 @@ LANGUAGES = (
 # From this language on, thresholds of `len` are quorums. Most specs that count keep the counted set
 # in a variable, and need no such atoms.
 THRESHOLD_LEVEL = 1
+SHORT = 2  # literals
 
 
 class Violated(Exception):
@@ -82,7 +86,7 @@ class ClauseSearch:
         self.instances: list[InstanceQueries] = []
         self.level = 0  # an index into LANGUAGES
         self._plain_atoms: list[Atom] = []  # the first ones, without quorums
-        self._postponed: list[Pattern] = []  # relations with sizes of sets and sums
+        self._lacks_aggregates = vocabulary.counts  # the relations with sizes of sets and sums
         self._equations: list[Pattern] = []  # those of them that are equations
         self._samples: list[Sample] = []
         self._slot_types: dict[str, Type] = {
@@ -131,17 +135,19 @@ class ClauseSearch:
             self._backward.keep_true(StateSets([table]))
 
     def _prepare(self, instance: Instance) -> tuple[InstanceQueries, Sample] | None:
-        """Encodes and samples an instance; None if it has no initial state, or a type is empty."""
+        """Encodes and samples an instance; None if it has no initial state, or is of no use."""
         slot_types = {name: Sort(name) for name in instance.model.sorts} | self._slot_types
-        empty = {kind for kind, t in bind_types(instance, slot_types).items() if not list_values(t)}
-        if self.instances and any(empty.intersection(atom.types) for atom in self.atoms):
+        sizes = {kind: len(list_values(t)) for kind, t in bind_types(instance, slot_types).items()}
+        counts = (prod(sizes[kind] for kind in atom.types) for atom in self.atoms)
+        if self.instances and not all(0 < count <= MAX_TERMS for count in counts):
             return None
         small = SmallInstance(self.encode(instance), slot_types, self.end)
         queries = InstanceQueries(small)
         initial = queries.sample_initial_states()
         if not len(initial):
             return None
-        sample = small.walker.sample(initial, MAX_STATES)
+        is_brief = self.instances and self.vocabulary.counts and not instance.model.quorums
+        sample = small.walker.sample(initial, MAX_STATES, BRIEF_STEPS if is_brief else MAX_STEPS)
         if small.has_violation(sample.states):
             raise Violated(instance)
         if not self.instances:
@@ -175,10 +181,14 @@ class ClauseSearch:
             self.atoms += derived.QuorumAtoms(self._plain_atoms, small, sample).build(families)
             self.atoms += derived.project_quorums(self.atoms, first)
 
-    def _add_relations(self) -> None:
-        """Adds the linear relations that hold in the samples of all instances so far."""
+    def _add_relations(self, with_aggregates: bool) -> bool:
+        """Adds the linear relations that hold in the samples so far. False if there are none."""
         model = self.vocabulary.model
-        quantities = {to_comparison(x.pattern): x for x in list_quantities(self.vocabulary)}
+        quantities = {
+            to_comparison(x.pattern): x
+            for x in list_quantities(self.vocabulary)
+            if with_aggregates or x.role not in (Role.SORT, Role.SIZE, Role.AGGREGATE)
+        }
         measurable = {
             quantities[atom.meaning.pattern]: atom
             for atom in self._read(list(quantities))
@@ -189,9 +199,11 @@ class ClauseSearch:
             for queries, sample in zip(self.instances, self._samples, strict=True)
         ]
         patterns = find_relations(measurable, self.atoms, samples, model)
-        self.atoms += self._read([x for x in patterns if x.cost < AGGREGATE_COST])
-        self._postponed = [x for x in patterns if x.cost >= AGGREGATE_COST]
-        self._equations = [x for x in self._postponed if x.cost == AGGREGATE_COST + EQUATION_COST]
+        added = self._read([x for x in patterns if with_aggregates or x.cost < AGGREGATE_COST])
+        self.atoms += added
+        self._lacks_aggregates = not with_aggregates
+        self._equations = [x for x in patterns if x.cost in COUNT_COSTS]
+        return bool(added)
 
     def _read(self, patterns: list[Pattern]) -> list[Atom]:
         small = self.instances[0].small
@@ -209,7 +221,7 @@ class ClauseSearch:
         """Clauses of the current language that complete the proofs. Raises Inexpressible."""
         if self._backward is None:
             if self.vocabulary.counts:
-                self._add_relations()
+                self._add_relations(with_aggregates=False)
             self._backward = Backward(self._make_pool(), self.statistics)
         while True:
             for queries in self.instances[1:]:
@@ -232,13 +244,10 @@ class ClauseSearch:
 
     def enlarge_language(self) -> bool:
         """Moves on to the next language; False if there is none."""
-        if self._postponed:
-            self.atoms += self._read(self._postponed)
-            self._postponed = []
-        elif self.level + 1 < len(LANGUAGES):
+        if not (self._lacks_aggregates and self._add_relations(with_aggregates=True)):
+            if self.level + 1 == len(LANGUAGES):
+                return False
             self._raise_level()
-        else:
-            return False
         assert self._backward is not None
         self._backward.pool = self._make_pool()
         return True
@@ -270,20 +279,18 @@ class ClauseSearch:
 
         Small instances can do without some, as the solver counts exactly there.
         """
-        equations = self._equations
-        if not equations:
-            return False
-        self._equations = []
-        if self._postponed:
-            self.enlarge_language()
         assert self._backward is not None
+        if self._lacks_aggregates and self._add_relations(with_aggregates=True):
+            self._backward.pool = self._make_pool()
         clauses = [
             Clause(atom.types, ((i, tuple(range(len(atom.types))), True),)).normalise()
             for i, atom in enumerate(self.atoms)
-            if isinstance(atom.meaning, Expression) and atom.meaning.pattern in equations
+            if isinstance(atom.meaning, Expression) and atom.meaning.pattern in self._equations
         ]
-        self._backward.want(list(filter(self._is_allowed, clauses)))
-        return True
+        self._equations = []
+        if clauses:
+            self._backward.want(list(filter(self._is_allowed, clauses)))
+        return bool(clauses)
 
     def ban(self, clauses: Collection[Clause]) -> None:
         """Keeps clauses out of all further proofs."""
@@ -291,13 +298,16 @@ class ClauseSearch:
         self._banned.update(clauses)
         self._backward.give_up(clauses)
 
-    def salvage(self) -> Iterator[list[Clause]]:
+    def salvage(self, only_short: bool) -> Iterator[list[Clause]]:
         """After a failure, yields the clauses that are proved, each time more carefully.
 
         The first instance has most proofs already, so that result comes in time.
+        only_short: leaves out long clauses, which may be accidents that slow the report down.
         """
         if self._backward is None:
             return
+        if only_short:
+            self._backward.give_up([x for x in self._backward.clauses if len(x.literals) > SHORT])
         yield from self._backward.salvage(self.instances[:1])
         while True:
             try:

@@ -11,8 +11,8 @@ from spectrace.base.errors import BindError
 from spectrace.proving.lemmas.families import find_thresholds, list_declared
 from spectrace.proving.lemmas.instances import list_values
 from spectrace.proving.lemmas.integers import ANY_LENGTH, INNER_INT
-from spectrace.proving.lemmas.patterns import ANY_INT
-from spectrace.proving.lemmas.quantities import list_literals
+from spectrace.proving.lemmas.patterns import ANY_INT, is_unbounded
+from spectrace.proving.lemmas.quantities import adds_amounts, list_literals
 from spectrace.proving.lemmas.vocabulary import Vocabulary
 from spectrace.proving.sizes import Sizes, open_sizes
 from spectrace.spec.instantiate.bind import bind
@@ -33,6 +33,7 @@ MAX_TRIES = 80  # for one instance
 # For what the spec leaves unbounded. A step that exceeds these is not taken.
 LEAST_NUMBER = -2
 MAGNITUDE = 7  # of numbers
+FEW_NUMBERS = (-1, 4)  # if a message has several, since each combination takes a bit and a rule
 STEPS = 3  # or the largest number in the spec and so many steps of that size
 MAX_STEP = 10
 MAX_MAGNITUDE = 128
@@ -51,13 +52,23 @@ class SizeChooser:
         # Those in messages and collections are listed for each variable of a lemma.
         self._most_listed = _magnitude(list_literals(self.model, stored=True))
         self._most_inner = max([ELEMENTS, *list_literals(self.model, stored=True)])
+        self._least = LEAST_NUMBER
+        if self._most == MAGNITUDE and _has_pairs_of_numbers(self.model):
+            self._least, self._most = FEW_NUMBERS
+            self._most_listed = self._most
         # A few comparisons tell a few positions apart, so lemmas about them need more.
         vocabulary = Vocabulary(self.model)
         self._has_offsets = vocabulary.has_positions
+        self._has_sums = adds_amounts(self.model)
         self._collections = list(vocabulary.collections.values())
         self._extents = {*self.model.sorts, *_bounds_of_ranges(self.model)}
         families = [*list_declared(self.model), *find_thresholds(self.model)]
         self._quorum_sorts = dict.fromkeys(family.sort for family in families)
+        # With counters, enough long clauses can list the reachable states of a small instance.
+        self.may_overfit = vocabulary.counts and not families
+        # Limits, durations and the like, as opposed to the thresholds of quorums.
+        numbers = [name for name in open_sizes(given) if name not in self._extents]
+        self._amounts = numbers if vocabulary.counts else []
 
     def main_instances(self) -> Iterator[Instance]:
         """Yields an instance in which most lemmas are needed, then smaller ones and the given."""
@@ -66,7 +77,9 @@ class SizeChooser:
             most = MOST_SIZE if name in self._extents else LEAST_SIZE
             sizes[name] = max(LEAST_SIZE, min(size, most))
         for sort in self.model.sorts:
-            if len(self.model.sorts) == 1 or sort in self._quorum_sorts:
+            if self._has_sums and sort not in self._quorum_sorts:
+                sizes[sort] = LEAST_SIZE  # a SAT solver takes seconds to add three numbers
+            elif len(self.model.sorts) == 1 or sort in self._quorum_sorts:
                 sizes[sort] = MOST_SIZE
         if self._has_offsets:
             ranges = self._extents.difference(self.model.sorts)
@@ -86,14 +99,22 @@ class SizeChooser:
     def neighbours(self, main: Instance) -> Iterator[Instance]:
         """Yields instances with one size changed, with large quorums, and with small sizes."""
         sizes = open_sizes(main)
+        for name in self._amounts:
+            # With a limit of 2, "no three clients at once" would pass for a lemma.
+            lower = {other: sizes[other] - 1 for other in self._amounts}
+            yield from self._nearest(sizes | lower | {name: sizes[name] + 2}, name)
         for name, size in sizes.items():
+            if len(self._amounts) > 1 and name in self._amounts:
+                continue
+            if self._has_offsets and self._extents == {name}:
+                continue
             # A lower threshold is the harder case: quorums of that size need not meet any more.
             step = 1 if name in self._extents else -1
             yield from self._nearest(sizes | {name: size + step}, name)
         for sort in self._quorum_sorts:
             small = {name: min(size, LEAST_SIZE) for name, size in sizes.items()}
             yield from self._nearest(small | {sort: QUORUM_SIZE}, sort)
-        if self._has_offsets:
+        if self._has_offsets or self._amounts:
             yield from islice(self.larger(main, 1), 1)
         for most in (2, 1):
             yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
@@ -102,7 +123,8 @@ class SizeChooser:
         """Yields instances in which all sorts and ranges have grown, and then each alone."""
         sizes = open_sizes(main)
         extents = [name for name in sizes if name in self._extents]
-        grown = sizes | {name: sizes[name] + step for name in extents}
+        amounts = [] if self._quorum_sorts else self._amounts
+        grown = sizes | {name: sizes[name] + step for name in (*extents, *amounts)}
         yield from self._nearest(grown, None, ELEMENTS + step * self._has_offsets)
         for name in extents:
             yield from self._nearest(sizes | {name: sizes[name] + step + 1}, name)
@@ -123,7 +145,15 @@ class SizeChooser:
 
     def narrow(self, instance: Instance, elements: int = ELEMENTS) -> Instance:
         """The instance with inferred capacities that suit the solver."""
-        capacities = dict(
+        # Whether a set fits into a bit mask depends on the narrowed numbers in its elements.
+        narrowed = self._narrow_once(instance, elements, {})
+        stored = (t for var in narrowed.vars.values() for t in types.walk_type(var.type))
+        if not any(isinstance(t, types.Set) and isinstance(t.cap, Capacity) for t in stored):
+            return narrowed
+        return self._narrow_once(narrowed, elements, dict(narrowed.model.capacities))
+
+    def _narrow_once(self, instance: Instance, elements: int, known: dict[str, int]) -> Instance:
+        capacities = known | dict(
             entry
             for var in instance.vars.values()
             for entry in self._capacities(var.type, self._most, elements)
@@ -131,7 +161,7 @@ class SizeChooser:
         if not capacities:
             return instance
         capacities |= {
-            LOWER_PREFIX + ANY_INT: LEAST_NUMBER,
+            LOWER_PREFIX + ANY_INT: self._least,
             UPPER_PREFIX + ANY_INT: self._most_listed,
             ANY_LENGTH: elements,
         }
@@ -168,7 +198,7 @@ class SizeChooser:
             if not isinstance(capacity, Capacity):
                 continue
             if capacity.name.startswith(LOWER_PREFIX):
-                yield capacity.name, LEAST_NUMBER
+                yield capacity.name, self._least
             elif capacity.name.startswith(UPPER_PREFIX):
                 yield capacity.name, most
             elif isinstance(t, types.Set) and types.card(t.elem) <= MAX_MASK_BITS:
@@ -176,9 +206,19 @@ class SizeChooser:
             else:
                 yield capacity.name, elements
         if isinstance(t, types.Set | types.Seq | types.BagOf | types.Option):
-            most = self._most_listed
+            is_nested = any(isinstance(x, types.Set | types.Seq) for x in types.walk_type(t.elem))
+            most = min(most, self._most_inner + 1 if is_nested else self._most_listed)
         for part in types.children(t):
             yield from self._capacities(part, most, elements)
+
+
+def _has_pairs_of_numbers(model: Model) -> bool:
+    """Has a message, or an element of a set, more than one `int`?"""
+    stored = (t for var in model.vars.values() for t in types.walk_type(var.type))
+    elements = [t.elem for t in stored if isinstance(t, types.Set)]
+    elements += [message.payload for message in model.messages.values()]
+    cases = (x for t in elements for x in (t.variants if isinstance(t, types.Union) else [t]))
+    return any(sum(map(is_unbounded, types.walk_type(t))) > 1 for t in cases)
 
 
 def _magnitude(literals: set[int]) -> int:

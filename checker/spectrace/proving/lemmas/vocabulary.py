@@ -9,9 +9,10 @@ defined. Atoms that do not type check are discarded later (atoms.py).
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from itertools import chain
+from itertools import chain, product
 
 from spectrace.proving.lemmas.patterns import (
     ANY_INT,
@@ -35,6 +36,8 @@ from spectrace.spec.typed.model import Model
 from spectrace.spec.typed.traversal import expressions_of, free_names, statements
 from spectrace.spec.typed.uses import walk_with_definitions
 
+COMPUTED = re.compile(r"^\(| [<>]=? ")  # a sum, or a comparison with one
+SMALL_NUMBERS = ("< 0", "== 0", "> 0", "== 1", "> 1")
 MAX_ATOMS = 400
 MAX_PATTERNS = 24  # `sent` atoms for one kind of message
 MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is tried as a key
@@ -73,7 +76,8 @@ class Vocabulary:
         distinct: dict[tuple[str, tuple[str, ...]], TermTemplate] = {}
         for term in self._terms():
             distinct.setdefault((term.text, term.slots), term)
-        self.terms = list(distinct.values())
+        self.sums = [term for term in distinct.values() if COMPUTED.search(term.text)]
+        self.terms = [term for term in distinct.values() if term not in self.sums]
 
     def can_quantify(self, pattern: Pattern) -> bool:
         if not self.collections.keys() >= set(filter(is_collection, pattern.slots)):
@@ -156,7 +160,8 @@ class Vocabulary:
 
     def _items(self, t: TermTemplate, e: types.Type) -> Iterator[TermTemplate]:
         """The item of a sequence at a slot. Offsets in messages may also count from 1."""
-        sent = set(map(type_text, self._sent))
+        sets = [x.cell for x in self.model.vars.values() if isinstance(x.cell, types.Set)]
+        sent = set(map(type_text, chain(self._sent, *map(_scalar_types, sets))))
         slot = f"${len(t.slots)}"
         positions = [(slot, kind, 0) for kind in self.number_types]
         positions += [(f"{slot} - 1", kind, 1) for kind in self.number_types if kind in sent]
@@ -173,7 +178,15 @@ class Vocabulary:
         slots = [TermTemplate("$0", (kind,), 0) for kind in self.number_types]
         numbers = [t for t in self.terms if isinstance(t.type, types.Int)]
         for t in numbers:
-            yield from (followed_by(t, x) for x in ("< 0", "== 0", "> 0", "== 1", "> 1"))
+            tests = ("== 1", "> 1") if t.text.startswith("len(") else SMALL_NUMBERS
+            yield from (followed_by(t, test) for test in tests)
+        yield from (a for t in self.sums if not _is_int(t.type) for a in self.list_tests(t))
+        for total, t in product(self.sums, [*slots, *numbers]):
+            if _is_int(total.type) and (t.slots or t.text not in total.text):
+                bare = replace(total, text=total.text[1:-1])
+                yield from (join(t, relation, bare, 1) for relation in (" < ", " > "))
+        sets = [t for t in self.terms if isinstance(t.type, types.Set) and _is_int(t.type.elem)]
+        yield from (join(t, " in ", s, 2) for t in numbers for s in sets if not t.guard)
         for slot in slots:
             yield from (followed_by(slot, x) for x in ("< 0", "== 0"))
             for t in (t for t in numbers if not t.guard):

@@ -62,7 +62,7 @@ class Walker:
         self._positions = np.array(positions, np.int64)
         self._starts = np.array(starts, np.int64)
 
-    def sample(self, first: Flags, limit: int) -> Sample:
+    def sample(self, first: Flags, limit: int, steps: int = MAX_STEPS) -> Sample:
         """The first states, and those that walks reach from them: about `limit` at most."""
         seen = _Seen(first.shape[1])
         seen.add(first, np.arange(len(first)))
@@ -72,7 +72,7 @@ class Walker:
         seeds = self._seeds(LANES)
         waited = np.zeros(LANES, np.int64)
         quiet = 0
-        for step in range(MAX_STEPS):
+        for step in range(steps):
             known = len(seen.rows)
             if known >= limit or quiet == QUIET_STEPS:
                 break

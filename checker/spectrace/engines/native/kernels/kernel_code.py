@@ -100,6 +100,12 @@ class KernelModule:
         setattr(self, name, call)
         return call
 
+    def bind(self, name: str, *args: Any) -> Callable[[], int]:
+        """A call that is cheap to repeat. The caller keeps the arrays alive."""
+        function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
+        words = list(map(ctypes.c_int64, to_words(args)))
+        return lambda: int(function(*words))
+
     def load(self) -> None:
         """Loads the kernels, or compiles them."""
         self._engine  # noqa: B018

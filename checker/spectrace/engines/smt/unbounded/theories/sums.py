@@ -60,6 +60,10 @@ class Summands:
         yield z3.ForAll([x], self.at(zero, x) == 0)
         yield for_all_sets([a, b], [self.sum(a), self.sum(b)], *map(lift, self._of_two(a, b)))
         lowest = z3.Function(f"{self.name} lowest", self.sort, self.domain)(a)
+        if self.domain == z3.IntSort():  # the head of a queue, and one more item
+            with_head = z3.Or(x == 0, self.at(a, 0) + self.at(a, x) <= self.sum(a))
+            are_parts = z3.Or(self.at(a, lowest) < 0, with_head)
+            yield for_all_sets([a, x], [self.sum(a), self.at(a, x)], lift(are_parts))
         for constant in constants:
             if constant.sort() == self.domain:
                 is_part = z3.Or(self.at(a, lowest) < 0, self.at(a, constant) <= self.sum(a))
