@@ -99,7 +99,7 @@ class LabelledSearch:
         self.search.edges.clear()
         self.search.memory += records.nbytes
         edges = records[records[:, 1] != NO_PARENT]  # such a target is beyond the limit
-        return edges[:, [0, 1, 2 + self.machine.layout.places[-1]]].T.astype(np.int64)
+        return np.asarray(edges[:, [0, 1, 2 + self.machine.layout.places[-1]]].T, np.int64)
 
     def show(self, values: Sequence[int]) -> list[str] | None:
         """The text of each id on one line; None if they are too long or too deep."""

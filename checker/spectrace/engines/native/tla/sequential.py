@@ -70,7 +70,7 @@ class SequentialSearch(TlaMemorySearch):
         part, machine, own, bank = self.partition, self._machine, self._own, self._machine.bank
         assert bank is not None
         note = _NOTE(lambda *found: self.violations.setdefault(found))
-        own[fields.NOTE] = ctypes.cast(note, ctypes.c_void_p).value if self.continues else 0
+        own[fields.NOTE] = (ctypes.cast(note, ctypes.c_void_p).value or 0) if self.continues else 0
         own[fields.SEARCH] = address_of(part.p)
         own[fields.IS_DEPTH_FIRST] = self.depth_first
         own[fields.EDGE_WORDS] = self.edge_words
