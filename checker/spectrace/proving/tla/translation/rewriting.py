@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from contextlib import suppress
 from functools import cache
-from itertools import permutations
 
 from spectrace.base.meter import Meter, WorkLimitExceeded
 from spectrace.proving.tla.translation import forms
@@ -120,8 +119,6 @@ class Rewriter:
                 element, collection = operands[0].operands
                 if is_same(collection, make(Kind.POWERSET, element)):
                     return operands[1]
-            case Kind.UNION if product := _read_product(operands[0]):
-                return product
             case Kind.ENABLED:
                 paths = split_paths(operands[0], term.data)
                 return make(Kind.OR, *(x.as_condition() for x in paths), location=term.location)
@@ -183,18 +180,6 @@ def _is_exact(term: Term) -> bool:
     if operator(term):
         return operator(term) in EXACT_OPERATORS or term.data.partition("!")[0] in EXACT_MODULES
     return term.kind is not Kind.CHOOSE and not forms.symbol_name(term)
-
-
-def _read_product(outer: Term) -> Term | None:
-    """Recognises the sets whose union is `{<<x, y>> : x \\in S, y \\in T}`, or such records."""
-    if outer.kind is not Kind.MAP or (inner := outer.operands[1]).kind is not Kind.MAP:
-        return None
-    sets = {term.data: term.operands[0] for term in (outer, inner)}
-    pair = inner.operands[1]
-    kind = {Kind.TUPLE: Kind.PRODUCT, Kind.RECORD: Kind.RECORD_SET}.get(pair.kind)
-    if not kind or outer.data in sets[inner.data].free or pair.operands not in permutations(sets):
-        return None
-    return make(kind, *(sets[x] for x in pair.operands), data=pair.data, location=outer.location)
 
 
 def _read_extreme(choose: Term) -> Term | None:
