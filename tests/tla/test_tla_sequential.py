@@ -124,3 +124,34 @@ Narrow == [](x > 0 => [](x < 0 \/ TLCGet("queue") < 6))"""
     path.with_suffix(".cfg").write_text("INIT Init NEXT Next PROPERTY Narrow CHECK_DEADLOCK FALSE")
     assert spectrace.check(path).verdict == "violated"
     assert spectrace.check(path, engine="compiled", depth_first=True).audit.liveness
+
+
+@pytest.mark.parametrize("engine", ["python", "compiled"])
+@pytest.mark.parametrize(
+    "config",
+    [
+        "NEXT Next CONSTRAINT Few INVARIANT Small",
+        "NEXT Next CONSTRAINT Few PROPERTY Returns",
+        "NEXT Guarded PROPERTY Returns",
+        "NEXT Next CONSTRAINT Counted PROPERTY Returns",
+        "NEXT Next CONSTRAINT Counted PROPERTY Returns SYMMETRY Same",
+    ],
+)
+def test_final_statistics_and_registers_hide_no_violation(
+    config: str, engine: str, tmp_path: Path
+) -> None:
+    body = r"""CONSTANT Node VARIABLE x
+ASSUME TLCSet(1, 0)
+Init == x = 0
+Next == x' = x + 1
+Guarded == TLCGet("distinct") > 0 /\ x' = (x + 1) % 9
+Few == TLCGet("distinct") < 9
+Counted == TLCSet(1, TLCGet(1) + 1) /\ TLCGet(1) < 10
+Small == x < 9
+Returns == []<>(x < 8)
+Same == Permutations(Node)"""
+    path = tmp_path / "Test.tla"
+    path.write_text(module_text(body))
+    path.with_suffix(".cfg").write_text(f"CONSTANT Node = {{a, b}} INIT Init {config}")
+    result = spectrace.check(path, engine=engine)
+    assert (result.verdict, result.distinct_states) == ("violated", 9)

@@ -228,3 +228,11 @@ def test_a_dump_ends_when_its_time_is_up(stop, form, monkeypatch):
         assert Path("graph.dot").read_text().endswith("}\n}")
     else:
         assert Path("graph.dump").read_text().count("State ") == 1
+
+
+@pytest.mark.parametrize("count", ['TLCGet("distinct")', "TLCSet(1, TLCGet(1) + 1) /\\ TLCGet(1)"])
+def test_a_dump_begins_with_the_first_statistics_and_registers(count):
+    Path("Shop.tla").write_text(MODULE.replace("n <= Top", f"{count} < 20 ASSUME TLCSet(1, 0)"))
+    for compiled in (False, True):
+        result = run("-dump states", compiled).result
+        assert Path("states.dump").read_text().count("State ") == result.distinct_states > 9

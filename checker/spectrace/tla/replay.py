@@ -17,7 +17,7 @@ from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Formula, Model
 from spectrace.tla.semantics.symmetry import Canonicalizer
 from spectrace.tla.semantics.terms import Kind, Term, string, walk
-from spectrace.tla.semantics.values import State
+from spectrace.tla.semantics.values import State, Value
 
 OUTPUT_OPERATORS = ("Print", "PrintT", "AssertEq", "TLCSet", "_Track")
 
@@ -101,11 +101,16 @@ def _writes_file(effect: Term) -> bool:
 
 
 @contextmanager
-def rehearse(evaluator: Evaluator) -> Iterator[None]:
-    """Evaluates in a block without output, and then restores the registers of `TLCSet`."""
+def rehearse(evaluator: Evaluator, first: dict[Value, Value] | None = None) -> Iterator[None]:
+    """Evaluates in a block without output, and then restores the registers of `TLCSet`.
+
+    first: the registers at the start of the block, if not the current ones.
+    """
     context = evaluator.context
     options = context.options
     registers = dict(context.registers)
+    if first is not None:
+        context.registers = dict(first)
     context.options = replace(options, quiet=True)
     try:
         with evaluator.session():

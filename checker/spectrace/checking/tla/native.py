@@ -25,6 +25,7 @@ from spectrace.tla.replay import Failure, Inspector, ReplayError, rehearse
 from spectrace.tla.semantics.errors import EvaluationError
 
 ORDER_WARNING = "one thread was used: with output or registers, the order of evaluation matters"
+NOT_REPEATABLE = "its counterexample depends on registers or chance"
 AFTER_EXIT = 'its counterexample may come after `TLCSet("exit", TRUE)`'
 ADDRESS_WARNING = "fewer threads were used: each needs 600 MB of what `ulimit -v` allows"
 
@@ -144,7 +145,7 @@ class NativeModelSearch:
             conclusion.stop("memory")
             conclusion.result.message = f"{name} needs all states on one machine, without --ray"
         elif conclusion.holds:
-            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
+            self._check_liveness(exploration, conclusion)
         elif conclusion.result.stopped_by == "exit" and self.model.temporal_properties:
             self._check_liveness_at_exit(exploration, conclusion)
         budget = self.options.audit
@@ -155,12 +156,20 @@ class NativeModelSearch:
                     self.inspector, exploration, conclusion.result, budget, self.options.limits
                 )
 
+    def _check_liveness(self, exploration: TlaExploration, conclusion: TlaConclusion) -> None:
+        try:
+            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
+        except Disagreement:
+            if exploration.is_sequential and not self.inspector.is_repeatable():
+                raise NotCompilable(NOT_REPEATABLE) from None
+            raise
+
     def _check_liveness_at_exit(
         self, exploration: TlaExploration, conclusion: TlaConclusion
     ) -> None:
         """A trace spec that stops itself may still reject its log by a temporal property."""
         if not self.model.symmetry:
-            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
+            self._check_liveness(exploration, conclusion)
         if conclusion.failure and self.inspector.is_repeatable() and not exploration.is_sequential:
             raise NotCompilable(AFTER_EXIT)
         if conclusion.failure:
@@ -176,5 +185,5 @@ class NativeModelSearch:
             return failure
         except ReplayError as error:
             if not self.inspector.is_repeatable():
-                raise NotCompilable("its counterexample depends on registers or chance") from None
+                raise NotCompilable(NOT_REPEATABLE) from None
             raise Disagreement(f"the search has found a counterexample, but {error}") from None

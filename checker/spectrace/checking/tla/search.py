@@ -78,10 +78,10 @@ class ModelSearch:
     def run(self) -> TlaConclusion:
         """Raises UsageError, AuditError."""
         context = self.evaluator.context
-        registers = dict(context.registers)
+        context.first_registers = registers = dict(context.registers)
 
         def repeat(options: SearchOptions) -> TlaConclusion:
-            context.registers = registers
+            context.registers = dict(registers)
             resume = self._overflowed.path if self._overflowed else options.resume
             options = replace(options, engine="compiled", resume=resume)
             return ModelSearch(self.opened, options, self.end).run()

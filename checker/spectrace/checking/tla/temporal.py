@@ -41,7 +41,7 @@ from spectrace.checking.tla.prefixes import find_decisive_prefix, measure_nestin
 from spectrace.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
 from spectrace.spec.semantics.lasso import Lasso
-from spectrace.tla.replay import Behaviour, Failure, Inspector, ReplayError
+from spectrace.tla.replay import Behaviour, Failure, Inspector, ReplayError, rehearse
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Formula as Property
@@ -159,6 +159,7 @@ class TemporalCheck:
         options = replace(evaluator.context.options, quiet=True)
         self.evaluator = Evaluator(self.model, options, evaluator.order)
         self.evaluator.context.registers = dict(evaluator.context.registers)
+        self._first_registers = evaluator.context.first_registers
         self.translator = Translator(self.evaluator)
         self.limits = limits
         self.threads = threads
@@ -307,7 +308,8 @@ class TemporalCheck:
         exploration = TlaExploration(self.model, self.evaluator, deadlock=False)
         self.resources.callback(exploration.close)
         limits = replace(self.limits, time_limit=cap_timeout(self.end, None))
-        outcome = exploration.run(limits, self.threads)
+        with rehearse(self.evaluator, self._first_registers):
+            outcome = exploration.run(limits, self.threads)
         if outcome.kind is not None:  # an error that a symmetric state does not have
             failure = Inspector(self.model, self.evaluator).find_failure(outcome.states)
             raise _SearchStopped(TemporalOutcome(failure))
@@ -324,7 +326,8 @@ class TemporalCheck:
             options = TlaSearchOptions(
                 self.limits.max_states, self.limits.max_depth, keep_graph=True
             )
-            searched = search(self.evaluator, options)
+            with rehearse(self.evaluator, self._first_registers):
+                searched = search(self.evaluator, options)
             if searched.error:
                 raise searched.error
             if searched.stopped_by not in (None, *self.accepted_stops):
@@ -388,6 +391,8 @@ class TemporalCheck:
             self.evaluator.level = level
             return canonicalizer.key(state)
 
+        # Constraints have allowed the stored steps, and may now see other registers or statistics.
+        is_allowed = self.model.view is None and not inspector.is_repeatable()
         state = inspector.replay(stored[:1]).initial
         steps: list[Step] = []
         for level, wanted in enumerate(stored[1:], 1):
@@ -395,7 +400,7 @@ class TemporalCheck:
                 step
                 for step in inspector.list_steps(state, level)
                 if key(step.state, level + 1) == key(wanted, level + 1)
-                and inspector.allows_step(state, step.state, level)
+                and (is_allowed or inspector.allows_step(state, step.state, level))
             ]
             if not matches:
                 raise ReplayError(f"no action takes its step {level}")

@@ -44,6 +44,7 @@ class Repetition:
 
     def __init__(self, report: TlaReport) -> None:
         self.evaluator = report.evaluator.copy(quiet=True)
+        self.evaluator.context.registers.update(report.evaluator.context.first_registers or {})
         self.model = self.evaluator.model
         self._inspector = Inspector(self.model, self.evaluator)
         self._max_states = report.result.distinct_states
@@ -75,14 +76,16 @@ class Repetition:
         """
         with self.evaluator.session(), suppress(EvaluationError):  # of the SYMMETRY
             self._canonicalizer = Canonicalizer(self.evaluator)
+            self.evaluator.statistics.diameter = 0
             yield 0, 0, None, self._insert(self._list_initial(), 1)
             while self._queue and not self._has_ended:
                 source, level, node = self._take()
                 yield source, level, node, self._insert(self._expand(node, level), level + 1)
 
-    def _insert(self, successors: Sequence[Successor], level: int) -> list[Transition]:
+    def _insert(self, successors: Iterator[Successor], level: int) -> list[Transition]:
         numbers = self.numbers
         transitions: list[Transition] = []
+        self._update_statistics(level - 1)
         for key, node, label in successors:
             if number := numbers.get(key):
                 transitions.append((number, None, label))
@@ -90,10 +93,19 @@ class Repetition:
                 number = numbers[key] = len(numbers) + 1
                 self._queue.append((number, level, node))
                 transitions.append((number, node, label))
+                self._update_statistics(level)
             else:
                 self._has_ended = True
                 break
         return transitions
+
+    def _update_statistics(self, level: int) -> None:
+        """A constraint may read them."""
+        statistics = self.evaluator.statistics
+        statistics.generated = self._initial + sum(self._generated)
+        statistics.distinct = len(self.numbers)
+        statistics.queue = len(self._queue)
+        statistics.diameter = max(statistics.diameter, level)
 
     def list_states(self) -> Iterator[Node]:
         """Runs the repetition for its states, in the order of their numbers."""
@@ -111,23 +123,20 @@ class Repetition:
 
     # ── by the reference evaluator ──
 
-    def _list_initial(self) -> Sequence[Successor]:
-        successors: list[Successor] = []
+    def _list_initial(self) -> Iterator[Successor]:
         try:
             for state in self.evaluator.initial_states():
                 self._initial += 1
                 if self._inspector.allows_state(state, 1):
-                    successors.append((self.find_key(state, 1), state, None))
+                    yield self.find_key(state, 1), state, None
                 if self._last_source is None and state == self._last_target:
                     self._has_ended = True
                     break
         except EvaluationError:
             self._has_ended = True
-        return successors
 
-    def _expand(self, state: State, level: int) -> Sequence[Successor]:
+    def _expand(self, state: State, level: int) -> Iterator[Successor]:
         is_last = state == self._last_source
-        successors: list[Successor] = []
         self.cut = []
         self._has_ended = is_last
         try:
@@ -136,14 +145,13 @@ class Repetition:
                 label = (self._positions[step.term], *step.arguments)
                 self._generated[label[0]] += 1
                 if self._inspector.allows_step(state, step.state, level):
-                    successors.append((self.find_key(step.state, level + 1), step.state, label))
+                    yield self.find_key(step.state, level + 1), step.state, label
                 else:
                     self.cut.append((step, label))
                 if is_last and step.state == self._last_target:
                     break
         except EvaluationError:
             self._has_ended = True
-        return successors
 
     def list_violated(self, source: State, target: State, level: int) -> Iterator[Formula]:
         """The constraints that are false for a step from this level."""

@@ -131,6 +131,7 @@ class _Search:
     def run(self) -> TlaSearchResult:
         result = self.result
         self.context.behaviour = lambda: [step.state for step in self._trace()]
+        self._update_statistics()  # an abandoned search may have left its own
         try:
             with self.evaluator.session():
                 self.key = Canonicalizer(self.evaluator).key

@@ -66,6 +66,8 @@ class Context:
         self.statistics = Statistics()
         self.registers: MutableMapping[Value, Value] = {}
         """The values of `TLCSet`."""
+        self.first_registers: dict[Value, Value] | None = None
+        """Those with which the search began, for repeating it."""
         self.other_registers: list[dict[Value, Value]] = []
         """After a simulation, those of each further worker."""
         self.level = 0

@@ -128,12 +128,12 @@ class TlaExploration(SearchRunner):
         tally = ActionTally(machine)
         if machine.has_effects or self.is_sequential:  # the order of evaluation matters
             threads = 1
-        if folder and self.is_sequential:
-            raise NotCompilable("it goes depth first, or the spec reads statistics")
         if folder and machine.sets_registers:
             raise UsageError(
                 "a search that uses TLCSet or _POSSIBLE cannot be saved", "leave out --save"
             )
+        if folder and self.is_sequential:
+            raise NotCompilable("it goes depth first, or the spec reads statistics")
         saved = FolderWithHeap.of(folder, machine) if folder else None
 
         def find_disk() -> SearchFolder:
@@ -170,7 +170,10 @@ class TlaExploration(SearchRunner):
         start = self.model, self.evaluator, self._memory
         if not (self.depth_first or self.continues):
             with suppress(NotCompilable):  # the spec may need exact statistics
-                return Machine(*start, threads, self._tuning, bool(self.on_actions))
+                machine = Machine(*start, threads, self._tuning, bool(self.on_actions))
+                # Its graph would take the steps again, with the registers of the end.
+                if not (machine.sets_registers and self.model.temporal_properties):
+                    return machine
         return SequentialMachine(*start, 1, self._tuning, bool(self.on_actions))
 
     @property
