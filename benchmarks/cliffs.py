@@ -37,6 +37,7 @@ SURVEYED_STATES = 10_000
 MODE_STATES = 750_000
 HEADING = "   CPU s    TLC s  ratio"
 ENDLESS = 10**8  # states
+UNCOMPARED = ("Print", "ReplaceAllSubSeqs(t")  # for the latter, TLC builds too large a set
 TABLE = tomllib.loads((Path(__file__).parent / "tla/operators.toml").read_text())
 COUNTS = re.compile(r"^\d+ states generated, (\d+) distinct", re.M)
 SLOWNESS = re.compile(r"^Warning: (.*machine code.*)", re.M)
@@ -212,7 +213,8 @@ def compare_operators(comparison: Comparison, options: argparse.Namespace) -> No
         return
     print(HEADING)
     for name in TABLE["calls"]:
-        if calls := [call for module, call in costs if module == name and call[:5] != "Print"]:
+        calls = [call for module, call in costs if module == name]
+        if calls := [call for call in calls if not call.startswith(UNCOMPARED)]:
             comparison.add_calls(name, calls, options.seconds)
     for module, call in sorted(costs, key=costs.__getitem__, reverse=True)[: options.dearest]:
         comparison.add_calls(module, [call], options.seconds)
@@ -224,7 +226,7 @@ def main() -> int:
     parser.add_argument("--only", default="", help="a regular expression for the names of cases")
     parser.add_argument("--states", type=int, help="the size of the survey, or of the modes")
     parser.add_argument("--tlc", help="the class path with TLC and the Community Modules")
-    parser.add_argument("--seconds", type=int, default=8, help="of TLC's search for operators")
+    parser.add_argument("--seconds", type=int, default=10, help="of TLC's search for operators")
     parser.add_argument("--dearest", type=int, default=5, help="the calls to compare one by one")
     options = parser.parse_args()
     comparison = Comparison(options.tlc)

@@ -56,6 +56,7 @@ SEARCHES |= {
     "v4_shipped": (4, {"spec": "paxos"}, ("holds", 1582, 7017)),
     "v4_pluscal": (4, {"spec": "Adders.tla"}, ("holds", 9, 10)),
     "v4_tla_reduced": (4, *REDUCED_MAIL),
+    "v4_tla_symmetric": (4, {"spec": "Pointers.tla"}, ("holds", 47, 1175)),
     "v4_tla_disk": (7, {"spec": "Mail.tla"}, ("holds", 1187, 2910)),
     "v4_tla_disk_reduced": (7, *REDUCED_MAIL),
 }

@@ -45,7 +45,7 @@ def always_advises(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 SLOW_STEPS = {
-    "x' = x + 1 + (TLCFP(x) % 2)": "`TLCFP` at Test.tla:7",
+    "x' = x + Len(ToString(TLCModelValue(ToString(x))))": "`TLCModelValue` at Test.tla:7",
     'x\' = x + Len(ReplaceAllSubSeqs("", "", ToString(x)))': "`ReplaceAllSubSeqs` at Test.tla:7",
     "x' = x + 1 /\\ PrintT(x)": "`PrintT` at Test.tla:7",
     "\\A n \\in {1} : x' = x + n": "`\\A n \\in {1} : x' = x + n` at Test.tla:7",
@@ -62,7 +62,7 @@ def test_what_runs_in_python_is_named(step: str, write) -> None:
 
 
 @pytest.mark.usefixtures("always_advises")
-@pytest.mark.parametrize("call", ["TLCFP(x)", "JavaTime"])
+@pytest.mark.parametrize("call", ["TLCModelValue(ToString(x))", "JavaTime"])
 def test_what_is_simulated_in_python_is_named(call: str, write) -> None:
     path = write(f"Next == x' = x + Len(ToString({call}))")
     named = f"`{call.partition('(')[0]}` at Test.tla:5"

@@ -149,6 +149,42 @@ def test_random_protocols(chunk: int) -> None:
     compare_random_specs(range(30 * chunk + 3, 30 * chunk + 33))
 
 
+def draw_shape(rng: random.Random, depth: int) -> str:
+    """A value made of the nodes a, b and c, and the datum d."""
+    if depth == 0:
+        return rng.choice(["a", "b", "c", "d", "None"])
+    forms = [
+        "<<$, $>>",
+        "[p |-> $, q |-> $]",
+        "{%, %}",
+        "(% :> $ @@ % :> $ @@ 1 :> None)",
+        "(<<%>> :> $ @@ None :> None)",
+        r"[n \in Nodes |-> IF n = % THEN $ ELSE None]",
+        r"[n \in (Nodes \cup Data) \ {%} |-> <<n = %, $>>]",
+    ]
+    form = re.sub(r"\bn\b", f"k{depth}", rng.choice(forms))
+    form = form.replace("$", draw_shape(rng, depth - 1))
+    return re.sub("%", lambda _: draw_shape(rng, 0), form)
+
+
+@pytest.mark.parametrize("seeds", [range(4), pytest.param(range(4, 40), marks=pytest.mark.slow)])
+def test_random_values_have_the_orbits_of_the_reference(seeds: range) -> None:
+    """A view that hides a part shows whether the least permutation is that of TLC."""
+    for rng in map(random.Random, seeds):
+        first, second = (draw_shape(rng, rng.randint(1, 2)) for _ in range(2))
+        module = rf"""
+CONSTANTS Nodes, Data, None
+VARIABLES x, y
+Init == \E a, b, c \in Nodes, d \in Data : x = {first} /\ y = {second}
+Next == UNCHANGED <<x, y>>
+Swaps == Permutations(Nodes) \cup Permutations(Data)
+View == {rng.choice("xy")}
+"""
+        config = "CONSTANTS Nodes = {n1, n2, n3} Data = {d1, d2} None = None"
+        config += " INIT Init NEXT Next SYMMETRY Swaps" + rng.choice(["", " VIEW View"])
+        assert compare(module_text(module), config)
+
+
 @pytest.mark.parametrize("threads", [2, 9])
 def test_threads_that_miss_their_memos_agree(monkeypatch: pytest.MonkeyPatch, threads: int) -> None:
     """Many keys compete for a few shared entries. Two threads optimise in the background."""

@@ -5,12 +5,14 @@ from __future__ import annotations
 import re
 import tomllib
 from collections.abc import Iterator
-from itertools import product
+from itertools import pairwise, product
 from pathlib import Path
 from random import Random
 
 import pytest
 from exports import tlc
+from test_tla_machine_code import expand as expand_state
+from test_tla_machine_code import explore
 from tiers import long
 from tla_text import STANDARD, module_text, value_of
 
@@ -21,14 +23,15 @@ from spectrace.tla.language.load import load
 from spectrace.tla.semantics import builtins
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.tla.semantics.library.tlc import fingerprint
 from spectrace.tla.semantics.operands import expand
 from spectrace.tla.semantics.printing import show
 from spectrace.tla.semantics.terms import walk
-from spectrace.tla.semantics.values import Function, Value, boolean, make_function
+from spectrace.tla.semantics.values import Function, ModelValue, Value, boolean, make_function
 
 TABLE = tomllib.loads((Path(__file__).parents[2] / "benchmarks/tla/operators.toml").read_text())
 NAMES = list(TABLE["operands"])
-IN_PYTHON = re.compile("TLCFP|TLCModelValue|CausalOrder")
+IN_PYTHON = re.compile("TLCModelValue|CausalOrder")
 ODD_VALUES = r"""<<
     0, -3, 2, TRUE, "", "ab", m1, t_1, {}, {m1, 1}, {"a"}, {{}, {1}}, {<<1>>}, <<>>, <<"a", 1>>,
     <<0, -1>>, <<m1, 2>>, <<<<1>>, <<>>>>, (m1 :> 1), (0 :> m1), [a |-> 1], [node |-> {}],
@@ -129,6 +132,25 @@ def test_machine_code_has_the_values_of_the_reference(module: str, draws: int) -
 @pytest.mark.parametrize("module", ["Integers", "Sequences", "TLC", "Bitwise"])
 def test_numbers_and_strings(module: str) -> None:
     assert list(compare_calls(module, 20))
+
+
+def draw_value(random: Random, depth: int) -> Value:
+    if depth == 0 or random.random() < 0.2:
+        texts = random.choices(["b", "ab", "a", "B", "aaaaaaaaaz", "aaaaaaaaab", "t_2"], k=2)
+        atoms = [*texts, *map(ModelValue, texts), "", '"', -1, 1, 2, 2**31 - 1]
+        return random.choice([*atoms, boolean(True), boolean(False)])
+    items = [draw_value(random, depth - 1) for _ in range(random.randrange(5))]
+    return random.choice([frozenset(items), tuple(items), make_function(dict(pairwise(items)))])
+
+
+def test_fingerprints_do_not_depend_on_the_engine() -> None:
+    module = module_text("VARIABLE x Init == x = 0 Next == x' = TLCFP(x)", "TLCExt")
+    with explore(module, "INIT Init NEXT Next", limits=Limits(max_depth=0)) as (exploration, _):
+        machine, random = exploration.machine, Random(0)
+        for value in [*(draw_value(random, 3) for _ in range(1000)), "é"]:
+            assert not machine.fallback.evaluations
+            (row,) = expand_state(exploration, (value,))
+            assert machine.decode_row(row) == (fingerprint(value),), show(value)
 
 
 @pytest.mark.slow

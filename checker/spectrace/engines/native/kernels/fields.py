@@ -93,7 +93,7 @@ PARENTS_AT_ONCE = 24  # parents that are written with one vector store
 BATCH_WORK = 4096  # expanded states and successors per batch, duplicates included
 RECENT_ROWS = 1 << 15  # the size of the cache of recent successors; fewer if they are wide
 MEMO_WORDS = 1 << 20  # the size of the memo for guards and properties; only used pages take memory
-MAX_ENDS = 1024  # levels that one call may finish
+MAX_ENDS = 1 << 14  # levels that one call may finish
 NO_PARENT = 0xFFFFFFFF
 
 # where each kind of event starts in EVENT_STATES

@@ -18,7 +18,7 @@ import os
 import shutil
 import zlib
 from collections import deque
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from functools import partial
@@ -447,7 +447,7 @@ class Checkpoint:
             self._checksums[name] = zlib.crc32(data, self._checksums[name])
         self.copied += len(rows)
 
-    def commit(self, ends: list[int], counters: SearchCounters) -> None:
+    def commit(self, ends: Iterable[int], counters: SearchCounters) -> None:
         """Makes the written levels valid, with the counters at the end of the last one.
 
         Raises OSError.

@@ -209,7 +209,7 @@ class MemoryLevels(Search):
             for which, (state, depth) in self._findings.witnesses.items()
             if depth <= self._depth
         }
-        ends = self._ends[: self._depth + 1]
+        ends = list(self._ends[: self._depth + 1])
         saved = SavedLevels(ends, transitions, stats, cut, self._outside, witnesses)
         return FinishedLevels(self.partition, saved, self._durations)
 

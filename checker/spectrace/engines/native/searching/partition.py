@@ -6,6 +6,7 @@ entries when it grows.
 
 from __future__ import annotations
 
+from array import array
 from itertools import pairwise
 
 import numpy as np
@@ -214,8 +215,8 @@ class Partition(Worker):
     def parent_ids(self) -> NDArray[np.uint32]:
         return self.parents.view(np.uint32, self.count)
 
-    def take_ends(self) -> list[int]:
+    def take_ends(self) -> array[int]:
         """Ends of the levels that the kernel finished by itself since the last call."""
-        ends: list[int] = self.ends[: self.ended].tolist()
+        ends = array("q", self.ends[: self.ended].tobytes())
         self.put(ENDED=0)
         return ends

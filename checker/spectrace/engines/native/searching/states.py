@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from array import array
+from collections.abc import Callable, Iterable, Iterator, MutableSequence
 from contextlib import AbstractContextManager, contextmanager
 from functools import partial, reduce
-from itertools import pairwise
-from operator import or_, sub
+from operator import or_
 from typing import TypeVar
 
 import numpy as np
@@ -34,7 +34,8 @@ class StateStore:
         self._halt.others.update(kernel.halts)
         self._end: float | None = None  # the time limit, as a time of perf_counter
         self._parts = [Partition(kernel, memory, self._halt.cell)]
-        self._ends: list[int] = []  # number of states up to the end of each finished level
+        # The number of states up to the end of each finished level. A chain has millions.
+        self._ends: MutableSequence[int] = array("q")
 
     @property
     def _distinct(self) -> int:
@@ -43,10 +44,11 @@ class StateStore:
     @property
     def level_sizes(self) -> list[int]:
         """States per level, an unfinished last level included."""
-        ends = [0, *self._ends]
-        if self._distinct > ends[-1]:
-            ends.append(self._distinct)
-        return list(map(sub, ends[1:], ends))
+        unfinished = self._distinct - (self._ends[-1] if self._ends else 0)
+        sizes = self.finished_levels
+        if unfinished > 0:
+            sizes.append(unfinished)
+        return sizes
 
     def count_to_level(self, level: int) -> int:
         """The number of states in a level and before it."""
@@ -191,7 +193,8 @@ class StateStore:
     @property
     def finished_levels(self) -> list[int]:
         """States per level, without an unfinished last level."""
-        return [b - a for a, b in pairwise([0, *self._ends])]
+        sizes: list[int] = np.diff(self._ends, prepend=0).tolist()
+        return sizes
 
     def halting(self) -> AbstractContextManager[object]:
         """A block in which loops are halted at the time limit, or by Ctrl-C."""

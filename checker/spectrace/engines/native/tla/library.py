@@ -339,6 +339,7 @@ VALUES: dict[Kind | str, Rule] = {
     "Sequences!SubSeq": strict("subsequence"),
     "Sequences!SelectSeq": _select_sequence,
     "Json!ToJson": strict("to_json"),
+    "TLCExt!TLCFP": strict("hash_value"),
     "TLC!:>": strict("singleton"),
     "TLC!@@": strict("override"),
     APPLY_OPERATOR: _apply,

@@ -349,7 +349,7 @@ class TlaExploration(SearchRunner):
         search = self.search
         if not isinstance(search, TlaMemorySearch):
             return []
-        last = reversed(range(sum(search.level_sizes))[-count:])
+        last = reversed(range(search.partition.count)[-count:])
         if isinstance(search, SequentialSearch):
             last = np.argsort(-search.depths, kind="stable")[:count].tolist()
         return [(self.machine.decode_row(search.row(n)), search.depth_of(n) + 1) for n in last]

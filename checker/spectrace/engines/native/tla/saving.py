@@ -129,6 +129,7 @@ class FolderWithHeap(SearchFolder):
                     "start the search again in a new folder",
                 )
             self.heap_file.machine.initial_generated = values.get("initial")
+            self.heap_file.machine.heap.words[h.FUNCTIONS_BY_ID] = values.get("by_id", 1)
             if saved[0] not in WITHOUT_HEAP:
                 self.heap_file.load(self, values)
         return saved
@@ -137,5 +138,6 @@ class FolderWithHeap(SearchFolder):
         values = {} if version in WITHOUT_HEAP else self.heap_file.save(self)
         values["atoms"], values["texts"] = list_atoms(self.heap_file.machine)
         values["initial"] = self.heap_file.machine.initial_generated
+        values["by_id"] = self.heap_file.machine.heap.words[h.FUNCTIONS_BY_ID]
         values["data"] = self.heap_file.machine.model.data_hashes.copy()
         super().write(version, layout_hash, {**search, FILE: values})

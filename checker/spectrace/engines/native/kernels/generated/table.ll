@@ -1,4 +1,4 @@
-; made from c44aac4c6e65fef095e457ff5a5f2928548817201fa3e887803db2f39f6e3406
+; made from b6ed7b60eac356a0e2d688e12977a8aa9814f245e80239e425e65f78f6b74e34
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @split_groups(ptr readonly %0, i64 %1, i64 %2, i64 %3) nounwind {

@@ -20,6 +20,6 @@ values A, A. An operator builds such a list of ids on its thread's stack, and th
 
 - heap_fields.py, values.py: the bits of ids and objects, and the *context* that each thread has.
 - store.py, atoms.py: interning sets and functions; interning strings and big numbers.
-- access.py, operators.py, builders.py, scalars.py: the operators.
+- access.py, operators.py, builders.py, scalars.py, alphabetical.py: the operators.
 - steps.py, memos.py, symmetry.py: the steps of a model. serial.py: values as bytes, for the disk.
 """

@@ -104,6 +104,7 @@ RANKED_VARIABLES = next(_shared)  # their number; later variables do not matter 
 ACTIONS = next(_shared)  # their number
 SKIPS_STUTTERING = next(_shared)  # is there nothing to evaluate for a stuttering step?
 IS_SHARED = next(_shared)  # may several threads add objects?
+FUNCTIONS_BY_ID = next(_shared)  # 1 if saved keys have the least ids, and not the least entries
 
 HIDDEN = 1 << 32  # marks an index in VARIABLE_ORDER whose variable the view does not read
 

@@ -10,6 +10,7 @@ from ..instructions import call_at, get32, load, store
 from ..kernel_code import kernel
 from ..table import CALLED, called, inlined
 from . import heap_fields as fields
+from .alphabetical import alphabetise
 from .atoms import find_rank, intern_number, intern_string
 from .intrinsics import frame_address
 from .steps import begin
@@ -48,6 +49,8 @@ BOOLEANS = pack("FALSE", "TRUE", "false", "true")
 TLA, JSON = np.int64(0), np.int64(1)
 ESCAPED = pack(*'"\\\n\t\r\f')
 ESCAPES = pack(*'"\\ntrf')
+MAX_ASCII = 127
+CRC_POLYNOMIAL = 0xEDB88320  # that of zlib.crc32
 
 
 @kernel("int64(int64, int64, int64)")
@@ -200,6 +203,22 @@ def to_string(context, value):
     first = load(context, fields.STACK)
     push_text(context, value, TLA)
     return intern_string(context, first)
+
+
+@kernel("int64(int64, int64)")
+def hash_value(context, value):
+    """`TLCFP`: 31 bits of the checksum of its text."""
+    first = load(context, fields.STACK)
+    push_text(context, alphabetise(context, value), TLA)
+    checksum = np.int64(fields.ID_MASK)
+    for position in range(load(context, fields.STACK) - first >> 2):
+        if get32(first, position) > MAX_ASCII:
+            raise_doubt(context)
+        checksum ^= get32(first, position)
+        for _ in range(8):
+            checksum = checksum >> 1 ^ CRC_POLYNOMIAL & -(checksum & 1)
+    store(context, fields.STACK, first)
+    return intern_number(context, ~checksum & fields.ID_MASK >> 1)
 
 
 @kernel("int64(int64, int64)")

@@ -15,6 +15,7 @@ from .store import compare, find_position, first_difference, intern, intern_set,
 from .values import (
     domain_of,
     hash_words,
+    is_function,
     is_sequence,
     is_set,
     items_of,
@@ -159,6 +160,14 @@ def remember_least(context, value, tied, result):
     return result
 
 
+@inlined
+def recall_least(context, part, tied, is_exact):
+    entry = least_entry(context, part, tied)
+    if load(entry, 0) == part | tied << 32:
+        return load(entry, 1)
+    return remember_least(context, part, tied, find_least(context, part, tied, is_exact))
+
+
 @called
 def narrow_by_elements(context, elements, tied, is_exact):
     """The permutations that give a set the least possible first element.
@@ -168,13 +177,7 @@ def narrow_by_elements(context, elements, tied, is_exact):
     first = load(context, fields.STACK)
     least = np.int64(0)
     for index in range(length_of(context, elements)):
-        element = get32(items_of(context, elements), index)
-        entry = least_entry(context, element, tied)
-        result = load(entry, 1)
-        if load(entry, 0) != element | tied << 32:
-            result = remember_least(
-                context, element, tied, find_least(context, element, tied, is_exact)
-            )
+        result = recall_least(context, get32(items_of(context, elements), index), tied, is_exact)
         image = result & fields.ID_MASK
         if index == 0 or precedes(context, image, least, is_exact):
             least = image
@@ -187,6 +190,52 @@ def narrow_by_elements(context, elements, tied, is_exact):
 
 
 @inlined
+def has_atomic_keys(context, value):
+    """Sets and functions are greater than all atoms, so the last key tells."""
+    if not is_function(value) or length_of(context, value) == 0:
+        return False
+    keys = items_of(context, domain_of(context, value))
+    return get32(keys, length_of(context, value) - 1) & 3 != 0
+
+
+@inlined
+def apply_image(context, function, permutation, atom):
+    """The value that the image of a function has for one of its keys."""
+    position = scan(items_of(context, permutation), length_of(context, permutation), atom)
+    if position < length_of(context, permutation):
+        atom = get32(items_of(context, domain_of(context, permutation)), position)
+    position = max(find_position(context, domain_of(context, function), atom), 0)
+    return rename(context, get32(items_of(context, function), position), permutation)
+
+
+@called
+def find_least_function(context, function, tied, is_exact):
+    """Like `find_least`, but compares key by key, so that it builds only one image."""
+    result = recall_least(context, domain_of(context, function), tied, is_exact)
+    if load(context, fields.STATUS):
+        return np.int64(0)
+    keys, tied = items_of(context, result & fields.ID_MASK), upper_id(result)
+    first = load(context, fields.STACK)
+    count = length_of(context, tied)
+    push_items(context, items_of(context, tied), count)
+    for position in range(length_of(context, function)):
+        if count == 1:
+            break
+        least = kept = np.int64(0)
+        for index in range(count):
+            permutation = get32(first, index)
+            image = apply_image(context, function, permutation, get32(keys, position))
+            if index == 0 or precedes(context, image, least, is_exact):
+                least, kept = image, 0
+            put32(first, kept, permutation)
+            kept += image == least
+        count = kept
+    least = rename(context, function, get32(first, 0))
+    store(context, fields.STACK, first + 4 * count)
+    return least | intern(context, first, np.int64(0)) << 32
+
+
+@inlined
 def minimise(context, value, tied, is_exact):
     """Like `find_least`, through the cache."""
     if length_of(context, tied) == 1:
@@ -196,6 +245,10 @@ def minimise(context, value, tied, is_exact):
     entry = least_entry(context, value, key)
     if load(entry, 0) == value | key << 32:
         return load(entry, 1)
+    is_by_id = not is_exact and load(load(context, fields.HEAP), fields.FUNCTIONS_BY_ID) != 0
+    if has_atomic_keys(context, value) and not is_by_id:
+        result = find_least_function(context, value, tied, is_exact)
+        return remember_least(context, value, key, result)
     if is_long(context, value) and not is_sequence(context, value):
         elements = value if is_set(value) else domain_of(context, value)
         tied = narrow_by_elements(context, elements, tied, is_exact)

@@ -1,4 +1,4 @@
-; made from a5455cc12af65a22ea36aafd3c941815113dba6b137c18c6d98151860ceba8c7
+; made from ae75fe76fd3b46f410a3fa22eb155258c229c9806eec22a09505c187e25e5674
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257

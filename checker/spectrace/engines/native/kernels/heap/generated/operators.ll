@@ -1,4 +1,4 @@
-; made from 709e2215dffa3998e9970488bece04152e5c8acdb03c0d79403ef268d2318675
+; made from f891626e2e13df8c9a25fd05be45c0983f55a0e007a77efbca412618f6143067
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
@@ -648,6 +648,574 @@ define noundef i64 @check_absent(i64 %0, i64 %1, i64 %2) nounwind {
 define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
+  %7 = alloca i64, align 8
+  %8 = alloca i64, align 8
+  %9 = alloca i64, align 8
+  %10 = alloca i64, align 8
+  %11 = alloca i64, align 8
+  %12 = add i64 %1, 40
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = icmp eq i64 %14, 0
+  br i1 %15, label %18, label %16
+16:
+  %17 = phi i64 [ %280, %460 ], [ 0, %4 ], [ 0, %279 ]
+  store i64 %17, ptr %0, align 8
+  ret void
+18:
+  %19 = add i64 %1, 48
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = add i64 %1, 32
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = shl nuw nsw i64 %2, 1
+  %26 = add nsw i64 %24, %25
+  %27 = add nsw i64 %26, 8
+  %28 = inttoptr i64 %26 to ptr
+  %29 = load i32, ptr %28, align 4
+  %30 = lshr i32 %29, 1
+  %31 = zext nneg i32 %30 to i64
+  %32 = and i64 %2, 7
+  %33 = icmp eq i64 %32, 0
+  br i1 %33, label %34, label %140
+34:
+  %35 = icmp eq i32 %30, 0
+  br i1 %35, label %117, label %36
+36:
+  %37 = shl nuw nsw i64 %3, 1
+  %38 = add nsw i64 %1, 35947008
+  %39 = xor i64 %3, -2960836687051489901
+  %40 = zext i64 %39 to i128
+  %41 = shl nuw i64 %3, 32
+  br label %283
+42:
+  %43 = and i64 %291, 1
+  %44 = icmp ne i64 %43, 0
+  %45 = and i64 %291, 254
+  %46 = icmp samesign ult i64 %45, 14
+  %47 = select i1 %44, i1 true, i1 %46
+  br i1 %47, label %110, label %48
+48:
+  %49 = load i64, ptr %23, align 8
+  %50 = add nsw i64 %49, %37
+  %51 = add i64 %50, 4
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i32, ptr %52, align 4
+  %54 = zext i32 %53 to i64
+  %55 = shl nuw nsw i64 %54, 1
+  %56 = add nsw i64 %55, %49
+  %57 = add nsw i64 %56, 8
+  %58 = inttoptr i64 %56 to ptr
+  %59 = load i32, ptr %58, align 4
+  %60 = lshr i32 %59, 1
+  %61 = zext nneg i32 %60 to i64
+  %62 = insertelement <8 x i32> poison, i32 %290, i64 0
+  %63 = shufflevector <8 x i32> %62, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %88
+64:
+  %65 = add nsw i64 %50, 8
+  %66 = shl i64 %105, 2
+  %67 = add i64 %65, %66
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i32, ptr %68, align 4
+  %70 = zext i32 %69 to i64
+  br label %294
+71:
+  %72 = xor i64 %291, -7046029254386353131
+  %73 = zext i64 %72 to i128
+  %74 = mul nuw i128 %73, %40
+  %75 = lshr i128 %74, 64
+  %76 = xor i128 %75, %74
+  %77 = trunc i128 %76 to i64
+  %78 = and i64 %77, 524272
+  %79 = add nsw i64 %38, %78
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i64, ptr %80, align 8
+  %82 = or disjoint i64 %41, %291
+  %83 = icmp eq i64 %81, %82
+  br i1 %83, label %84, label %107
+84:
+  %85 = add i64 %79, 8
+  %86 = inttoptr i64 %85 to ptr
+  %87 = load i64, ptr %86, align 8
+  br label %294
+88:
+  %89 = phi i64 [ 0, %48 ], [ %102, %101 ]
+  %90 = shl nsw i64 %89, 2
+  %91 = add nsw i64 %57, %90
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load <8 x i32>, ptr %92, align 4
+  %94 = icmp eq <8 x i32> %93, %63
+  %95 = bitcast <8 x i1> %94 to i8
+  %96 = icmp eq i8 %95, 0
+  br i1 %96, label %101, label %97
+97:
+  %98 = tail call i8 @llvm.cttz.i8(i8 %95, i1 true)
+  %99 = zext nneg i8 %98 to i64
+  %100 = or disjoint i64 %89, %99
+  br label %104
+101:
+  %102 = add nuw nsw i64 %89, 8
+  %103 = icmp samesign ult i64 %102, %61
+  br i1 %103, label %88, label %104
+104:
+  %105 = phi i64 [ %100, %97 ], [ %102, %101 ]
+  %106 = icmp slt i64 %105, %61
+  br i1 %106, label %64, label %294
+107:
+  store i64 0, ptr %5, align 8
+  call fastcc void @5(ptr %5, i64 %1, i64 %291, i64 %3)
+  %108 = load i64, ptr %5, align 8
+  %109 = load i64, ptr %20, align 8
+  br label %110
+110:
+  %111 = phi i64 [ %284, %294 ], [ %109, %107 ], [ %284, %42 ]
+  %112 = phi i64 [ %295, %294 ], [ %108, %107 ], [ %291, %42 ]
+  %113 = trunc i64 %112 to i32
+  %114 = inttoptr i64 %111 to ptr
+  store i32 %113, ptr %114, align 4
+  %115 = add nsw i64 %111, 4
+  store i64 %115, ptr %20, align 8
+  %116 = icmp eq i64 %286, %31
+  br i1 %116, label %117, label %283
+117:
+  br label %118
+118:
+  %119 = phi i64 [ %136, %135 ], [ 0, %117 ]
+  %120 = shl nsw i64 %119, 2
+  %121 = add nsw i64 %120, %21
+  %122 = add nsw i64 %120, %27
+  %123 = inttoptr i64 %121 to ptr
+  %124 = load <8 x i32>, ptr %123, align 4
+  %125 = inttoptr i64 %122 to ptr
+  %126 = load <8 x i32>, ptr %125, align 4
+  %127 = icmp ne <8 x i32> %124, %126
+  %128 = bitcast <8 x i1> %127 to i8
+  %129 = icmp eq i8 %128, 0
+  br i1 %129, label %135, label %130
+130:
+  %131 = tail call i8 @llvm.cttz.i8(i8 %128, i1 true)
+  %132 = zext nneg i8 %131 to i64
+  %133 = or disjoint i64 %119, %132
+  %134 = icmp samesign ult i64 %133, %31
+  br i1 %134, label %138, label %279
+135:
+  %136 = add nuw nsw i64 %119, 8
+  %137 = icmp samesign ult i64 %136, %31
+  br i1 %137, label %118, label %279
+138:
+  store i64 0, ptr %6, align 8
+  call fastcc void @7(ptr %6, i64 %1, i64 %21, i64 1)
+  %139 = load i64, ptr %6, align 8
+  br label %279
+140:
+  %141 = add i64 %26, 4
+  %142 = inttoptr i64 %141 to ptr
+  %143 = load i32, ptr %142, align 4
+  %144 = zext i32 %143 to i64
+  %145 = and i64 %144, 3
+  %146 = icmp eq i64 %145, 0
+  br i1 %146, label %326, label %297
+147:
+  store i64 0, ptr %7, align 8
+  call fastcc void @5(ptr %7, i64 %1, i64 %144, i64 %3)
+  %148 = load i64, ptr %7, align 8
+  br label %149
+149:
+  %150 = phi i64 [ %367, %366 ], [ %148, %147 ], [ %144, %297 ]
+  %151 = shl nuw nsw i64 %31, 2
+  %152 = add nsw i64 %151, %21
+  store i64 %152, ptr %20, align 8
+  %153 = icmp eq i32 %30, 0
+  br i1 %153, label %252, label %154
+154:
+  %155 = shl nuw nsw i64 %144, 1
+  %156 = add nuw nsw i64 %155, 8
+  %157 = shl nuw nsw i64 %3, 1
+  %158 = add nsw i64 %1, 35947008
+  %159 = xor i64 %3, -2960836687051489901
+  %160 = zext i64 %159 to i128
+  %161 = shl nuw i64 %3, 32
+  %162 = shl nsw i64 %150, 1
+  %163 = add i64 %162, 8
+  br label %369
+164:
+  store i64 0, ptr %8, align 8
+  call fastcc void @5(ptr %8, i64 %1, i64 %378, i64 %3)
+  %165 = load i64, ptr %8, align 8
+  %166 = load i64, ptr %23, align 8
+  br label %448
+167:
+  store i64 0, ptr %9, align 8
+  call fastcc void @2(ptr %9, i64 %1, i64 %150, i64 %450)
+  %168 = load i64, ptr %9, align 8
+  %169 = tail call i64 @llvm.smax.i64(i64 %168, i64 0)
+  br label %170
+170:
+  %171 = phi i64 [ %169, %167 ], [ %370, %448 ]
+  %172 = add i64 %373, %27
+  %173 = inttoptr i64 %172 to ptr
+  %174 = load i32, ptr %173, align 4
+  %175 = zext i32 %174 to i64
+  %176 = and i64 %175, 3
+  %177 = icmp eq i64 %176, 0
+  br i1 %177, label %207, label %178
+178:
+  %179 = and i64 %175, 1
+  %180 = icmp ne i64 %179, 0
+  %181 = and i64 %175, 254
+  %182 = icmp samesign ult i64 %181, 14
+  %183 = select i1 %180, i1 true, i1 %182
+  br i1 %183, label %245, label %184
+184:
+  %185 = load i64, ptr %23, align 8
+  %186 = add nsw i64 %185, %157
+  %187 = add i64 %186, 4
+  %188 = inttoptr i64 %187 to ptr
+  %189 = load i32, ptr %188, align 4
+  %190 = zext i32 %189 to i64
+  %191 = shl nuw nsw i64 %190, 1
+  %192 = add nsw i64 %191, %185
+  %193 = add nsw i64 %192, 8
+  %194 = inttoptr i64 %192 to ptr
+  %195 = load i32, ptr %194, align 4
+  %196 = lshr i32 %195, 1
+  %197 = zext nneg i32 %196 to i64
+  %198 = insertelement <8 x i32> poison, i32 %174, i64 0
+  %199 = shufflevector <8 x i32> %198, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %224
+200:
+  %201 = add nsw i64 %186, 8
+  %202 = shl i64 %241, 2
+  %203 = add i64 %201, %202
+  %204 = inttoptr i64 %203 to ptr
+  %205 = load i32, ptr %204, align 4
+  %206 = zext i32 %205 to i64
+  br label %457
+207:
+  %208 = xor i64 %175, -7046029254386353131
+  %209 = zext i64 %208 to i128
+  %210 = mul nuw i128 %209, %160
+  %211 = lshr i128 %210, 64
+  %212 = xor i128 %211, %210
+  %213 = trunc i128 %212 to i64
+  %214 = and i64 %213, 524272
+  %215 = add nsw i64 %158, %214
+  %216 = inttoptr i64 %215 to ptr
+  %217 = load i64, ptr %216, align 8
+  %218 = or disjoint i64 %161, %175
+  %219 = icmp eq i64 %217, %218
+  br i1 %219, label %220, label %243
+220:
+  %221 = add i64 %215, 8
+  %222 = inttoptr i64 %221 to ptr
+  %223 = load i64, ptr %222, align 8
+  br label %457
+224:
+  %225 = phi i64 [ 0, %184 ], [ %238, %237 ]
+  %226 = shl nsw i64 %225, 2
+  %227 = add nsw i64 %193, %226
+  %228 = inttoptr i64 %227 to ptr
+  %229 = load <8 x i32>, ptr %228, align 4
+  %230 = icmp eq <8 x i32> %229, %199
+  %231 = bitcast <8 x i1> %230 to i8
+  %232 = icmp eq i8 %231, 0
+  br i1 %232, label %237, label %233
+233:
+  %234 = tail call i8 @llvm.cttz.i8(i8 %231, i1 true)
+  %235 = zext nneg i8 %234 to i64
+  %236 = or disjoint i64 %225, %235
+  br label %240
+237:
+  %238 = add nuw nsw i64 %225, 8
+  %239 = icmp samesign ult i64 %238, %197
+  br i1 %239, label %224, label %240
+240:
+  %241 = phi i64 [ %236, %233 ], [ %238, %237 ]
+  %242 = icmp slt i64 %241, %197
+  br i1 %242, label %200, label %457
+243:
+  store i64 0, ptr %10, align 8
+  call fastcc void @5(ptr %10, i64 %1, i64 %175, i64 %3)
+  %244 = load i64, ptr %10, align 8
+  br label %245
+245:
+  %246 = phi i64 [ %458, %457 ], [ %244, %243 ], [ %175, %178 ]
+  %247 = trunc i64 %246 to i32
+  %248 = shl i64 %171, 2
+  %249 = add i64 %248, %21
+  %250 = inttoptr i64 %249 to ptr
+  store i32 %247, ptr %250, align 4
+  %251 = icmp eq i64 %371, %31
+  br i1 %251, label %252, label %369
+252:
+  %253 = icmp eq i64 %150, %144
+  br i1 %253, label %254, label %274
+254:
+  %255 = phi i64 [ %272, %271 ], [ 0, %252 ]
+  %256 = shl nsw i64 %255, 2
+  %257 = add nsw i64 %256, %21
+  %258 = add nsw i64 %256, %27
+  %259 = inttoptr i64 %257 to ptr
+  %260 = load <8 x i32>, ptr %259, align 4
+  %261 = inttoptr i64 %258 to ptr
+  %262 = load <8 x i32>, ptr %261, align 4
+  %263 = icmp ne <8 x i32> %260, %262
+  %264 = bitcast <8 x i1> %263 to i8
+  %265 = icmp eq i8 %264, 0
+  br i1 %265, label %271, label %266
+266:
+  %267 = tail call i8 @llvm.cttz.i8(i8 %264, i1 true)
+  %268 = zext nneg i8 %267 to i64
+  %269 = or disjoint i64 %255, %268
+  %270 = icmp samesign ult i64 %269, %31
+  br i1 %270, label %274, label %279
+271:
+  %272 = add nuw nsw i64 %255, 8
+  %273 = icmp samesign ult i64 %272, %31
+  br i1 %273, label %254, label %279
+274:
+  %275 = load i64, ptr %13, align 8
+  %276 = icmp eq i64 %275, 0
+  br i1 %276, label %277, label %279
+277:
+  store i64 0, ptr %11, align 8
+  call fastcc void @6(ptr %11, i64 %1, i64 %21, i64 %150)
+  %278 = load i64, ptr %11, align 8
+  br label %279
+279:
+  %280 = phi i64 [ %2, %130 ], [ %139, %138 ], [ %278, %277 ], [ %2, %274 ], [ %2, %266 ], [ %2, %135 ], [ %2, %271 ]
+  store i64 %21, ptr %20, align 8
+  %281 = load i64, ptr %13, align 8
+  %282 = icmp eq i64 %281, 0
+  br i1 %282, label %460, label %16
+283:
+  %284 = phi i64 [ %21, %36 ], [ %115, %110 ]
+  %285 = phi i64 [ 0, %36 ], [ %286, %110 ]
+  %286 = add nuw nsw i64 %285, 1
+  %287 = shl i64 %285, 2
+  %288 = add i64 %287, %27
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load i32, ptr %289, align 4
+  %291 = zext i32 %290 to i64
+  %292 = and i64 %291, 3
+  %293 = icmp eq i64 %292, 0
+  br i1 %293, label %71, label %42
+294:
+  %295 = phi i64 [ %291, %104 ], [ %87, %84 ], [ %70, %64 ]
+  %296 = icmp eq i64 %295, 0
+  br i1 %296, label %107, label %110
+297:
+  %298 = and i64 %144, 1
+  %299 = icmp ne i64 %298, 0
+  %300 = and i64 %144, 254
+  %301 = icmp samesign ult i64 %300, 14
+  %302 = select i1 %299, i1 true, i1 %301
+  br i1 %302, label %149, label %303
+303:
+  %304 = shl nuw nsw i64 %3, 1
+  %305 = add nsw i64 %24, %304
+  %306 = add i64 %305, 4
+  %307 = inttoptr i64 %306 to ptr
+  %308 = load i32, ptr %307, align 4
+  %309 = zext i32 %308 to i64
+  %310 = shl nuw nsw i64 %309, 1
+  %311 = add nsw i64 %310, %24
+  %312 = add nsw i64 %311, 8
+  %313 = inttoptr i64 %311 to ptr
+  %314 = load i32, ptr %313, align 4
+  %315 = lshr i32 %314, 1
+  %316 = zext nneg i32 %315 to i64
+  %317 = insertelement <8 x i32> poison, i32 %143, i64 0
+  %318 = shufflevector <8 x i32> %317, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %347
+319:
+  %320 = add nsw i64 %305, 8
+  %321 = shl i64 %364, 2
+  %322 = add i64 %320, %321
+  %323 = inttoptr i64 %322 to ptr
+  %324 = load i32, ptr %323, align 4
+  %325 = zext i32 %324 to i64
+  br label %366
+326:
+  %327 = add nsw i64 %1, 35947008
+  %328 = xor i64 %144, -7046029254386353131
+  %329 = xor i64 %3, -2960836687051489901
+  %330 = zext i64 %328 to i128
+  %331 = zext i64 %329 to i128
+  %332 = mul nuw i128 %330, %331
+  %333 = lshr i128 %332, 64
+  %334 = xor i128 %333, %332
+  %335 = trunc i128 %334 to i64
+  %336 = and i64 %335, 524272
+  %337 = add nsw i64 %327, %336
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = shl nuw i64 %3, 32
+  %341 = or disjoint i64 %340, %144
+  %342 = icmp eq i64 %339, %341
+  br i1 %342, label %343, label %147
+343:
+  %344 = add i64 %337, 8
+  %345 = inttoptr i64 %344 to ptr
+  %346 = load i64, ptr %345, align 8
+  br label %366
+347:
+  %348 = phi i64 [ 0, %303 ], [ %361, %360 ]
+  %349 = shl nsw i64 %348, 2
+  %350 = add nsw i64 %312, %349
+  %351 = inttoptr i64 %350 to ptr
+  %352 = load <8 x i32>, ptr %351, align 4
+  %353 = icmp eq <8 x i32> %352, %318
+  %354 = bitcast <8 x i1> %353 to i8
+  %355 = icmp eq i8 %354, 0
+  br i1 %355, label %360, label %356
+356:
+  %357 = tail call i8 @llvm.cttz.i8(i8 %354, i1 true)
+  %358 = zext nneg i8 %357 to i64
+  %359 = or disjoint i64 %348, %358
+  br label %363
+360:
+  %361 = add nuw nsw i64 %348, 8
+  %362 = icmp samesign ult i64 %361, %316
+  br i1 %362, label %347, label %363
+363:
+  %364 = phi i64 [ %359, %356 ], [ %361, %360 ]
+  %365 = icmp slt i64 %364, %316
+  br i1 %365, label %319, label %366
+366:
+  %367 = phi i64 [ %144, %363 ], [ %346, %343 ], [ %325, %319 ]
+  %368 = icmp eq i64 %367, 0
+  br i1 %368, label %147, label %149
+369:
+  %370 = phi i64 [ 0, %154 ], [ %371, %245 ]
+  %371 = add nuw nsw i64 %370, 1
+  %372 = load i64, ptr %23, align 8
+  %373 = shl i64 %370, 2
+  %374 = add nuw nsw i64 %373, %156
+  %375 = add i64 %374, %372
+  %376 = inttoptr i64 %375 to ptr
+  %377 = load i32, ptr %376, align 4
+  %378 = zext i32 %377 to i64
+  %379 = and i64 %378, 3
+  %380 = icmp eq i64 %379, 0
+  br i1 %380, label %409, label %381
+381:
+  %382 = and i64 %378, 1
+  %383 = icmp ne i64 %382, 0
+  %384 = and i64 %378, 254
+  %385 = icmp samesign ult i64 %384, 14
+  %386 = select i1 %383, i1 true, i1 %385
+  br i1 %386, label %448, label %387
+387:
+  %388 = add nsw i64 %372, %157
+  %389 = add i64 %388, 4
+  %390 = inttoptr i64 %389 to ptr
+  %391 = load i32, ptr %390, align 4
+  %392 = zext i32 %391 to i64
+  %393 = shl nuw nsw i64 %392, 1
+  %394 = add nsw i64 %393, %372
+  %395 = add nsw i64 %394, 8
+  %396 = inttoptr i64 %394 to ptr
+  %397 = load i32, ptr %396, align 4
+  %398 = lshr i32 %397, 1
+  %399 = zext nneg i32 %398 to i64
+  %400 = insertelement <8 x i32> poison, i32 %377, i64 0
+  %401 = shufflevector <8 x i32> %400, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %426
+402:
+  %403 = add nsw i64 %388, 8
+  %404 = shl i64 %443, 2
+  %405 = add i64 %403, %404
+  %406 = inttoptr i64 %405 to ptr
+  %407 = load i32, ptr %406, align 4
+  %408 = zext i32 %407 to i64
+  br label %445
+409:
+  %410 = xor i64 %378, -7046029254386353131
+  %411 = zext i64 %410 to i128
+  %412 = mul nuw i128 %411, %160
+  %413 = lshr i128 %412, 64
+  %414 = xor i128 %413, %412
+  %415 = trunc i128 %414 to i64
+  %416 = and i64 %415, 524272
+  %417 = add nsw i64 %158, %416
+  %418 = inttoptr i64 %417 to ptr
+  %419 = load i64, ptr %418, align 8
+  %420 = or disjoint i64 %161, %378
+  %421 = icmp eq i64 %419, %420
+  br i1 %421, label %422, label %164
+422:
+  %423 = add i64 %417, 8
+  %424 = inttoptr i64 %423 to ptr
+  %425 = load i64, ptr %424, align 8
+  br label %445
+426:
+  %427 = phi i64 [ 0, %387 ], [ %440, %439 ]
+  %428 = shl nsw i64 %427, 2
+  %429 = add nsw i64 %395, %428
+  %430 = inttoptr i64 %429 to ptr
+  %431 = load <8 x i32>, ptr %430, align 4
+  %432 = icmp eq <8 x i32> %431, %401
+  %433 = bitcast <8 x i1> %432 to i8
+  %434 = icmp eq i8 %433, 0
+  br i1 %434, label %439, label %435
+435:
+  %436 = tail call i8 @llvm.cttz.i8(i8 %433, i1 true)
+  %437 = zext nneg i8 %436 to i64
+  %438 = or disjoint i64 %427, %437
+  br label %442
+439:
+  %440 = add nuw nsw i64 %427, 8
+  %441 = icmp samesign ult i64 %440, %399
+  br i1 %441, label %426, label %442
+442:
+  %443 = phi i64 [ %438, %435 ], [ %440, %439 ]
+  %444 = icmp slt i64 %443, %399
+  br i1 %444, label %402, label %445
+445:
+  %446 = phi i64 [ %378, %442 ], [ %425, %422 ], [ %408, %402 ]
+  %447 = icmp eq i64 %446, 0
+  br i1 %447, label %164, label %448
+448:
+  %449 = phi i64 [ %372, %445 ], [ %166, %164 ], [ %372, %381 ]
+  %450 = phi i64 [ %446, %445 ], [ %165, %164 ], [ %378, %381 ]
+  %451 = add i64 %163, %373
+  %452 = add i64 %451, %449
+  %453 = inttoptr i64 %452 to ptr
+  %454 = load i32, ptr %453, align 4
+  %455 = zext i32 %454 to i64
+  %456 = icmp eq i64 %450, %455
+  br i1 %456, label %170, label %167
+457:
+  %458 = phi i64 [ %175, %240 ], [ %223, %220 ], [ %206, %200 ]
+  %459 = icmp eq i64 %458, 0
+  br i1 %459, label %243, label %245
+460:
+  %461 = add nsw i64 %1, 35947008
+  %462 = xor i64 %2, -7046029254386353131
+  %463 = zext i64 %462 to i128
+  %464 = xor i64 %3, -2960836687051489901
+  %465 = zext i64 %464 to i128
+  %466 = mul nuw i128 %465, %463
+  %467 = lshr i128 %466, 64
+  %468 = xor i128 %467, %466
+  %469 = trunc i128 %468 to i64
+  %470 = and i64 %469, 524272
+  %471 = add nsw i64 %461, %470
+  %472 = shl nuw i64 %3, 32
+  %473 = or disjoint i64 %472, %2
+  %474 = inttoptr i64 %471 to ptr
+  store i64 %473, ptr %474, align 8
+  %475 = add i64 %471, 8
+  %476 = inttoptr i64 %475 to ptr
+  store i64 %280, ptr %476, align 8
+  br label %16
+}
+define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
   %7 = add i64 %1, 32
   %8 = inttoptr i64 %7 to ptr
   %9 = load i64, ptr %8, align 8
@@ -1129,574 +1697,6 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %416 = icmp eq i64 %366, 0
   br i1 %416, label %93, label %358
 }
-define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
-  %5 = alloca i64, align 8
-  %6 = alloca i64, align 8
-  %7 = alloca i64, align 8
-  %8 = alloca i64, align 8
-  %9 = alloca i64, align 8
-  %10 = alloca i64, align 8
-  %11 = alloca i64, align 8
-  %12 = add i64 %1, 40
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i64, ptr %13, align 8
-  %15 = icmp eq i64 %14, 0
-  br i1 %15, label %18, label %16
-16:
-  %17 = phi i64 [ %280, %460 ], [ 0, %4 ], [ 0, %279 ]
-  store i64 %17, ptr %0, align 8
-  ret void
-18:
-  %19 = add i64 %1, 48
-  %20 = inttoptr i64 %19 to ptr
-  %21 = load i64, ptr %20, align 8
-  %22 = add i64 %1, 32
-  %23 = inttoptr i64 %22 to ptr
-  %24 = load i64, ptr %23, align 8
-  %25 = shl nuw nsw i64 %2, 1
-  %26 = add nsw i64 %24, %25
-  %27 = add nsw i64 %26, 8
-  %28 = inttoptr i64 %26 to ptr
-  %29 = load i32, ptr %28, align 4
-  %30 = lshr i32 %29, 1
-  %31 = zext nneg i32 %30 to i64
-  %32 = and i64 %2, 7
-  %33 = icmp eq i64 %32, 0
-  br i1 %33, label %34, label %140
-34:
-  %35 = icmp eq i32 %30, 0
-  br i1 %35, label %117, label %36
-36:
-  %37 = shl nuw nsw i64 %3, 1
-  %38 = add nsw i64 %1, 35947008
-  %39 = xor i64 %3, -2960836687051489901
-  %40 = zext i64 %39 to i128
-  %41 = shl nuw i64 %3, 32
-  br label %283
-42:
-  %43 = and i64 %291, 1
-  %44 = icmp ne i64 %43, 0
-  %45 = and i64 %291, 254
-  %46 = icmp samesign ult i64 %45, 14
-  %47 = select i1 %44, i1 true, i1 %46
-  br i1 %47, label %110, label %48
-48:
-  %49 = load i64, ptr %23, align 8
-  %50 = add nsw i64 %49, %37
-  %51 = add i64 %50, 4
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load i32, ptr %52, align 4
-  %54 = zext i32 %53 to i64
-  %55 = shl nuw nsw i64 %54, 1
-  %56 = add nsw i64 %55, %49
-  %57 = add nsw i64 %56, 8
-  %58 = inttoptr i64 %56 to ptr
-  %59 = load i32, ptr %58, align 4
-  %60 = lshr i32 %59, 1
-  %61 = zext nneg i32 %60 to i64
-  %62 = insertelement <8 x i32> poison, i32 %290, i64 0
-  %63 = shufflevector <8 x i32> %62, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %88
-64:
-  %65 = add nsw i64 %50, 8
-  %66 = shl i64 %105, 2
-  %67 = add i64 %65, %66
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i32, ptr %68, align 4
-  %70 = zext i32 %69 to i64
-  br label %294
-71:
-  %72 = xor i64 %291, -7046029254386353131
-  %73 = zext i64 %72 to i128
-  %74 = mul nuw i128 %73, %40
-  %75 = lshr i128 %74, 64
-  %76 = xor i128 %75, %74
-  %77 = trunc i128 %76 to i64
-  %78 = and i64 %77, 524272
-  %79 = add nsw i64 %38, %78
-  %80 = inttoptr i64 %79 to ptr
-  %81 = load i64, ptr %80, align 8
-  %82 = or disjoint i64 %41, %291
-  %83 = icmp eq i64 %81, %82
-  br i1 %83, label %84, label %107
-84:
-  %85 = add i64 %79, 8
-  %86 = inttoptr i64 %85 to ptr
-  %87 = load i64, ptr %86, align 8
-  br label %294
-88:
-  %89 = phi i64 [ 0, %48 ], [ %102, %101 ]
-  %90 = shl nsw i64 %89, 2
-  %91 = add nsw i64 %57, %90
-  %92 = inttoptr i64 %91 to ptr
-  %93 = load <8 x i32>, ptr %92, align 4
-  %94 = icmp eq <8 x i32> %93, %63
-  %95 = bitcast <8 x i1> %94 to i8
-  %96 = icmp eq i8 %95, 0
-  br i1 %96, label %101, label %97
-97:
-  %98 = tail call i8 @llvm.cttz.i8(i8 %95, i1 true)
-  %99 = zext nneg i8 %98 to i64
-  %100 = or disjoint i64 %89, %99
-  br label %104
-101:
-  %102 = add nuw nsw i64 %89, 8
-  %103 = icmp samesign ult i64 %102, %61
-  br i1 %103, label %88, label %104
-104:
-  %105 = phi i64 [ %100, %97 ], [ %102, %101 ]
-  %106 = icmp slt i64 %105, %61
-  br i1 %106, label %64, label %294
-107:
-  store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %1, i64 %291, i64 %3)
-  %108 = load i64, ptr %5, align 8
-  %109 = load i64, ptr %20, align 8
-  br label %110
-110:
-  %111 = phi i64 [ %284, %294 ], [ %109, %107 ], [ %284, %42 ]
-  %112 = phi i64 [ %295, %294 ], [ %108, %107 ], [ %291, %42 ]
-  %113 = trunc i64 %112 to i32
-  %114 = inttoptr i64 %111 to ptr
-  store i32 %113, ptr %114, align 4
-  %115 = add nsw i64 %111, 4
-  store i64 %115, ptr %20, align 8
-  %116 = icmp eq i64 %286, %31
-  br i1 %116, label %117, label %283
-117:
-  br label %118
-118:
-  %119 = phi i64 [ %136, %135 ], [ 0, %117 ]
-  %120 = shl nsw i64 %119, 2
-  %121 = add nsw i64 %120, %21
-  %122 = add nsw i64 %120, %27
-  %123 = inttoptr i64 %121 to ptr
-  %124 = load <8 x i32>, ptr %123, align 4
-  %125 = inttoptr i64 %122 to ptr
-  %126 = load <8 x i32>, ptr %125, align 4
-  %127 = icmp ne <8 x i32> %124, %126
-  %128 = bitcast <8 x i1> %127 to i8
-  %129 = icmp eq i8 %128, 0
-  br i1 %129, label %135, label %130
-130:
-  %131 = tail call i8 @llvm.cttz.i8(i8 %128, i1 true)
-  %132 = zext nneg i8 %131 to i64
-  %133 = or disjoint i64 %119, %132
-  %134 = icmp samesign ult i64 %133, %31
-  br i1 %134, label %138, label %279
-135:
-  %136 = add nuw nsw i64 %119, 8
-  %137 = icmp samesign ult i64 %136, %31
-  br i1 %137, label %118, label %279
-138:
-  store i64 0, ptr %6, align 8
-  call fastcc void @7(ptr %6, i64 %1, i64 %21, i64 1)
-  %139 = load i64, ptr %6, align 8
-  br label %279
-140:
-  %141 = add i64 %26, 4
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i32, ptr %142, align 4
-  %144 = zext i32 %143 to i64
-  %145 = and i64 %144, 3
-  %146 = icmp eq i64 %145, 0
-  br i1 %146, label %326, label %297
-147:
-  store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %1, i64 %144, i64 %3)
-  %148 = load i64, ptr %7, align 8
-  br label %149
-149:
-  %150 = phi i64 [ %367, %366 ], [ %148, %147 ], [ %144, %297 ]
-  %151 = shl nuw nsw i64 %31, 2
-  %152 = add nsw i64 %151, %21
-  store i64 %152, ptr %20, align 8
-  %153 = icmp eq i32 %30, 0
-  br i1 %153, label %252, label %154
-154:
-  %155 = shl nuw nsw i64 %144, 1
-  %156 = add nuw nsw i64 %155, 8
-  %157 = shl nuw nsw i64 %3, 1
-  %158 = add nsw i64 %1, 35947008
-  %159 = xor i64 %3, -2960836687051489901
-  %160 = zext i64 %159 to i128
-  %161 = shl nuw i64 %3, 32
-  %162 = shl nsw i64 %150, 1
-  %163 = add i64 %162, 8
-  br label %369
-164:
-  store i64 0, ptr %8, align 8
-  call fastcc void @6(ptr %8, i64 %1, i64 %378, i64 %3)
-  %165 = load i64, ptr %8, align 8
-  %166 = load i64, ptr %23, align 8
-  br label %448
-167:
-  store i64 0, ptr %9, align 8
-  call fastcc void @2(ptr %9, i64 %1, i64 %150, i64 %450)
-  %168 = load i64, ptr %9, align 8
-  %169 = tail call i64 @llvm.smax.i64(i64 %168, i64 0)
-  br label %170
-170:
-  %171 = phi i64 [ %169, %167 ], [ %370, %448 ]
-  %172 = add i64 %373, %27
-  %173 = inttoptr i64 %172 to ptr
-  %174 = load i32, ptr %173, align 4
-  %175 = zext i32 %174 to i64
-  %176 = and i64 %175, 3
-  %177 = icmp eq i64 %176, 0
-  br i1 %177, label %207, label %178
-178:
-  %179 = and i64 %175, 1
-  %180 = icmp ne i64 %179, 0
-  %181 = and i64 %175, 254
-  %182 = icmp samesign ult i64 %181, 14
-  %183 = select i1 %180, i1 true, i1 %182
-  br i1 %183, label %245, label %184
-184:
-  %185 = load i64, ptr %23, align 8
-  %186 = add nsw i64 %185, %157
-  %187 = add i64 %186, 4
-  %188 = inttoptr i64 %187 to ptr
-  %189 = load i32, ptr %188, align 4
-  %190 = zext i32 %189 to i64
-  %191 = shl nuw nsw i64 %190, 1
-  %192 = add nsw i64 %191, %185
-  %193 = add nsw i64 %192, 8
-  %194 = inttoptr i64 %192 to ptr
-  %195 = load i32, ptr %194, align 4
-  %196 = lshr i32 %195, 1
-  %197 = zext nneg i32 %196 to i64
-  %198 = insertelement <8 x i32> poison, i32 %174, i64 0
-  %199 = shufflevector <8 x i32> %198, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %224
-200:
-  %201 = add nsw i64 %186, 8
-  %202 = shl i64 %241, 2
-  %203 = add i64 %201, %202
-  %204 = inttoptr i64 %203 to ptr
-  %205 = load i32, ptr %204, align 4
-  %206 = zext i32 %205 to i64
-  br label %457
-207:
-  %208 = xor i64 %175, -7046029254386353131
-  %209 = zext i64 %208 to i128
-  %210 = mul nuw i128 %209, %160
-  %211 = lshr i128 %210, 64
-  %212 = xor i128 %211, %210
-  %213 = trunc i128 %212 to i64
-  %214 = and i64 %213, 524272
-  %215 = add nsw i64 %158, %214
-  %216 = inttoptr i64 %215 to ptr
-  %217 = load i64, ptr %216, align 8
-  %218 = or disjoint i64 %161, %175
-  %219 = icmp eq i64 %217, %218
-  br i1 %219, label %220, label %243
-220:
-  %221 = add i64 %215, 8
-  %222 = inttoptr i64 %221 to ptr
-  %223 = load i64, ptr %222, align 8
-  br label %457
-224:
-  %225 = phi i64 [ 0, %184 ], [ %238, %237 ]
-  %226 = shl nsw i64 %225, 2
-  %227 = add nsw i64 %193, %226
-  %228 = inttoptr i64 %227 to ptr
-  %229 = load <8 x i32>, ptr %228, align 4
-  %230 = icmp eq <8 x i32> %229, %199
-  %231 = bitcast <8 x i1> %230 to i8
-  %232 = icmp eq i8 %231, 0
-  br i1 %232, label %237, label %233
-233:
-  %234 = tail call i8 @llvm.cttz.i8(i8 %231, i1 true)
-  %235 = zext nneg i8 %234 to i64
-  %236 = or disjoint i64 %225, %235
-  br label %240
-237:
-  %238 = add nuw nsw i64 %225, 8
-  %239 = icmp samesign ult i64 %238, %197
-  br i1 %239, label %224, label %240
-240:
-  %241 = phi i64 [ %236, %233 ], [ %238, %237 ]
-  %242 = icmp slt i64 %241, %197
-  br i1 %242, label %200, label %457
-243:
-  store i64 0, ptr %10, align 8
-  call fastcc void @6(ptr %10, i64 %1, i64 %175, i64 %3)
-  %244 = load i64, ptr %10, align 8
-  br label %245
-245:
-  %246 = phi i64 [ %458, %457 ], [ %244, %243 ], [ %175, %178 ]
-  %247 = trunc i64 %246 to i32
-  %248 = shl i64 %171, 2
-  %249 = add i64 %248, %21
-  %250 = inttoptr i64 %249 to ptr
-  store i32 %247, ptr %250, align 4
-  %251 = icmp eq i64 %371, %31
-  br i1 %251, label %252, label %369
-252:
-  %253 = icmp eq i64 %150, %144
-  br i1 %253, label %254, label %274
-254:
-  %255 = phi i64 [ %272, %271 ], [ 0, %252 ]
-  %256 = shl nsw i64 %255, 2
-  %257 = add nsw i64 %256, %21
-  %258 = add nsw i64 %256, %27
-  %259 = inttoptr i64 %257 to ptr
-  %260 = load <8 x i32>, ptr %259, align 4
-  %261 = inttoptr i64 %258 to ptr
-  %262 = load <8 x i32>, ptr %261, align 4
-  %263 = icmp ne <8 x i32> %260, %262
-  %264 = bitcast <8 x i1> %263 to i8
-  %265 = icmp eq i8 %264, 0
-  br i1 %265, label %271, label %266
-266:
-  %267 = tail call i8 @llvm.cttz.i8(i8 %264, i1 true)
-  %268 = zext nneg i8 %267 to i64
-  %269 = or disjoint i64 %255, %268
-  %270 = icmp samesign ult i64 %269, %31
-  br i1 %270, label %274, label %279
-271:
-  %272 = add nuw nsw i64 %255, 8
-  %273 = icmp samesign ult i64 %272, %31
-  br i1 %273, label %254, label %279
-274:
-  %275 = load i64, ptr %13, align 8
-  %276 = icmp eq i64 %275, 0
-  br i1 %276, label %277, label %279
-277:
-  store i64 0, ptr %11, align 8
-  call fastcc void @5(ptr %11, i64 %1, i64 %21, i64 %150)
-  %278 = load i64, ptr %11, align 8
-  br label %279
-279:
-  %280 = phi i64 [ %2, %130 ], [ %139, %138 ], [ %278, %277 ], [ %2, %274 ], [ %2, %266 ], [ %2, %135 ], [ %2, %271 ]
-  store i64 %21, ptr %20, align 8
-  %281 = load i64, ptr %13, align 8
-  %282 = icmp eq i64 %281, 0
-  br i1 %282, label %460, label %16
-283:
-  %284 = phi i64 [ %21, %36 ], [ %115, %110 ]
-  %285 = phi i64 [ 0, %36 ], [ %286, %110 ]
-  %286 = add nuw nsw i64 %285, 1
-  %287 = shl i64 %285, 2
-  %288 = add i64 %287, %27
-  %289 = inttoptr i64 %288 to ptr
-  %290 = load i32, ptr %289, align 4
-  %291 = zext i32 %290 to i64
-  %292 = and i64 %291, 3
-  %293 = icmp eq i64 %292, 0
-  br i1 %293, label %71, label %42
-294:
-  %295 = phi i64 [ %291, %104 ], [ %87, %84 ], [ %70, %64 ]
-  %296 = icmp eq i64 %295, 0
-  br i1 %296, label %107, label %110
-297:
-  %298 = and i64 %144, 1
-  %299 = icmp ne i64 %298, 0
-  %300 = and i64 %144, 254
-  %301 = icmp samesign ult i64 %300, 14
-  %302 = select i1 %299, i1 true, i1 %301
-  br i1 %302, label %149, label %303
-303:
-  %304 = shl nuw nsw i64 %3, 1
-  %305 = add nsw i64 %24, %304
-  %306 = add i64 %305, 4
-  %307 = inttoptr i64 %306 to ptr
-  %308 = load i32, ptr %307, align 4
-  %309 = zext i32 %308 to i64
-  %310 = shl nuw nsw i64 %309, 1
-  %311 = add nsw i64 %310, %24
-  %312 = add nsw i64 %311, 8
-  %313 = inttoptr i64 %311 to ptr
-  %314 = load i32, ptr %313, align 4
-  %315 = lshr i32 %314, 1
-  %316 = zext nneg i32 %315 to i64
-  %317 = insertelement <8 x i32> poison, i32 %143, i64 0
-  %318 = shufflevector <8 x i32> %317, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %347
-319:
-  %320 = add nsw i64 %305, 8
-  %321 = shl i64 %364, 2
-  %322 = add i64 %320, %321
-  %323 = inttoptr i64 %322 to ptr
-  %324 = load i32, ptr %323, align 4
-  %325 = zext i32 %324 to i64
-  br label %366
-326:
-  %327 = add nsw i64 %1, 35947008
-  %328 = xor i64 %144, -7046029254386353131
-  %329 = xor i64 %3, -2960836687051489901
-  %330 = zext i64 %328 to i128
-  %331 = zext i64 %329 to i128
-  %332 = mul nuw i128 %330, %331
-  %333 = lshr i128 %332, 64
-  %334 = xor i128 %333, %332
-  %335 = trunc i128 %334 to i64
-  %336 = and i64 %335, 524272
-  %337 = add nsw i64 %327, %336
-  %338 = inttoptr i64 %337 to ptr
-  %339 = load i64, ptr %338, align 8
-  %340 = shl nuw i64 %3, 32
-  %341 = or disjoint i64 %340, %144
-  %342 = icmp eq i64 %339, %341
-  br i1 %342, label %343, label %147
-343:
-  %344 = add i64 %337, 8
-  %345 = inttoptr i64 %344 to ptr
-  %346 = load i64, ptr %345, align 8
-  br label %366
-347:
-  %348 = phi i64 [ 0, %303 ], [ %361, %360 ]
-  %349 = shl nsw i64 %348, 2
-  %350 = add nsw i64 %312, %349
-  %351 = inttoptr i64 %350 to ptr
-  %352 = load <8 x i32>, ptr %351, align 4
-  %353 = icmp eq <8 x i32> %352, %318
-  %354 = bitcast <8 x i1> %353 to i8
-  %355 = icmp eq i8 %354, 0
-  br i1 %355, label %360, label %356
-356:
-  %357 = tail call i8 @llvm.cttz.i8(i8 %354, i1 true)
-  %358 = zext nneg i8 %357 to i64
-  %359 = or disjoint i64 %348, %358
-  br label %363
-360:
-  %361 = add nuw nsw i64 %348, 8
-  %362 = icmp samesign ult i64 %361, %316
-  br i1 %362, label %347, label %363
-363:
-  %364 = phi i64 [ %359, %356 ], [ %361, %360 ]
-  %365 = icmp slt i64 %364, %316
-  br i1 %365, label %319, label %366
-366:
-  %367 = phi i64 [ %144, %363 ], [ %346, %343 ], [ %325, %319 ]
-  %368 = icmp eq i64 %367, 0
-  br i1 %368, label %147, label %149
-369:
-  %370 = phi i64 [ 0, %154 ], [ %371, %245 ]
-  %371 = add nuw nsw i64 %370, 1
-  %372 = load i64, ptr %23, align 8
-  %373 = shl i64 %370, 2
-  %374 = add nuw nsw i64 %373, %156
-  %375 = add i64 %374, %372
-  %376 = inttoptr i64 %375 to ptr
-  %377 = load i32, ptr %376, align 4
-  %378 = zext i32 %377 to i64
-  %379 = and i64 %378, 3
-  %380 = icmp eq i64 %379, 0
-  br i1 %380, label %409, label %381
-381:
-  %382 = and i64 %378, 1
-  %383 = icmp ne i64 %382, 0
-  %384 = and i64 %378, 254
-  %385 = icmp samesign ult i64 %384, 14
-  %386 = select i1 %383, i1 true, i1 %385
-  br i1 %386, label %448, label %387
-387:
-  %388 = add nsw i64 %372, %157
-  %389 = add i64 %388, 4
-  %390 = inttoptr i64 %389 to ptr
-  %391 = load i32, ptr %390, align 4
-  %392 = zext i32 %391 to i64
-  %393 = shl nuw nsw i64 %392, 1
-  %394 = add nsw i64 %393, %372
-  %395 = add nsw i64 %394, 8
-  %396 = inttoptr i64 %394 to ptr
-  %397 = load i32, ptr %396, align 4
-  %398 = lshr i32 %397, 1
-  %399 = zext nneg i32 %398 to i64
-  %400 = insertelement <8 x i32> poison, i32 %377, i64 0
-  %401 = shufflevector <8 x i32> %400, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %426
-402:
-  %403 = add nsw i64 %388, 8
-  %404 = shl i64 %443, 2
-  %405 = add i64 %403, %404
-  %406 = inttoptr i64 %405 to ptr
-  %407 = load i32, ptr %406, align 4
-  %408 = zext i32 %407 to i64
-  br label %445
-409:
-  %410 = xor i64 %378, -7046029254386353131
-  %411 = zext i64 %410 to i128
-  %412 = mul nuw i128 %411, %160
-  %413 = lshr i128 %412, 64
-  %414 = xor i128 %413, %412
-  %415 = trunc i128 %414 to i64
-  %416 = and i64 %415, 524272
-  %417 = add nsw i64 %158, %416
-  %418 = inttoptr i64 %417 to ptr
-  %419 = load i64, ptr %418, align 8
-  %420 = or disjoint i64 %161, %378
-  %421 = icmp eq i64 %419, %420
-  br i1 %421, label %422, label %164
-422:
-  %423 = add i64 %417, 8
-  %424 = inttoptr i64 %423 to ptr
-  %425 = load i64, ptr %424, align 8
-  br label %445
-426:
-  %427 = phi i64 [ 0, %387 ], [ %440, %439 ]
-  %428 = shl nsw i64 %427, 2
-  %429 = add nsw i64 %395, %428
-  %430 = inttoptr i64 %429 to ptr
-  %431 = load <8 x i32>, ptr %430, align 4
-  %432 = icmp eq <8 x i32> %431, %401
-  %433 = bitcast <8 x i1> %432 to i8
-  %434 = icmp eq i8 %433, 0
-  br i1 %434, label %439, label %435
-435:
-  %436 = tail call i8 @llvm.cttz.i8(i8 %433, i1 true)
-  %437 = zext nneg i8 %436 to i64
-  %438 = or disjoint i64 %427, %437
-  br label %442
-439:
-  %440 = add nuw nsw i64 %427, 8
-  %441 = icmp samesign ult i64 %440, %399
-  br i1 %441, label %426, label %442
-442:
-  %443 = phi i64 [ %438, %435 ], [ %440, %439 ]
-  %444 = icmp slt i64 %443, %399
-  br i1 %444, label %402, label %445
-445:
-  %446 = phi i64 [ %378, %442 ], [ %425, %422 ], [ %408, %402 ]
-  %447 = icmp eq i64 %446, 0
-  br i1 %447, label %164, label %448
-448:
-  %449 = phi i64 [ %372, %445 ], [ %166, %164 ], [ %372, %381 ]
-  %450 = phi i64 [ %446, %445 ], [ %165, %164 ], [ %378, %381 ]
-  %451 = add i64 %163, %373
-  %452 = add i64 %451, %449
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load i32, ptr %453, align 4
-  %455 = zext i32 %454 to i64
-  %456 = icmp eq i64 %450, %455
-  br i1 %456, label %170, label %167
-457:
-  %458 = phi i64 [ %175, %240 ], [ %223, %220 ], [ %206, %200 ]
-  %459 = icmp eq i64 %458, 0
-  br i1 %459, label %243, label %245
-460:
-  %461 = add nsw i64 %1, 35947008
-  %462 = xor i64 %2, -7046029254386353131
-  %463 = zext i64 %462 to i128
-  %464 = xor i64 %3, -2960836687051489901
-  %465 = zext i64 %464 to i128
-  %466 = mul nuw i128 %465, %463
-  %467 = lshr i128 %466, 64
-  %468 = xor i128 %467, %466
-  %469 = trunc i128 %468 to i64
-  %470 = and i64 %469, 524272
-  %471 = add nsw i64 %461, %470
-  %472 = shl nuw i64 %3, 32
-  %473 = or disjoint i64 %472, %2
-  %474 = inttoptr i64 %471 to ptr
-  store i64 %473, ptr %474, align 8
-  %475 = add i64 %471, 8
-  %476 = inttoptr i64 %475 to ptr
-  store i64 %280, ptr %476, align 8
-  br label %16
-}
 define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
@@ -1909,7 +1909,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %170 = add nsw i64 %169, %2
   store i64 %170, ptr %10, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %1, i64 %2, i64 0)
+  call fastcc void @6(ptr %5, i64 %1, i64 %2, i64 0)
   %171 = load i64, ptr %5, align 8
   store i64 %171, ptr %0, align 8
   ret void
@@ -1949,7 +1949,7 @@ define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %30 = inttoptr i64 %29 to ptr
   store i64 %28, ptr %30, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @5(ptr %6, i64 %1, i64 %2, i64 0)
+  call fastcc void @6(ptr %6, i64 %1, i64 %2, i64 0)
   %31 = load i64, ptr %6, align 8
   store i64 %31, ptr %0, align 8
   ret void
@@ -2351,1186 +2351,1166 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %20 = alloca i64, align 8
   %21 = alloca i64, align 8
   %22 = alloca i64, align 8
-  %23 = add i64 %0, 32
-  %24 = inttoptr i64 %23 to ptr
-  %25 = load i64, ptr %24, align 8
-  %26 = add i64 %25, 368
-  %27 = inttoptr i64 %26 to ptr
-  %28 = load i64, ptr %27, align 8
-  %29 = add i64 %0, 48
-  %30 = inttoptr i64 %29 to ptr
-  %31 = load i64, ptr %30, align 8
-  %32 = add i64 %25, 392
-  %33 = inttoptr i64 %32 to ptr
-  %34 = load i64, ptr %33, align 8
-  %35 = icmp slt i64 %34, 1
-  br i1 %35, label %586, label %36
-36:
-  %37 = add i64 %25, 384
-  %38 = inttoptr i64 %37 to ptr
-  %39 = icmp eq i64 %3, 0
-  %40 = add nsw i64 %0, 36471296
-  %41 = add nsw i64 %0, 35947008
-  %42 = add i64 %0, 40
+  %23 = alloca i64, align 8
+  %24 = alloca i64, align 8
+  %25 = alloca i64, align 8
+  %26 = alloca i64, align 8
+  %27 = alloca i64, align 8
+  %28 = alloca i64, align 8
+  %29 = alloca i64, align 8
+  %30 = alloca i64, align 8
+  %31 = alloca i64, align 8
+  %32 = alloca i64, align 8
+  %33 = alloca i64, align 8
+  %34 = alloca i64, align 8
+  %35 = alloca i64, align 8
+  %36 = alloca i64, align 8
+  %37 = alloca i64, align 8
+  %38 = alloca i64, align 8
+  %39 = add i64 %0, 32
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i64, ptr %40, align 8
+  %42 = add i64 %41, 368
   %43 = inttoptr i64 %42 to ptr
-  br label %1120
-44:
-  %45 = shl i64 %1128, 2
-  %46 = and i64 %45, 17179869180
-  %47 = add i64 %46, %1
-  %48 = inttoptr i64 %47 to ptr
-  %49 = load i32, ptr %48, align 4
-  %50 = zext i32 %49 to i64
-  %51 = and i64 %50, 3
-  %52 = icmp eq i64 %51, 0
-  %53 = select i1 %39, i1 %52, i1 false
-  br i1 %53, label %54, label %65
-54:
-  %55 = shl nuw nsw i64 %50, 1
-  %56 = add nsw i64 %55, %1131
-  %57 = inttoptr i64 %56 to ptr
-  %58 = load i32, ptr %57, align 4
-  %59 = icmp ult i32 %58, 10
-  br i1 %59, label %65, label %60
+  %44 = load i64, ptr %43, align 8
+  %45 = add i64 %0, 48
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = add i64 %41, 392
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = icmp slt i64 %50, 1
+  br i1 %51, label %1129, label %52
+52:
+  %53 = add i64 %41, 384
+  %54 = inttoptr i64 %53 to ptr
+  %55 = icmp eq i64 %3, 0
+  %56 = add nsw i64 %0, 36471296
+  %57 = add nsw i64 %0, 35947008
+  %58 = add i64 %0, 40
+  %59 = inttoptr i64 %58 to ptr
+  br label %2142
 60:
-  %61 = load i64, ptr %30, align 8
-  %62 = trunc i64 %1128 to i32
-  %63 = inttoptr i64 %61 to ptr
-  store i32 %62, ptr %63, align 4
-  %64 = add nsw i64 %61, 4
-  store i64 %64, ptr %30, align 8
-  br label %1117
-65:
-  %66 = shl nsw i64 %1121, 1
-  %67 = add nsw i64 %1131, %66
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i32, ptr %68, align 4
-  %70 = and i32 %69, -2
-  %71 = icmp eq i32 %70, 2
-  br i1 %71, label %72, label %81
-72:
-  %73 = add nsw i64 %67, 8
-  %74 = inttoptr i64 %73 to ptr
-  %75 = load i32, ptr %74, align 4
-  %76 = zext i32 %75 to i64
-  store i64 0, ptr %22, align 8
-  %77 = add i64 %1131, 376
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i64, ptr %78, align 8
-  %80 = icmp eq i64 %79, %76
-  br i1 %80, label %577, label %503
+  %61 = shl i64 %2150, 2
+  %62 = and i64 %61, 17179869180
+  %63 = add i64 %62, %1
+  %64 = inttoptr i64 %63 to ptr
+  %65 = load i32, ptr %64, align 4
+  %66 = zext i32 %65 to i64
+  %67 = and i64 %66, 3
+  %68 = icmp eq i64 %67, 0
+  %69 = select i1 %55, i1 %68, i1 false
+  br i1 %69, label %70, label %81
+70:
+  %71 = shl nuw nsw i64 %66, 1
+  %72 = add nsw i64 %71, %2153
+  %73 = inttoptr i64 %72 to ptr
+  %74 = load i32, ptr %73, align 4
+  %75 = icmp ult i32 %74, 10
+  br i1 %75, label %81, label %76
+76:
+  %77 = load i64, ptr %46, align 8
+  %78 = trunc i64 %2150 to i32
+  %79 = inttoptr i64 %77 to ptr
+  store i32 %78, ptr %79, align 4
+  %80 = add nsw i64 %77, 4
+  store i64 %80, ptr %46, align 8
+  br label %2139
 81:
-  %82 = or i64 %1121, 1
-  %83 = xor i64 %50, -7046029254386353131
-  %84 = xor i64 %82, -2960836687051489901
-  %85 = zext i64 %83 to i128
-  %86 = zext i64 %84 to i128
-  %87 = mul nuw i128 %85, %86
-  %88 = lshr i128 %87, 64
-  %89 = xor i128 %88, %87
-  %90 = trunc i128 %89 to i64
-  %91 = and i64 %90, 262128
-  %92 = add nsw i64 %91, %40
-  %93 = inttoptr i64 %92 to ptr
-  %94 = load i64, ptr %93, align 8
-  %95 = shl i64 %82, 32
-  %96 = or disjoint i64 %95, %50
-  %97 = icmp eq i64 %94, %96
-  br i1 %97, label %98, label %102
-98:
-  %99 = add i64 %92, 8
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i64, ptr %100, align 8
-  br label %1139
-102:
-  br i1 %52, label %103, label %362
-103:
-  %104 = shl nuw nsw i64 %50, 1
-  %105 = add nsw i64 %104, %1131
-  %106 = inttoptr i64 %105 to ptr
-  %107 = load i32, ptr %106, align 4
-  %108 = icmp ult i32 %107, 10
-  br i1 %108, label %362, label %109
-109:
-  %110 = and i64 %50, 4
-  %111 = icmp eq i64 %110, 0
-  br i1 %111, label %124, label %112
-112:
-  %113 = and i32 %107, 1
-  %114 = icmp eq i32 %113, 0
-  br i1 %114, label %115, label %362
-115:
-  %116 = add i64 %105, 4
-  %117 = inttoptr i64 %116 to ptr
-  %118 = load i32, ptr %117, align 4
-  %119 = zext i32 %118 to i64
-  %120 = shl nuw nsw i64 %119, 1
-  %121 = add nsw i64 %120, %1131
-  %122 = inttoptr i64 %121 to ptr
-  %123 = load i32, ptr %122, align 4
+  %82 = shl nsw i64 %2143, 1
+  %83 = add nsw i64 %2153, %82
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i32, ptr %84, align 4
+  %86 = and i32 %85, -2
+  %87 = icmp eq i32 %86, 2
+  br i1 %87, label %88, label %97
+88:
+  %89 = add nsw i64 %83, 8
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i32, ptr %90, align 4
+  %92 = zext i32 %91 to i64
+  store i64 0, ptr %38, align 8
+  %93 = add i64 %2153, 376
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i64, ptr %94, align 8
+  %96 = icmp eq i64 %95, %92
+  br i1 %96, label %1108, label %1034
+97:
+  %98 = or i64 %2143, 1
+  %99 = xor i64 %66, -7046029254386353131
+  %100 = xor i64 %98, -2960836687051489901
+  %101 = zext i64 %99 to i128
+  %102 = zext i64 %100 to i128
+  %103 = mul nuw i128 %101, %102
+  %104 = lshr i128 %103, 64
+  %105 = xor i128 %104, %103
+  %106 = trunc i128 %105 to i64
+  %107 = and i64 %106, 262128
+  %108 = add nsw i64 %107, %56
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load i64, ptr %109, align 8
+  %111 = shl i64 %98, 32
+  %112 = or disjoint i64 %111, %66
+  %113 = icmp eq i64 %110, %112
+  br i1 %113, label %114, label %118
+114:
+  %115 = add i64 %108, 8
+  %116 = inttoptr i64 %115 to ptr
+  %117 = load i64, ptr %116, align 8
+  br label %2161
+118:
+  br i1 %55, label %119, label %124
+119:
+  %120 = add i64 %2153, 424
+  %121 = inttoptr i64 %120 to ptr
+  %122 = load i64, ptr %121, align 8
+  %123 = icmp ne i64 %122, 0
   br label %124
 124:
-  %125 = phi i32 [ %107, %109 ], [ %123, %115 ]
-  %126 = phi i64 [ %104, %109 ], [ %120, %115 ]
-  %127 = load i64, ptr %30, align 8
-  %128 = lshr i32 %125, 1
-  %129 = icmp eq i32 %128, 0
-  br i1 %129, label %339, label %130
-130:
-  %131 = zext nneg i32 %128 to i64
-  %132 = add nuw nsw i64 %126, 8
-  %133 = xor i64 %1121, -2960836687051489901
-  %134 = zext i64 %133 to i128
-  %135 = shl i64 %1121, 32
-  %136 = add i64 %66, 8
-  br label %137
-137:
-  %138 = phi i64 [ 0, %130 ], [ %337, %336 ]
-  %139 = phi i64 [ 0, %130 ], [ %140, %336 ]
-  %140 = add nuw nsw i64 %139, 1
-  %141 = load i64, ptr %24, align 8
-  %142 = shl i64 %139, 2
-  %143 = add nuw nsw i64 %132, %142
-  %144 = add i64 %143, %141
-  %145 = inttoptr i64 %144 to ptr
-  %146 = load i32, ptr %145, align 4
-  %147 = zext i32 %146 to i64
-  %148 = xor i64 %147, -7046029254386353131
-  %149 = zext i64 %148 to i128
-  %150 = mul nuw i128 %149, %134
-  %151 = lshr i128 %150, 64
-  %152 = xor i128 %151, %150
-  %153 = trunc i128 %152 to i64
-  %154 = and i64 %153, 262128
-  %155 = add nsw i64 %154, %40
-  %156 = add i64 %155, 8
-  %157 = inttoptr i64 %156 to ptr
-  %158 = load i64, ptr %157, align 8
-  %159 = inttoptr i64 %155 to ptr
-  %160 = load i64, ptr %159, align 8
-  %161 = or disjoint i64 %135, %147
-  %162 = icmp eq i64 %160, %161
-  br i1 %162, label %305, label %163
-163:
-  store i64 0, ptr %20, align 8
-  %164 = load i64, ptr %30, align 8
-  %165 = add nsw i64 %141, %66
-  %166 = inttoptr i64 %165 to ptr
-  %167 = load i32, ptr %166, align 4
-  %168 = lshr i32 %167, 1
-  %169 = icmp eq i32 %168, 0
-  br i1 %169, label %207, label %170
-170:
-  %171 = zext nneg i32 %168 to i64
-  %172 = and i64 %147, 3
-  %173 = icmp eq i64 %172, 0
-  %174 = and i64 %147, 1
-  %175 = icmp ne i64 %174, 0
-  %176 = and i64 %147, 254
-  %177 = icmp samesign ult i64 %176, 14
-  %178 = select i1 %175, i1 true, i1 %177
-  %179 = insertelement <8 x i32> poison, i32 %146, i64 0
-  %180 = shufflevector <8 x i32> %179, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %217
-181:
-  store i64 0, ptr %18, align 8
-  br i1 %39, label %182, label %184
-182:
-  %183 = icmp slt i64 %298, %218
-  br i1 %183, label %188, label %189
-184:
-  %185 = load i64, ptr %43, align 8
-  call fastcc void @4(ptr %18, i64 %0, i64 %298, i64 %218)
-  %186 = load i64, ptr %18, align 8
-  store i64 %185, ptr %43, align 8
-  %187 = icmp sgt i64 %186, -1
-  br i1 %187, label %189, label %188
+  %125 = phi i1 [ %123, %119 ], [ false, %118 ]
+  %126 = and i64 %66, 7
+  %127 = icmp eq i64 %126, 4
+  br i1 %127, label %128, label %629
+128:
+  %129 = shl nuw nsw i64 %66, 1
+  %130 = add nsw i64 %129, %2153
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load i32, ptr %131, align 4
+  %133 = lshr i32 %132, 1
+  %134 = icmp eq i32 %133, 0
+  br i1 %134, label %629, label %135
+135:
+  %136 = zext nneg i32 %133 to i64
+  %137 = add i64 %130, 4
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load i32, ptr %138, align 4
+  %140 = zext i32 %139 to i64
+  %141 = shl nuw nsw i64 %140, 1
+  %142 = shl nuw nsw i64 %136, 2
+  %143 = add i64 %2153, 4
+  %144 = add i64 %143, %142
+  %145 = add i64 %144, %141
+  %146 = inttoptr i64 %145 to ptr
+  %147 = load i32, ptr %146, align 4
+  %148 = and i32 %147, 3
+  %149 = icmp eq i32 %148, 0
+  %150 = select i1 %149, i1 true, i1 %125
+  br i1 %150, label %629, label %151
+151:
+  store i64 0, ptr %37, align 8
+  %152 = or disjoint i64 %129, 4
+  %153 = add i64 %152, %2153
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load i32, ptr %154, align 4
+  %156 = zext i32 %155 to i64
+  %157 = xor i64 %156, -7046029254386353131
+  %158 = xor i64 %2143, -2960836687051489901
+  %159 = zext i64 %157 to i128
+  %160 = zext i64 %158 to i128
+  %161 = mul nuw i128 %159, %160
+  %162 = lshr i128 %161, 64
+  %163 = xor i128 %162, %161
+  %164 = trunc i128 %163 to i64
+  %165 = and i64 %164, 262128
+  %166 = add nsw i64 %165, %56
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = shl i64 %2143, 32
+  %170 = or disjoint i64 %169, %156
+  %171 = icmp eq i64 %168, %170
+  br i1 %171, label %422, label %426
+172:
+  %173 = load i64, ptr %40, align 8
+  %174 = shl i64 %570, 1
+  %175 = and i64 %174, 8589934590
+  %176 = load i64, ptr %46, align 8
+  %177 = lshr i64 %570, 31
+  %178 = and i64 %177, 8589934590
+  %179 = add nsw i64 %173, %178
+  %180 = inttoptr i64 %179 to ptr
+  %181 = load i32, ptr %180, align 4
+  %182 = lshr i32 %181, 1
+  %183 = zext nneg i32 %182 to i64
+  %184 = add nsw i64 %179, 8
+  %185 = add nuw nsw i64 %183, 7
+  %186 = lshr i64 %185, 3
+  %187 = icmp eq i64 %186, 0
+  br i1 %187, label %573, label %587
 188:
-  store i64 %164, ptr %30, align 8
-  br label %189
-189:
-  %190 = phi i64 [ %298, %188 ], [ %218, %184 ], [ %218, %182 ]
-  %191 = icmp eq i64 %298, %190
-  br i1 %191, label %192, label %196
-192:
-  %193 = load i64, ptr %30, align 8
-  %194 = inttoptr i64 %193 to ptr
-  store i32 %226, ptr %194, align 4
-  %195 = add nsw i64 %193, 4
-  store i64 %195, ptr %30, align 8
-  br label %196
+  %189 = phi i64 [ 0, %191 ], [ %338, %330 ]
+  %190 = icmp eq i64 %602, %583
+  br i1 %190, label %340, label %599
+191:
+  %192 = icmp slt i64 %600, 1
+  br i1 %192, label %188, label %193
+193:
+  %194 = add i64 %585, %603
+  %195 = inttoptr i64 %194 to ptr
+  br label %605
 196:
-  %197 = icmp eq i64 %220, %171
-  br i1 %197, label %198, label %217
-198:
-  %199 = load i64, ptr %30, align 8
-  %200 = load i64, ptr %24, align 8
-  %201 = add nsw i64 %200, %66
-  %202 = inttoptr i64 %201 to ptr
-  %203 = load i32, ptr %202, align 4
-  %204 = lshr i32 %203, 1
-  %205 = zext nneg i32 %204 to i64
-  %206 = shl nuw nsw i64 %205, 2
-  br label %207
-207:
-  %208 = phi i64 [ %206, %198 ], [ 0, %163 ]
-  %209 = phi i64 [ %199, %198 ], [ %164, %163 ]
-  %210 = phi i64 [ %190, %198 ], [ 0, %163 ]
-  %211 = sub nsw i64 %209, %164
-  %212 = icmp eq i64 %211, %208
-  br i1 %212, label %213, label %214
-213:
-  store i64 %164, ptr %30, align 8
-  br label %300
-214:
-  store i64 0, ptr %20, align 8
-  call fastcc void @5(ptr %20, i64 %0, i64 %164, i64 0)
-  %215 = load i64, ptr %20, align 8
-  %216 = shl i64 %215, 32
-  br label %300
-217:
-  %218 = phi i64 [ 0, %170 ], [ %190, %196 ]
-  %219 = phi i64 [ 0, %170 ], [ %220, %196 ]
-  %220 = add nuw nsw i64 %219, 1
-  %221 = load i64, ptr %24, align 8
-  %222 = shl i64 %219, 2
-  %223 = add i64 %136, %222
-  %224 = add i64 %223, %221
+  %197 = add i64 %618, 4
+  %198 = inttoptr i64 %197 to ptr
+  %199 = load i32, ptr %198, align 4
+  %200 = zext i32 %199 to i64
+  %201 = shl nuw nsw i64 %200, 1
+  %202 = shl i64 %245, 2
+  %203 = add i64 %616, 8
+  %204 = add i64 %203, %202
+  %205 = add i64 %204, %201
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load i32, ptr %206, align 4
+  br label %208
+208:
+  %209 = phi i32 [ %207, %196 ], [ %615, %244 ]
+  %210 = zext i32 %209 to i64
+  %211 = add i64 %616, %152
+  %212 = inttoptr i64 %211 to ptr
+  %213 = load i32, ptr %212, align 4
+  %214 = zext i32 %213 to i64
+  store i64 0, ptr %33, align 8
+  call fastcc void @2(ptr %33, i64 %0, i64 %214, i64 %210)
+  %215 = load i64, ptr %33, align 8
+  %216 = tail call i64 @llvm.smax.i64(i64 %215, i64 0)
+  %217 = load i64, ptr %40, align 8
+  %218 = shl i64 %216, 2
+  %219 = add i64 %586, %217
+  %220 = add i64 %219, %218
+  %221 = inttoptr i64 %220 to ptr
+  %222 = load i32, ptr %221, align 4
+  %223 = zext i32 %222 to i64
+  store i64 0, ptr %32, align 8
+  %224 = add i64 %217, 376
   %225 = inttoptr i64 %224 to ptr
-  %226 = load i32, ptr %225, align 4
-  %227 = zext i32 %226 to i64
-  store i64 0, ptr %19, align 8
-  %228 = add i64 %221, 376
-  %229 = inttoptr i64 %228 to ptr
-  %230 = load i64, ptr %229, align 8
-  %231 = icmp eq i64 %230, %227
-  br i1 %231, label %297, label %232
-232:
-  br i1 %173, label %255, label %233
-233:
-  br i1 %178, label %297, label %234
-234:
-  %235 = shl nuw nsw i64 %227, 1
-  %236 = add nsw i64 %235, %221
-  %237 = add i64 %236, 4
-  %238 = inttoptr i64 %237 to ptr
-  %239 = load i32, ptr %238, align 4
-  %240 = zext i32 %239 to i64
-  %241 = shl nuw nsw i64 %240, 1
-  %242 = add nsw i64 %241, %221
-  %243 = add nsw i64 %242, 8
-  %244 = inttoptr i64 %242 to ptr
-  %245 = load i32, ptr %244, align 4
-  %246 = lshr i32 %245, 1
-  %247 = zext nneg i32 %246 to i64
-  br label %273
-248:
-  %249 = add nsw i64 %236, 8
-  %250 = shl i64 %290, 2
-  %251 = add i64 %249, %250
-  %252 = inttoptr i64 %251 to ptr
-  %253 = load i32, ptr %252, align 4
-  %254 = zext i32 %253 to i64
-  br label %292
-255:
-  %256 = xor i64 %227, -2960836687051489901
-  %257 = zext i64 %256 to i128
-  %258 = mul nuw i128 %257, %149
-  %259 = lshr i128 %258, 64
-  %260 = xor i128 %259, %258
-  %261 = trunc i128 %260 to i64
-  %262 = and i64 %261, 524272
-  %263 = add nsw i64 %262, %41
-  %264 = inttoptr i64 %263 to ptr
-  %265 = load i64, ptr %264, align 8
-  %266 = shl nuw i64 %227, 32
-  %267 = or disjoint i64 %266, %147
-  %268 = icmp eq i64 %265, %267
-  br i1 %268, label %269, label %295
-269:
-  %270 = add i64 %263, 8
-  %271 = inttoptr i64 %270 to ptr
-  %272 = load i64, ptr %271, align 8
-  br label %292
-273:
-  %274 = phi i64 [ 0, %234 ], [ %287, %286 ]
-  %275 = shl nsw i64 %274, 2
-  %276 = add nsw i64 %243, %275
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load <8 x i32>, ptr %277, align 4
-  %279 = icmp eq <8 x i32> %278, %180
-  %280 = bitcast <8 x i1> %279 to i8
-  %281 = icmp eq i8 %280, 0
-  br i1 %281, label %286, label %282
-282:
-  %283 = tail call i8 @llvm.cttz.i8(i8 %280, i1 true)
-  %284 = zext nneg i8 %283 to i64
-  %285 = or disjoint i64 %274, %284
-  br label %289
-286:
-  %287 = add nuw nsw i64 %274, 8
-  %288 = icmp samesign ult i64 %287, %247
-  br i1 %288, label %273, label %289
-289:
-  %290 = phi i64 [ %285, %282 ], [ %287, %286 ]
-  %291 = icmp slt i64 %290, %247
-  br i1 %291, label %248, label %292
-292:
-  %293 = phi i64 [ %147, %289 ], [ %272, %269 ], [ %254, %248 ]
-  %294 = icmp eq i64 %293, 0
-  br i1 %294, label %295, label %297
-295:
-  call fastcc void @6(ptr %19, i64 %0, i64 %147, i64 %227)
-  %296 = load i64, ptr %19, align 8
-  br label %297
-297:
-  %298 = phi i64 [ %147, %217 ], [ %293, %292 ], [ %296, %295 ], [ %147, %233 ]
-  %299 = icmp eq i64 %219, 0
-  br i1 %299, label %188, label %181
-300:
-  %301 = phi i64 [ %216, %214 ], [ %135, %213 ]
-  %302 = or i64 %301, %210
-  %303 = load i64, ptr %43, align 8
-  %304 = icmp eq i64 %303, 0
-  br i1 %304, label %346, label %305
-305:
-  %306 = phi i64 [ %158, %137 ], [ %302, %346 ], [ %302, %300 ]
-  %307 = and i64 %306, 4294967295
-  %308 = icmp eq i64 %139, 0
-  br i1 %308, label %316, label %309
-309:
-  store i64 0, ptr %17, align 8
-  br i1 %39, label %310, label %312
-310:
-  %311 = icmp samesign ult i64 %307, %138
-  br i1 %311, label %316, label %317
-312:
-  %313 = load i64, ptr %43, align 8
-  call fastcc void @4(ptr %17, i64 %0, i64 %307, i64 %138)
-  %314 = load i64, ptr %17, align 8
-  store i64 %313, ptr %43, align 8
-  %315 = icmp sgt i64 %314, -1
-  br i1 %315, label %317, label %316
-316:
-  store i64 %127, ptr %30, align 8
-  br label %321
+  %226 = load i64, ptr %225, align 8
+  %227 = icmp eq i64 %226, %614
+  br i1 %227, label %626, label %247
+228:
+  %229 = phi i64 [ 0, %605 ], [ %242, %241 ]
+  %230 = shl nsw i64 %229, 2
+  %231 = add nsw i64 %619, %230
+  %232 = inttoptr i64 %231 to ptr
+  %233 = load <8 x i32>, ptr %232, align 4
+  %234 = icmp eq <8 x i32> %233, %625
+  %235 = bitcast <8 x i1> %234 to i8
+  %236 = icmp eq i8 %235, 0
+  br i1 %236, label %241, label %237
+237:
+  %238 = tail call i8 @llvm.cttz.i8(i8 %235, i1 true)
+  %239 = zext nneg i8 %238 to i64
+  %240 = or disjoint i64 %229, %239
+  br label %244
+241:
+  %242 = add nuw nsw i64 %229, 8
+  %243 = icmp samesign ult i64 %242, %623
+  br i1 %243, label %228, label %244
+244:
+  %245 = phi i64 [ %240, %237 ], [ %242, %241 ]
+  %246 = icmp slt i64 %245, %623
+  br i1 %246, label %196, label %208
+247:
+  %248 = and i64 %223, 3
+  %249 = icmp eq i64 %248, 0
+  br i1 %249, label %278, label %250
+250:
+  %251 = and i64 %223, 1
+  %252 = icmp ne i64 %251, 0
+  %253 = and i64 %223, 254
+  %254 = icmp samesign ult i64 %253, 14
+  %255 = select i1 %252, i1 true, i1 %254
+  br i1 %255, label %626, label %256
+256:
+  %257 = add nsw i64 %217, %617
+  %258 = add i64 %257, 4
+  %259 = inttoptr i64 %258 to ptr
+  %260 = load i32, ptr %259, align 4
+  %261 = zext i32 %260 to i64
+  %262 = shl nuw nsw i64 %261, 1
+  %263 = add nsw i64 %262, %217
+  %264 = add nsw i64 %263, 8
+  %265 = inttoptr i64 %263 to ptr
+  %266 = load i32, ptr %265, align 4
+  %267 = lshr i32 %266, 1
+  %268 = zext nneg i32 %267 to i64
+  %269 = insertelement <8 x i32> poison, i32 %222, i64 0
+  %270 = shufflevector <8 x i32> %269, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %298
+271:
+  %272 = add nsw i64 %257, 8
+  %273 = shl i64 %315, 2
+  %274 = add i64 %272, %273
+  %275 = inttoptr i64 %274 to ptr
+  %276 = load i32, ptr %275, align 4
+  %277 = zext i32 %276 to i64
+  br label %317
+278:
+  %279 = xor i64 %223, -7046029254386353131
+  %280 = xor i64 %614, -2960836687051489901
+  %281 = zext i64 %279 to i128
+  %282 = zext i64 %280 to i128
+  %283 = mul nuw i128 %281, %282
+  %284 = lshr i128 %283, 64
+  %285 = xor i128 %284, %283
+  %286 = trunc i128 %285 to i64
+  %287 = and i64 %286, 524272
+  %288 = add nsw i64 %287, %57
+  %289 = inttoptr i64 %288 to ptr
+  %290 = load i64, ptr %289, align 8
+  %291 = shl nuw i64 %614, 32
+  %292 = or disjoint i64 %291, %223
+  %293 = icmp eq i64 %290, %292
+  br i1 %293, label %294, label %320
+294:
+  %295 = add i64 %288, 8
+  %296 = inttoptr i64 %295 to ptr
+  %297 = load i64, ptr %296, align 8
+  br label %317
+298:
+  %299 = phi i64 [ 0, %256 ], [ %312, %311 ]
+  %300 = shl nsw i64 %299, 2
+  %301 = add nsw i64 %264, %300
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load <8 x i32>, ptr %302, align 4
+  %304 = icmp eq <8 x i32> %303, %270
+  %305 = bitcast <8 x i1> %304 to i8
+  %306 = icmp eq i8 %305, 0
+  br i1 %306, label %311, label %307
+307:
+  %308 = tail call i8 @llvm.cttz.i8(i8 %305, i1 true)
+  %309 = zext nneg i8 %308 to i64
+  %310 = or disjoint i64 %299, %309
+  br label %314
+311:
+  %312 = add nuw nsw i64 %299, 8
+  %313 = icmp samesign ult i64 %312, %268
+  br i1 %313, label %298, label %314
+314:
+  %315 = phi i64 [ %310, %307 ], [ %312, %311 ]
+  %316 = icmp slt i64 %315, %268
+  br i1 %316, label %271, label %317
 317:
-  %318 = icmp eq i64 %307, %138
-  br i1 %318, label %319, label %336
-319:
-  %320 = load i64, ptr %30, align 8
-  br label %321
-321:
-  %322 = phi i64 [ %127, %316 ], [ %320, %319 ]
-  %323 = phi i64 [ %307, %316 ], [ %138, %319 ]
-  %324 = load i64, ptr %24, align 8
-  %325 = lshr i64 %306, 31
-  %326 = and i64 %325, 8589934590
-  %327 = add nsw i64 %324, %326
-  %328 = add nsw i64 %327, 8
-  %329 = inttoptr i64 %327 to ptr
-  %330 = load i32, ptr %329, align 4
-  %331 = lshr i32 %330, 1
-  %332 = zext nneg i32 %331 to i64
-  %333 = add nuw nsw i64 %332, 7
-  %334 = lshr i64 %333, 3
-  %335 = icmp eq i64 %334, 0
-  br i1 %335, label %347, label %350
-336:
-  %337 = phi i64 [ %323, %347 ], [ %138, %317 ]
-  %338 = icmp eq i64 %140, %131
-  br i1 %338, label %339, label %137
-339:
-  store i64 0, ptr %21, align 8
-  call fastcc void @7(ptr %21, i64 %0, i64 %127, i64 1)
-  %340 = load i64, ptr %21, align 8
-  %341 = load i64, ptr %24, align 8
-  %342 = shl nsw i64 %340, 1
-  %343 = add nsw i64 %341, %342
-  %344 = inttoptr i64 %343 to ptr
-  %345 = load i32, ptr %344, align 4
-  br label %362
-346:
-  store i64 %161, ptr %159, align 8
-  store i64 %302, ptr %157, align 8
-  br label %305
-347:
-  %348 = shl nuw nsw i64 %332, 2
-  %349 = add nsw i64 %348, %322
-  store i64 %349, ptr %30, align 8
-  br label %336
-350:
-  %351 = phi i64 [ %353, %350 ], [ %334, %321 ]
-  %352 = phi i64 [ %354, %350 ], [ 0, %321 ]
-  %353 = add nsw i64 %351, -1
-  %354 = add nuw nsw i64 %352, 8
-  %355 = shl nsw i64 %352, 2
-  %356 = add nsw i64 %328, %355
-  %357 = add nsw i64 %355, %322
-  %358 = inttoptr i64 %356 to ptr
-  %359 = load <8 x i32>, ptr %358, align 4
-  %360 = inttoptr i64 %357 to ptr
-  store <8 x i32> %359, ptr %360, align 4
-  %361 = icmp samesign ugt i64 %351, 1
-  br i1 %361, label %350, label %347
-362:
-  %363 = phi i32 [ %69, %102 ], [ %345, %339 ], [ %69, %112 ], [ %69, %103 ]
-  %364 = phi i64 [ %66, %102 ], [ %342, %339 ], [ %66, %112 ], [ %66, %103 ]
-  %365 = phi i64 [ %1121, %102 ], [ %340, %339 ], [ %1121, %112 ], [ %1121, %103 ]
-  store i64 0, ptr %16, align 8
-  %366 = load i64, ptr %30, align 8
-  %367 = lshr i32 %363, 1
-  %368 = icmp eq i32 %367, 0
-  br i1 %368, label %405, label %369
-369:
-  %370 = zext nneg i32 %367 to i64
-  %371 = add i64 %364, 8
-  %372 = and i64 %50, 1
-  %373 = icmp ne i64 %372, 0
-  %374 = and i64 %50, 254
-  %375 = icmp samesign ult i64 %374, 14
-  %376 = select i1 %373, i1 true, i1 %375
-  %377 = insertelement <8 x i32> poison, i32 %49, i64 0
-  %378 = shufflevector <8 x i32> %377, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %414
-379:
-  store i64 0, ptr %14, align 8
-  br i1 %39, label %380, label %382
+  %318 = phi i64 [ %223, %314 ], [ %297, %294 ], [ %277, %271 ]
+  %319 = icmp eq i64 %318, 0
+  br i1 %319, label %320, label %626
+320:
+  call fastcc void @5(ptr %32, i64 %0, i64 %223, i64 %614)
+  %321 = load i64, ptr %32, align 8
+  br label %626
+322:
+  store i64 0, ptr %31, align 8
+  br i1 %55, label %323, label %325
+323:
+  %324 = icmp slt i64 %627, %607
+  br i1 %324, label %329, label %330
+325:
+  %326 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %31, i64 %0, i64 %627, i64 %607)
+  %327 = load i64, ptr %31, align 8
+  store i64 %326, ptr %59, align 8
+  %328 = icmp sgt i64 %327, -1
+  br i1 %328, label %330, label %329
+329:
+  br label %330
+330:
+  %331 = phi i64 [ %627, %329 ], [ %607, %325 ], [ %607, %323 ]
+  %332 = phi i64 [ 0, %329 ], [ %606, %325 ], [ %606, %323 ]
+  %333 = shl i64 %332, 2
+  %334 = add i64 %333, %176
+  %335 = inttoptr i64 %334 to ptr
+  store i32 %613, ptr %335, align 4
+  %336 = icmp eq i64 %627, %331
+  %337 = zext i1 %336 to i64
+  %338 = add nsw i64 %332, %337
+  %339 = icmp eq i64 %609, %600
+  br i1 %339, label %188, label %605
+340:
+  %341 = phi i64 [ 1, %599 ], [ %189, %188 ]
+  %342 = load i64, ptr %40, align 8
+  br label %343
+343:
+  %344 = phi i64 [ %576, %573 ], [ %342, %340 ]
+  %345 = phi i64 [ %183, %573 ], [ %341, %340 ]
+  %346 = inttoptr i64 %176 to ptr
+  %347 = load i32, ptr %346, align 4
+  %348 = zext i32 %347 to i64
+  store i64 0, ptr %30, align 8
+  %349 = add i64 %344, 376
+  %350 = inttoptr i64 %349 to ptr
+  %351 = load i64, ptr %350, align 8
+  %352 = icmp eq i64 %351, %348
+  br i1 %352, label %1112, label %353
+353:
+  br i1 %68, label %380, label %354
+354:
+  %355 = and i64 %66, 252
+  %356 = icmp samesign ult i64 %355, 14
+  br i1 %356, label %1112, label %357
+357:
+  %358 = shl nuw nsw i64 %348, 1
+  %359 = add nsw i64 %358, %344
+  %360 = add i64 %359, 4
+  %361 = inttoptr i64 %360 to ptr
+  %362 = load i32, ptr %361, align 4
+  %363 = zext i32 %362 to i64
+  %364 = shl nuw nsw i64 %363, 1
+  %365 = add nsw i64 %364, %344
+  %366 = add nsw i64 %365, 8
+  %367 = inttoptr i64 %365 to ptr
+  %368 = load i32, ptr %367, align 4
+  %369 = lshr i32 %368, 1
+  %370 = zext nneg i32 %369 to i64
+  %371 = insertelement <8 x i32> poison, i32 %65, i64 0
+  %372 = shufflevector <8 x i32> %371, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %398
+373:
+  %374 = add nsw i64 %359, 8
+  %375 = shl i64 %415, 2
+  %376 = add i64 %374, %375
+  %377 = inttoptr i64 %376 to ptr
+  %378 = load i32, ptr %377, align 4
+  %379 = zext i32 %378 to i64
+  br label %417
 380:
-  %381 = icmp slt i64 %495, %415
-  br i1 %381, label %386, label %387
-382:
-  %383 = load i64, ptr %43, align 8
-  call fastcc void @4(ptr %14, i64 %0, i64 %495, i64 %415)
-  %384 = load i64, ptr %14, align 8
-  store i64 %383, ptr %43, align 8
-  %385 = icmp sgt i64 %384, -1
-  br i1 %385, label %387, label %386
-386:
-  store i64 %366, ptr %30, align 8
-  br label %387
-387:
-  %388 = phi i64 [ %495, %386 ], [ %415, %382 ], [ %415, %380 ]
-  %389 = icmp eq i64 %495, %388
-  br i1 %389, label %390, label %394
-390:
-  %391 = load i64, ptr %30, align 8
-  %392 = inttoptr i64 %391 to ptr
-  store i32 %423, ptr %392, align 4
-  %393 = add nsw i64 %391, 4
-  store i64 %393, ptr %30, align 8
-  br label %394
+  %381 = xor i64 %348, -2960836687051489901
+  %382 = zext i64 %381 to i128
+  %383 = mul nuw i128 %382, %101
+  %384 = lshr i128 %383, 64
+  %385 = xor i128 %384, %383
+  %386 = trunc i128 %385 to i64
+  %387 = and i64 %386, 524272
+  %388 = add nsw i64 %387, %57
+  %389 = inttoptr i64 %388 to ptr
+  %390 = load i64, ptr %389, align 8
+  %391 = shl nuw i64 %348, 32
+  %392 = or disjoint i64 %391, %66
+  %393 = icmp eq i64 %390, %392
+  br i1 %393, label %394, label %420
 394:
-  %395 = icmp eq i64 %417, %370
-  br i1 %395, label %396, label %414
-396:
-  %397 = load i64, ptr %30, align 8
-  %398 = load i64, ptr %24, align 8
-  %399 = add nsw i64 %398, %364
-  %400 = inttoptr i64 %399 to ptr
-  %401 = load i32, ptr %400, align 4
-  %402 = lshr i32 %401, 1
-  %403 = zext nneg i32 %402 to i64
-  %404 = shl nuw nsw i64 %403, 2
-  br label %405
-405:
-  %406 = phi i64 [ %404, %396 ], [ 0, %362 ]
-  %407 = phi i64 [ %397, %396 ], [ %366, %362 ]
-  %408 = phi i64 [ %388, %396 ], [ 0, %362 ]
-  %409 = sub nsw i64 %407, %366
-  %410 = icmp eq i64 %409, %406
-  br i1 %410, label %411, label %412
+  %395 = add i64 %388, 8
+  %396 = inttoptr i64 %395 to ptr
+  %397 = load i64, ptr %396, align 8
+  br label %417
+398:
+  %399 = phi i64 [ 0, %357 ], [ %412, %411 ]
+  %400 = shl nsw i64 %399, 2
+  %401 = add nsw i64 %366, %400
+  %402 = inttoptr i64 %401 to ptr
+  %403 = load <8 x i32>, ptr %402, align 4
+  %404 = icmp eq <8 x i32> %403, %372
+  %405 = bitcast <8 x i1> %404 to i8
+  %406 = icmp eq i8 %405, 0
+  br i1 %406, label %411, label %407
+407:
+  %408 = tail call i8 @llvm.cttz.i8(i8 %405, i1 true)
+  %409 = zext nneg i8 %408 to i64
+  %410 = or disjoint i64 %399, %409
+  br label %414
 411:
-  store i64 %366, ptr %30, align 8
-  br label %497
-412:
-  store i64 0, ptr %16, align 8
-  call fastcc void @5(ptr %16, i64 %0, i64 %366, i64 0)
-  %413 = load i64, ptr %16, align 8
-  br label %497
+  %412 = add nuw nsw i64 %399, 8
+  %413 = icmp samesign ult i64 %412, %370
+  br i1 %413, label %398, label %414
 414:
-  %415 = phi i64 [ 0, %369 ], [ %388, %394 ]
-  %416 = phi i64 [ 0, %369 ], [ %417, %394 ]
-  %417 = add nuw nsw i64 %416, 1
-  %418 = load i64, ptr %24, align 8
-  %419 = shl i64 %416, 2
-  %420 = add i64 %371, %419
-  %421 = add i64 %420, %418
-  %422 = inttoptr i64 %421 to ptr
-  %423 = load i32, ptr %422, align 4
-  %424 = zext i32 %423 to i64
-  store i64 0, ptr %15, align 8
-  %425 = add i64 %418, 376
-  %426 = inttoptr i64 %425 to ptr
-  %427 = load i64, ptr %426, align 8
-  %428 = icmp eq i64 %427, %424
-  br i1 %428, label %494, label %429
-429:
-  br i1 %52, label %452, label %430
-430:
-  br i1 %376, label %494, label %431
-431:
-  %432 = shl nuw nsw i64 %424, 1
-  %433 = add nsw i64 %432, %418
-  %434 = add i64 %433, 4
-  %435 = inttoptr i64 %434 to ptr
-  %436 = load i32, ptr %435, align 4
-  %437 = zext i32 %436 to i64
-  %438 = shl nuw nsw i64 %437, 1
-  %439 = add nsw i64 %438, %418
-  %440 = add nsw i64 %439, 8
-  %441 = inttoptr i64 %439 to ptr
-  %442 = load i32, ptr %441, align 4
-  %443 = lshr i32 %442, 1
-  %444 = zext nneg i32 %443 to i64
-  br label %470
-445:
-  %446 = add nsw i64 %433, 8
-  %447 = shl i64 %487, 2
-  %448 = add i64 %446, %447
-  %449 = inttoptr i64 %448 to ptr
-  %450 = load i32, ptr %449, align 4
-  %451 = zext i32 %450 to i64
-  br label %489
-452:
-  %453 = xor i64 %424, -2960836687051489901
-  %454 = zext i64 %453 to i128
-  %455 = mul nuw i128 %454, %85
-  %456 = lshr i128 %455, 64
-  %457 = xor i128 %456, %455
-  %458 = trunc i128 %457 to i64
-  %459 = and i64 %458, 524272
-  %460 = add nsw i64 %459, %41
-  %461 = inttoptr i64 %460 to ptr
-  %462 = load i64, ptr %461, align 8
-  %463 = shl nuw i64 %424, 32
-  %464 = or disjoint i64 %463, %50
-  %465 = icmp eq i64 %462, %464
-  br i1 %465, label %466, label %492
-466:
-  %467 = add i64 %460, 8
-  %468 = inttoptr i64 %467 to ptr
-  %469 = load i64, ptr %468, align 8
-  br label %489
-470:
-  %471 = phi i64 [ 0, %431 ], [ %484, %483 ]
-  %472 = shl nsw i64 %471, 2
-  %473 = add nsw i64 %440, %472
-  %474 = inttoptr i64 %473 to ptr
-  %475 = load <8 x i32>, ptr %474, align 4
-  %476 = icmp eq <8 x i32> %475, %378
-  %477 = bitcast <8 x i1> %476 to i8
-  %478 = icmp eq i8 %477, 0
-  br i1 %478, label %483, label %479
-479:
-  %480 = tail call i8 @llvm.cttz.i8(i8 %477, i1 true)
-  %481 = zext nneg i8 %480 to i64
-  %482 = or disjoint i64 %471, %481
-  br label %486
-483:
-  %484 = add nuw nsw i64 %471, 8
-  %485 = icmp samesign ult i64 %484, %444
-  br i1 %485, label %470, label %486
-486:
-  %487 = phi i64 [ %482, %479 ], [ %484, %483 ]
-  %488 = icmp slt i64 %487, %444
-  br i1 %488, label %445, label %489
-489:
-  %490 = phi i64 [ %50, %486 ], [ %469, %466 ], [ %451, %445 ]
-  %491 = icmp eq i64 %490, 0
-  br i1 %491, label %492, label %494
-492:
-  call fastcc void @6(ptr %15, i64 %0, i64 %50, i64 %424)
-  %493 = load i64, ptr %15, align 8
-  br label %494
-494:
-  %495 = phi i64 [ %50, %414 ], [ %490, %489 ], [ %493, %492 ], [ %50, %430 ]
-  %496 = icmp eq i64 %416, 0
-  br i1 %496, label %386, label %379
-497:
-  %498 = phi i64 [ %413, %412 ], [ %365, %411 ]
-  %499 = shl i64 %498, 32
-  %500 = or i64 %499, %408
-  %501 = load i64, ptr %43, align 8
-  %502 = icmp eq i64 %501, 0
-  br i1 %502, label %581, label %1139
-503:
-  br i1 %52, label %533, label %504
-504:
-  %505 = and i64 %50, 1
-  %506 = icmp ne i64 %505, 0
-  %507 = and i64 %50, 254
-  %508 = icmp samesign ult i64 %507, 14
-  %509 = select i1 %506, i1 true, i1 %508
-  br i1 %509, label %577, label %510
-510:
-  %511 = shl nuw nsw i64 %76, 1
-  %512 = add nsw i64 %511, %1131
-  %513 = add i64 %512, 4
-  %514 = inttoptr i64 %513 to ptr
-  %515 = load i32, ptr %514, align 4
-  %516 = zext i32 %515 to i64
-  %517 = shl nuw nsw i64 %516, 1
-  %518 = add nsw i64 %517, %1131
-  %519 = add nsw i64 %518, 8
-  %520 = inttoptr i64 %518 to ptr
-  %521 = load i32, ptr %520, align 4
-  %522 = lshr i32 %521, 1
-  %523 = zext nneg i32 %522 to i64
-  %524 = insertelement <8 x i32> poison, i32 %49, i64 0
-  %525 = shufflevector <8 x i32> %524, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %553
-526:
-  %527 = add nsw i64 %512, 8
-  %528 = shl i64 %570, 2
-  %529 = add i64 %527, %528
-  %530 = inttoptr i64 %529 to ptr
-  %531 = load i32, ptr %530, align 4
-  %532 = zext i32 %531 to i64
-  br label %572
-533:
-  %534 = xor i64 %50, -7046029254386353131
-  %535 = xor i64 %76, -2960836687051489901
-  %536 = zext i64 %534 to i128
-  %537 = zext i64 %535 to i128
-  %538 = mul nuw i128 %537, %536
-  %539 = lshr i128 %538, 64
-  %540 = xor i128 %539, %538
-  %541 = trunc i128 %540 to i64
-  %542 = and i64 %541, 524272
-  %543 = add nsw i64 %542, %41
-  %544 = inttoptr i64 %543 to ptr
-  %545 = load i64, ptr %544, align 8
-  %546 = shl nuw i64 %76, 32
-  %547 = or disjoint i64 %546, %50
-  %548 = icmp eq i64 %545, %547
-  br i1 %548, label %549, label %575
-549:
-  %550 = add i64 %543, 8
-  %551 = inttoptr i64 %550 to ptr
-  %552 = load i64, ptr %551, align 8
-  br label %572
-553:
-  %554 = phi i64 [ 0, %510 ], [ %567, %566 ]
-  %555 = shl nsw i64 %554, 2
-  %556 = add nsw i64 %519, %555
-  %557 = inttoptr i64 %556 to ptr
-  %558 = load <8 x i32>, ptr %557, align 4
-  %559 = icmp eq <8 x i32> %558, %525
-  %560 = bitcast <8 x i1> %559 to i8
-  %561 = icmp eq i8 %560, 0
-  br i1 %561, label %566, label %562
-562:
-  %563 = tail call i8 @llvm.cttz.i8(i8 %560, i1 true)
-  %564 = zext nneg i8 %563 to i64
-  %565 = or disjoint i64 %554, %564
+  %415 = phi i64 [ %410, %407 ], [ %412, %411 ]
+  %416 = icmp slt i64 %415, %370
+  br i1 %416, label %373, label %417
+417:
+  %418 = phi i64 [ %66, %414 ], [ %397, %394 ], [ %379, %373 ]
+  %419 = icmp eq i64 %418, 0
+  br i1 %419, label %420, label %1112
+420:
+  call fastcc void @5(ptr %30, i64 %0, i64 %66, i64 %348)
+  %421 = load i64, ptr %30, align 8
+  br label %1112
+422:
+  %423 = add i64 %166, 8
+  %424 = inttoptr i64 %423 to ptr
+  %425 = load i64, ptr %424, align 8
   br label %569
-566:
-  %567 = add nuw nsw i64 %554, 8
-  %568 = icmp samesign ult i64 %567, %523
-  br i1 %568, label %553, label %569
+426:
+  store i64 0, ptr %36, align 8
+  %427 = load i64, ptr %46, align 8
+  %428 = lshr i32 %85, 1
+  %429 = icmp eq i32 %428, 0
+  br i1 %429, label %468, label %430
+430:
+  %431 = zext nneg i32 %428 to i64
+  %432 = add i64 %82, 8
+  %433 = and i64 %156, 3
+  %434 = icmp eq i64 %433, 0
+  %435 = and i64 %156, 1
+  %436 = icmp ne i64 %435, 0
+  %437 = and i64 %156, 254
+  %438 = icmp samesign ult i64 %437, 14
+  %439 = select i1 %436, i1 true, i1 %438
+  %440 = insertelement <8 x i32> poison, i32 %155, i64 0
+  %441 = shufflevector <8 x i32> %440, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %478
+442:
+  store i64 0, ptr %34, align 8
+  br i1 %55, label %443, label %445
+443:
+  %444 = icmp slt i64 %559, %479
+  br i1 %444, label %449, label %450
+445:
+  %446 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %34, i64 %0, i64 %559, i64 %479)
+  %447 = load i64, ptr %34, align 8
+  store i64 %446, ptr %59, align 8
+  %448 = icmp sgt i64 %447, -1
+  br i1 %448, label %450, label %449
+449:
+  store i64 %427, ptr %46, align 8
+  br label %450
+450:
+  %451 = phi i64 [ %559, %449 ], [ %479, %445 ], [ %479, %443 ]
+  %452 = icmp eq i64 %559, %451
+  br i1 %452, label %453, label %457
+453:
+  %454 = load i64, ptr %46, align 8
+  %455 = inttoptr i64 %454 to ptr
+  store i32 %487, ptr %455, align 4
+  %456 = add nsw i64 %454, 4
+  store i64 %456, ptr %46, align 8
+  br label %457
+457:
+  %458 = icmp eq i64 %481, %431
+  br i1 %458, label %459, label %478
+459:
+  %460 = load i64, ptr %46, align 8
+  %461 = load i64, ptr %40, align 8
+  %462 = add nsw i64 %461, %82
+  %463 = inttoptr i64 %462 to ptr
+  %464 = load i32, ptr %463, align 4
+  %465 = lshr i32 %464, 1
+  %466 = zext nneg i32 %465 to i64
+  %467 = shl nuw nsw i64 %466, 2
+  br label %468
+468:
+  %469 = phi i64 [ %467, %459 ], [ 0, %426 ]
+  %470 = phi i64 [ %460, %459 ], [ %427, %426 ]
+  %471 = phi i64 [ %451, %459 ], [ 0, %426 ]
+  %472 = sub nsw i64 %470, %427
+  %473 = icmp eq i64 %472, %469
+  br i1 %473, label %474, label %475
+474:
+  store i64 %427, ptr %46, align 8
+  br label %561
+475:
+  store i64 0, ptr %36, align 8
+  call fastcc void @6(ptr %36, i64 %0, i64 %427, i64 0)
+  %476 = load i64, ptr %36, align 8
+  %477 = shl i64 %476, 32
+  br label %561
+478:
+  %479 = phi i64 [ 0, %430 ], [ %451, %457 ]
+  %480 = phi i64 [ 0, %430 ], [ %481, %457 ]
+  %481 = add nuw nsw i64 %480, 1
+  %482 = load i64, ptr %40, align 8
+  %483 = shl i64 %480, 2
+  %484 = add i64 %432, %483
+  %485 = add i64 %484, %482
+  %486 = inttoptr i64 %485 to ptr
+  %487 = load i32, ptr %486, align 4
+  %488 = zext i32 %487 to i64
+  store i64 0, ptr %35, align 8
+  %489 = add i64 %482, 376
+  %490 = inttoptr i64 %489 to ptr
+  %491 = load i64, ptr %490, align 8
+  %492 = icmp eq i64 %491, %488
+  br i1 %492, label %558, label %493
+493:
+  br i1 %434, label %516, label %494
+494:
+  br i1 %439, label %558, label %495
+495:
+  %496 = shl nuw nsw i64 %488, 1
+  %497 = add nsw i64 %496, %482
+  %498 = add i64 %497, 4
+  %499 = inttoptr i64 %498 to ptr
+  %500 = load i32, ptr %499, align 4
+  %501 = zext i32 %500 to i64
+  %502 = shl nuw nsw i64 %501, 1
+  %503 = add nsw i64 %502, %482
+  %504 = add nsw i64 %503, 8
+  %505 = inttoptr i64 %503 to ptr
+  %506 = load i32, ptr %505, align 4
+  %507 = lshr i32 %506, 1
+  %508 = zext nneg i32 %507 to i64
+  br label %534
+509:
+  %510 = add nsw i64 %497, 8
+  %511 = shl i64 %551, 2
+  %512 = add i64 %510, %511
+  %513 = inttoptr i64 %512 to ptr
+  %514 = load i32, ptr %513, align 4
+  %515 = zext i32 %514 to i64
+  br label %553
+516:
+  %517 = xor i64 %488, -2960836687051489901
+  %518 = zext i64 %517 to i128
+  %519 = mul nuw i128 %518, %159
+  %520 = lshr i128 %519, 64
+  %521 = xor i128 %520, %519
+  %522 = trunc i128 %521 to i64
+  %523 = and i64 %522, 524272
+  %524 = add nsw i64 %523, %57
+  %525 = inttoptr i64 %524 to ptr
+  %526 = load i64, ptr %525, align 8
+  %527 = shl nuw i64 %488, 32
+  %528 = or disjoint i64 %527, %156
+  %529 = icmp eq i64 %526, %528
+  br i1 %529, label %530, label %556
+530:
+  %531 = add i64 %524, 8
+  %532 = inttoptr i64 %531 to ptr
+  %533 = load i64, ptr %532, align 8
+  br label %553
+534:
+  %535 = phi i64 [ 0, %495 ], [ %548, %547 ]
+  %536 = shl nsw i64 %535, 2
+  %537 = add nsw i64 %504, %536
+  %538 = inttoptr i64 %537 to ptr
+  %539 = load <8 x i32>, ptr %538, align 4
+  %540 = icmp eq <8 x i32> %539, %441
+  %541 = bitcast <8 x i1> %540 to i8
+  %542 = icmp eq i8 %541, 0
+  br i1 %542, label %547, label %543
+543:
+  %544 = tail call i8 @llvm.cttz.i8(i8 %541, i1 true)
+  %545 = zext nneg i8 %544 to i64
+  %546 = or disjoint i64 %535, %545
+  br label %550
+547:
+  %548 = add nuw nsw i64 %535, 8
+  %549 = icmp samesign ult i64 %548, %508
+  br i1 %549, label %534, label %550
+550:
+  %551 = phi i64 [ %546, %543 ], [ %548, %547 ]
+  %552 = icmp slt i64 %551, %508
+  br i1 %552, label %509, label %553
+553:
+  %554 = phi i64 [ %156, %550 ], [ %533, %530 ], [ %515, %509 ]
+  %555 = icmp eq i64 %554, 0
+  br i1 %555, label %556, label %558
+556:
+  call fastcc void @5(ptr %35, i64 %0, i64 %156, i64 %488)
+  %557 = load i64, ptr %35, align 8
+  br label %558
+558:
+  %559 = phi i64 [ %156, %478 ], [ %554, %553 ], [ %557, %556 ], [ %156, %494 ]
+  %560 = icmp eq i64 %480, 0
+  br i1 %560, label %449, label %442
+561:
+  %562 = phi i64 [ %477, %475 ], [ %169, %474 ]
+  %563 = load i64, ptr %59, align 8
+  %564 = icmp eq i64 %563, 0
+  br i1 %564, label %565, label %2161
+565:
+  %566 = or i64 %562, %471
+  store i64 %170, ptr %167, align 8
+  %567 = add i64 %166, 8
+  %568 = inttoptr i64 %567 to ptr
+  store i64 %566, ptr %568, align 8
+  br label %569
 569:
-  %570 = phi i64 [ %565, %562 ], [ %567, %566 ]
-  %571 = icmp slt i64 %570, %523
-  br i1 %571, label %526, label %572
-572:
-  %573 = phi i64 [ %50, %569 ], [ %552, %549 ], [ %532, %526 ]
-  %574 = icmp eq i64 %573, 0
-  br i1 %574, label %575, label %577
-575:
-  call fastcc void @6(ptr %22, i64 %0, i64 %50, i64 %76)
-  %576 = load i64, ptr %22, align 8
-  br label %577
-577:
-  %578 = phi i64 [ %50, %72 ], [ %573, %572 ], [ %576, %575 ], [ %50, %504 ]
-  %579 = shl i64 %1121, 32
-  %580 = or i64 %578, %579
-  br label %1139
-581:
-  store i64 %96, ptr %93, align 8
-  %582 = add i64 %92, 8
-  %583 = inttoptr i64 %582 to ptr
-  store i64 %500, ptr %583, align 8
-  br label %1139
-584:
-  %585 = load i64, ptr %30, align 8
-  br label %586
-586:
-  %587 = phi i64 [ %31, %4 ], [ %585, %584 ]
-  %588 = phi i64 [ %28, %4 ], [ %1118, %584 ]
-  %589 = sub i64 %587, %31
-  %590 = add nuw i64 %589, 3
-  %591 = lshr i64 %590, 2
-  %592 = icmp slt i64 %589, 1
-  %593 = icmp eq i64 %591, 0
-  %594 = select i1 %592, i1 true, i1 %593
-  br i1 %594, label %1173, label %595
-595:
-  %596 = add nsw i64 %0, 36471296
-  %597 = add nsw i64 %0, 35947008
-  %598 = icmp eq i64 %3, 0
-  %599 = add i64 %0, 40
-  %600 = inttoptr i64 %599 to ptr
-  br label %1145
-601:
-  %602 = add nsw i64 %1161, 8
-  %603 = inttoptr i64 %602 to ptr
-  %604 = load i32, ptr %603, align 4
-  %605 = zext i32 %604 to i64
-  store i64 0, ptr %13, align 8
-  %606 = add i64 %1159, 376
-  %607 = inttoptr i64 %606 to ptr
-  %608 = load i64, ptr %607, align 8
-  %609 = icmp eq i64 %608, %605
-  br i1 %609, label %1110, label %1034
-610:
-  %611 = or i64 %1146, 1
-  %612 = xor i64 %1158, -7046029254386353131
-  %613 = xor i64 %611, -2960836687051489901
-  %614 = zext i64 %612 to i128
-  %615 = zext i64 %613 to i128
-  %616 = mul nuw i128 %614, %615
-  %617 = lshr i128 %616, 64
-  %618 = xor i128 %617, %616
-  %619 = trunc i128 %618 to i64
-  %620 = and i64 %619, 262128
-  %621 = add nsw i64 %620, %596
-  %622 = inttoptr i64 %621 to ptr
-  %623 = load i64, ptr %622, align 8
-  %624 = shl i64 %611, 32
-  %625 = or disjoint i64 %624, %1158
-  %626 = icmp eq i64 %623, %625
-  br i1 %626, label %627, label %631
-627:
-  %628 = add i64 %621, 8
-  %629 = inttoptr i64 %628 to ptr
-  %630 = load i64, ptr %629, align 8
-  br label %1166
-631:
-  %632 = and i64 %1158, 3
-  %633 = icmp eq i64 %632, 0
-  br i1 %633, label %634, label %893
-634:
-  %635 = shl nuw nsw i64 %1158, 1
-  %636 = add nsw i64 %635, %1159
-  %637 = inttoptr i64 %636 to ptr
-  %638 = load i32, ptr %637, align 4
-  %639 = icmp ult i32 %638, 10
-  br i1 %639, label %893, label %640
+  %570 = phi i64 [ %566, %565 ], [ %425, %422 ]
+  %571 = load i64, ptr %59, align 8
+  %572 = icmp eq i64 %571, 0
+  br i1 %572, label %172, label %2161
+573:
+  %574 = shl nuw nsw i64 %183, 2
+  %575 = add nsw i64 %574, %176
+  store i64 %575, ptr %46, align 8
+  %576 = load i64, ptr %40, align 8
+  %577 = add nsw i64 %576, %129
+  %578 = inttoptr i64 %577 to ptr
+  %579 = load i32, ptr %578, align 4
+  %580 = lshr i32 %579, 1
+  %581 = icmp eq i32 %580, 0
+  br i1 %581, label %343, label %582
+582:
+  %583 = zext nneg i32 %580 to i64
+  %584 = add nuw nsw i64 %175, 8
+  %585 = add i64 %584, %173
+  %586 = add nuw nsw i64 %129, 8
+  br label %599
+587:
+  %588 = phi i64 [ %590, %587 ], [ %186, %172 ]
+  %589 = phi i64 [ %591, %587 ], [ 0, %172 ]
+  %590 = add nsw i64 %588, -1
+  %591 = add nuw nsw i64 %589, 8
+  %592 = shl nsw i64 %589, 2
+  %593 = add nsw i64 %184, %592
+  %594 = add nsw i64 %592, %176
+  %595 = inttoptr i64 %593 to ptr
+  %596 = load <8 x i32>, ptr %595, align 4
+  %597 = inttoptr i64 %594 to ptr
+  store <8 x i32> %596, ptr %597, align 4
+  %598 = icmp samesign ugt i64 %588, 1
+  br i1 %598, label %587, label %573
+599:
+  %600 = phi i64 [ %183, %582 ], [ %189, %188 ]
+  %601 = phi i64 [ 0, %582 ], [ %602, %188 ]
+  %602 = add nuw nsw i64 %601, 1
+  %603 = shl i64 %601, 2
+  %604 = icmp eq i64 %600, 1
+  br i1 %604, label %340, label %191
+605:
+  %606 = phi i64 [ 0, %193 ], [ %338, %330 ]
+  %607 = phi i64 [ 0, %193 ], [ %331, %330 ]
+  %608 = phi i64 [ 0, %193 ], [ %609, %330 ]
+  %609 = add nuw nsw i64 %608, 1
+  %610 = shl i64 %608, 2
+  %611 = add i64 %610, %176
+  %612 = inttoptr i64 %611 to ptr
+  %613 = load i32, ptr %612, align 4
+  %614 = zext i32 %613 to i64
+  %615 = load i32, ptr %195, align 4
+  %616 = load i64, ptr %40, align 8
+  %617 = shl nuw nsw i64 %614, 1
+  %618 = add nsw i64 %616, %617
+  %619 = add nsw i64 %618, 8
+  %620 = inttoptr i64 %618 to ptr
+  %621 = load i32, ptr %620, align 4
+  %622 = lshr i32 %621, 1
+  %623 = zext nneg i32 %622 to i64
+  %624 = insertelement <8 x i32> poison, i32 %615, i64 0
+  %625 = shufflevector <8 x i32> %624, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %228
+626:
+  %627 = phi i64 [ %223, %208 ], [ %318, %317 ], [ %321, %320 ], [ %223, %250 ]
+  %628 = icmp eq i64 %608, 0
+  br i1 %628, label %329, label %322
+629:
+  br i1 %68, label %630, label %892
+630:
+  %631 = shl nuw nsw i64 %66, 1
+  %632 = add nsw i64 %631, %2153
+  %633 = inttoptr i64 %632 to ptr
+  %634 = load i32, ptr %633, align 4
+  %635 = icmp ult i32 %634, 10
+  br i1 %635, label %892, label %639
+636:
+  %637 = and i32 %634, 1
+  %638 = icmp eq i32 %637, 0
+  br i1 %638, label %642, label %892
+639:
+  br i1 %127, label %636, label %640
 640:
-  %641 = and i64 %1158, 4
-  %642 = icmp eq i64 %641, 0
-  br i1 %642, label %655, label %643
-643:
-  %644 = and i32 %638, 1
-  %645 = icmp eq i32 %644, 0
-  br i1 %645, label %646, label %893
-646:
-  %647 = add i64 %636, 4
-  %648 = inttoptr i64 %647 to ptr
-  %649 = load i32, ptr %648, align 4
-  %650 = zext i32 %649 to i64
-  %651 = shl nuw nsw i64 %650, 1
-  %652 = add nsw i64 %651, %1159
-  %653 = inttoptr i64 %652 to ptr
-  %654 = load i32, ptr %653, align 4
-  br label %655
-655:
-  %656 = phi i32 [ %638, %640 ], [ %654, %646 ]
-  %657 = phi i64 [ %635, %640 ], [ %651, %646 ]
-  %658 = load i64, ptr %30, align 8
-  %659 = lshr i32 %656, 1
-  %660 = icmp eq i32 %659, 0
-  br i1 %660, label %870, label %661
-661:
-  %662 = zext nneg i32 %659 to i64
-  %663 = add nuw nsw i64 %657, 8
-  %664 = xor i64 %1146, -2960836687051489901
-  %665 = zext i64 %664 to i128
-  %666 = shl i64 %1146, 32
-  %667 = add i64 %1160, 8
-  br label %668
-668:
-  %669 = phi i64 [ 0, %661 ], [ %868, %867 ]
-  %670 = phi i64 [ 0, %661 ], [ %671, %867 ]
-  %671 = add nuw nsw i64 %670, 1
-  %672 = load i64, ptr %24, align 8
-  %673 = shl i64 %670, 2
-  %674 = add nuw nsw i64 %663, %673
-  %675 = add i64 %674, %672
-  %676 = inttoptr i64 %675 to ptr
-  %677 = load i32, ptr %676, align 4
-  %678 = zext i32 %677 to i64
-  %679 = xor i64 %678, -7046029254386353131
-  %680 = zext i64 %679 to i128
-  %681 = mul nuw i128 %680, %665
-  %682 = lshr i128 %681, 64
-  %683 = xor i128 %682, %681
-  %684 = trunc i128 %683 to i64
-  %685 = and i64 %684, 262128
-  %686 = add nsw i64 %685, %596
-  %687 = add i64 %686, 8
-  %688 = inttoptr i64 %687 to ptr
-  %689 = load i64, ptr %688, align 8
-  %690 = inttoptr i64 %686 to ptr
-  %691 = load i64, ptr %690, align 8
-  %692 = or disjoint i64 %666, %678
-  %693 = icmp eq i64 %691, %692
-  br i1 %693, label %836, label %694
+  %641 = icmp eq i64 %126, 0
+  br i1 %641, label %651, label %642
+642:
+  %643 = add i64 %632, 4
+  %644 = inttoptr i64 %643 to ptr
+  %645 = load i32, ptr %644, align 4
+  %646 = zext i32 %645 to i64
+  %647 = shl nuw nsw i64 %646, 1
+  %648 = add nsw i64 %647, %2153
+  %649 = inttoptr i64 %648 to ptr
+  %650 = load i32, ptr %649, align 4
+  br label %651
+651:
+  %652 = phi i32 [ %634, %640 ], [ %650, %642 ]
+  %653 = phi i64 [ %631, %640 ], [ %647, %642 ]
+  %654 = load i64, ptr %46, align 8
+  %655 = lshr i32 %652, 1
+  %656 = icmp eq i32 %655, 0
+  br i1 %656, label %717, label %657
+657:
+  %658 = zext nneg i32 %655 to i64
+  %659 = add nuw nsw i64 %653, 8
+  %660 = xor i64 %2143, -2960836687051489901
+  %661 = zext i64 %660 to i128
+  %662 = shl i64 %2143, 32
+  %663 = add i64 %82, 8
+  br label %664
+664:
+  %665 = phi i64 [ 0, %657 ], [ %715, %714 ]
+  %666 = phi i64 [ 0, %657 ], [ %667, %714 ]
+  %667 = add nuw nsw i64 %666, 1
+  %668 = load i64, ptr %40, align 8
+  %669 = shl i64 %666, 2
+  %670 = add nuw nsw i64 %659, %669
+  %671 = add i64 %670, %668
+  %672 = inttoptr i64 %671 to ptr
+  %673 = load i32, ptr %672, align 4
+  %674 = zext i32 %673 to i64
+  %675 = xor i64 %674, -7046029254386353131
+  %676 = zext i64 %675 to i128
+  %677 = mul nuw i128 %676, %661
+  %678 = lshr i128 %677, 64
+  %679 = xor i128 %678, %677
+  %680 = trunc i128 %679 to i64
+  %681 = and i64 %680, 262128
+  %682 = add nsw i64 %681, %56
+  %683 = inttoptr i64 %682 to ptr
+  %684 = load i64, ptr %683, align 8
+  %685 = or disjoint i64 %662, %674
+  %686 = icmp eq i64 %684, %685
+  br i1 %686, label %724, label %728
+687:
+  store i64 0, ptr %25, align 8
+  br i1 %55, label %688, label %690
+688:
+  %689 = icmp samesign ult i64 %875, %665
+  br i1 %689, label %694, label %695
+690:
+  %691 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %25, i64 %0, i64 %875, i64 %665)
+  %692 = load i64, ptr %25, align 8
+  store i64 %691, ptr %59, align 8
+  %693 = icmp sgt i64 %692, -1
+  br i1 %693, label %695, label %694
 694:
-  %695 = load i64, ptr %30, align 8
-  %696 = add nsw i64 %672, %1160
-  %697 = inttoptr i64 %696 to ptr
-  %698 = load i32, ptr %697, align 4
-  %699 = lshr i32 %698, 1
-  %700 = icmp eq i32 %699, 0
-  br i1 %700, label %738, label %701
-701:
-  %702 = zext nneg i32 %699 to i64
-  %703 = and i64 %678, 3
-  %704 = icmp eq i64 %703, 0
-  %705 = and i64 %678, 1
-  %706 = icmp ne i64 %705, 0
-  %707 = and i64 %678, 254
-  %708 = icmp samesign ult i64 %707, 14
-  %709 = select i1 %706, i1 true, i1 %708
-  %710 = insertelement <8 x i32> poison, i32 %677, i64 0
-  %711 = shufflevector <8 x i32> %710, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %748
-712:
-  store i64 0, ptr %9, align 8
-  br i1 %598, label %713, label %715
-713:
-  %714 = icmp slt i64 %829, %749
-  br i1 %714, label %719, label %720
-715:
-  %716 = load i64, ptr %600, align 8
-  call fastcc void @4(ptr %9, i64 %0, i64 %829, i64 %749)
-  %717 = load i64, ptr %9, align 8
-  store i64 %716, ptr %600, align 8
-  %718 = icmp sgt i64 %717, -1
-  br i1 %718, label %720, label %719
-719:
-  store i64 %695, ptr %30, align 8
-  br label %720
-720:
-  %721 = phi i64 [ %829, %719 ], [ %749, %715 ], [ %749, %713 ]
-  %722 = icmp eq i64 %829, %721
-  br i1 %722, label %723, label %727
-723:
-  %724 = load i64, ptr %30, align 8
-  %725 = inttoptr i64 %724 to ptr
-  store i32 %757, ptr %725, align 4
-  %726 = add nsw i64 %724, 4
-  store i64 %726, ptr %30, align 8
-  br label %727
-727:
-  %728 = icmp eq i64 %751, %702
-  br i1 %728, label %729, label %748
-729:
-  %730 = load i64, ptr %30, align 8
-  %731 = load i64, ptr %24, align 8
-  %732 = add nsw i64 %731, %1160
-  %733 = inttoptr i64 %732 to ptr
-  %734 = load i32, ptr %733, align 4
-  %735 = lshr i32 %734, 1
-  %736 = zext nneg i32 %735 to i64
-  %737 = shl nuw nsw i64 %736, 2
-  br label %738
-738:
-  %739 = phi i64 [ %737, %729 ], [ 0, %694 ]
-  %740 = phi i64 [ %730, %729 ], [ %695, %694 ]
-  %741 = phi i64 [ %721, %729 ], [ 0, %694 ]
-  %742 = sub nsw i64 %740, %695
-  %743 = icmp eq i64 %742, %739
-  br i1 %743, label %744, label %745
-744:
-  store i64 %695, ptr %30, align 8
-  br label %831
-745:
-  store i64 0, ptr %11, align 8
-  call fastcc void @5(ptr %11, i64 %0, i64 %695, i64 0)
-  %746 = load i64, ptr %11, align 8
-  %747 = shl i64 %746, 32
-  br label %831
-748:
-  %749 = phi i64 [ 0, %701 ], [ %721, %727 ]
-  %750 = phi i64 [ 0, %701 ], [ %751, %727 ]
-  %751 = add nuw nsw i64 %750, 1
-  %752 = load i64, ptr %24, align 8
-  %753 = shl i64 %750, 2
-  %754 = add i64 %667, %753
-  %755 = add i64 %754, %752
-  %756 = inttoptr i64 %755 to ptr
-  %757 = load i32, ptr %756, align 4
-  %758 = zext i32 %757 to i64
-  store i64 0, ptr %10, align 8
-  %759 = add i64 %752, 376
-  %760 = inttoptr i64 %759 to ptr
-  %761 = load i64, ptr %760, align 8
-  %762 = icmp eq i64 %761, %758
-  br i1 %762, label %828, label %763
+  store i64 %654, ptr %46, align 8
+  br label %699
+695:
+  %696 = icmp eq i64 %875, %665
+  br i1 %696, label %697, label %714
+697:
+  %698 = load i64, ptr %46, align 8
+  br label %699
+699:
+  %700 = phi i64 [ %654, %694 ], [ %698, %697 ]
+  %701 = phi i64 [ %875, %694 ], [ %665, %697 ]
+  %702 = load i64, ptr %40, align 8
+  %703 = lshr i64 %874, 31
+  %704 = and i64 %703, 8589934590
+  %705 = add nsw i64 %702, %704
+  %706 = add nsw i64 %705, 8
+  %707 = inttoptr i64 %705 to ptr
+  %708 = load i32, ptr %707, align 4
+  %709 = lshr i32 %708, 1
+  %710 = zext nneg i32 %709 to i64
+  %711 = add nuw nsw i64 %710, 7
+  %712 = lshr i64 %711, 3
+  %713 = icmp eq i64 %712, 0
+  br i1 %713, label %877, label %880
+714:
+  %715 = phi i64 [ %701, %877 ], [ %665, %695 ]
+  %716 = icmp eq i64 %667, %658
+  br i1 %716, label %717, label %664
+717:
+  store i64 0, ptr %29, align 8
+  call fastcc void @7(ptr %29, i64 %0, i64 %654, i64 1)
+  %718 = load i64, ptr %29, align 8
+  %719 = load i64, ptr %40, align 8
+  %720 = shl nsw i64 %718, 1
+  %721 = add nsw i64 %719, %720
+  %722 = inttoptr i64 %721 to ptr
+  %723 = load i32, ptr %722, align 4
+  br label %892
+724:
+  %725 = add i64 %682, 8
+  %726 = inttoptr i64 %725 to ptr
+  %727 = load i64, ptr %726, align 8
+  br label %873
+728:
+  store i64 0, ptr %28, align 8
+  %729 = load i64, ptr %46, align 8
+  %730 = add nsw i64 %668, %82
+  %731 = inttoptr i64 %730 to ptr
+  %732 = load i32, ptr %731, align 4
+  %733 = lshr i32 %732, 1
+  %734 = icmp eq i32 %733, 0
+  br i1 %734, label %772, label %735
+735:
+  %736 = zext nneg i32 %733 to i64
+  %737 = and i64 %674, 3
+  %738 = icmp eq i64 %737, 0
+  %739 = and i64 %674, 1
+  %740 = icmp ne i64 %739, 0
+  %741 = and i64 %674, 254
+  %742 = icmp samesign ult i64 %741, 14
+  %743 = select i1 %740, i1 true, i1 %742
+  %744 = insertelement <8 x i32> poison, i32 %673, i64 0
+  %745 = shufflevector <8 x i32> %744, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %782
+746:
+  store i64 0, ptr %26, align 8
+  br i1 %55, label %747, label %749
+747:
+  %748 = icmp slt i64 %863, %783
+  br i1 %748, label %753, label %754
+749:
+  %750 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %26, i64 %0, i64 %863, i64 %783)
+  %751 = load i64, ptr %26, align 8
+  store i64 %750, ptr %59, align 8
+  %752 = icmp sgt i64 %751, -1
+  br i1 %752, label %754, label %753
+753:
+  store i64 %729, ptr %46, align 8
+  br label %754
+754:
+  %755 = phi i64 [ %863, %753 ], [ %783, %749 ], [ %783, %747 ]
+  %756 = icmp eq i64 %863, %755
+  br i1 %756, label %757, label %761
+757:
+  %758 = load i64, ptr %46, align 8
+  %759 = inttoptr i64 %758 to ptr
+  store i32 %791, ptr %759, align 4
+  %760 = add nsw i64 %758, 4
+  store i64 %760, ptr %46, align 8
+  br label %761
+761:
+  %762 = icmp eq i64 %785, %736
+  br i1 %762, label %763, label %782
 763:
-  br i1 %704, label %786, label %764
-764:
-  br i1 %709, label %828, label %765
-765:
-  %766 = shl nuw nsw i64 %758, 1
-  %767 = add nsw i64 %766, %752
-  %768 = add i64 %767, 4
-  %769 = inttoptr i64 %768 to ptr
-  %770 = load i32, ptr %769, align 4
-  %771 = zext i32 %770 to i64
-  %772 = shl nuw nsw i64 %771, 1
-  %773 = add nsw i64 %772, %752
-  %774 = add nsw i64 %773, 8
-  %775 = inttoptr i64 %773 to ptr
-  %776 = load i32, ptr %775, align 4
-  %777 = lshr i32 %776, 1
-  %778 = zext nneg i32 %777 to i64
-  br label %804
+  %764 = load i64, ptr %46, align 8
+  %765 = load i64, ptr %40, align 8
+  %766 = add nsw i64 %765, %82
+  %767 = inttoptr i64 %766 to ptr
+  %768 = load i32, ptr %767, align 4
+  %769 = lshr i32 %768, 1
+  %770 = zext nneg i32 %769 to i64
+  %771 = shl nuw nsw i64 %770, 2
+  br label %772
+772:
+  %773 = phi i64 [ %771, %763 ], [ 0, %728 ]
+  %774 = phi i64 [ %764, %763 ], [ %729, %728 ]
+  %775 = phi i64 [ %755, %763 ], [ 0, %728 ]
+  %776 = sub nsw i64 %774, %729
+  %777 = icmp eq i64 %776, %773
+  br i1 %777, label %778, label %779
+778:
+  store i64 %729, ptr %46, align 8
+  br label %865
 779:
-  %780 = add nsw i64 %767, 8
-  %781 = shl i64 %821, 2
-  %782 = add i64 %780, %781
-  %783 = inttoptr i64 %782 to ptr
-  %784 = load i32, ptr %783, align 4
-  %785 = zext i32 %784 to i64
-  br label %823
-786:
-  %787 = xor i64 %758, -2960836687051489901
-  %788 = zext i64 %787 to i128
-  %789 = mul nuw i128 %788, %680
-  %790 = lshr i128 %789, 64
-  %791 = xor i128 %790, %789
-  %792 = trunc i128 %791 to i64
-  %793 = and i64 %792, 524272
-  %794 = add nsw i64 %793, %597
-  %795 = inttoptr i64 %794 to ptr
-  %796 = load i64, ptr %795, align 8
-  %797 = shl nuw i64 %758, 32
-  %798 = or disjoint i64 %797, %678
-  %799 = icmp eq i64 %796, %798
-  br i1 %799, label %800, label %826
-800:
-  %801 = add i64 %794, 8
-  %802 = inttoptr i64 %801 to ptr
-  %803 = load i64, ptr %802, align 8
-  br label %823
-804:
-  %805 = phi i64 [ 0, %765 ], [ %818, %817 ]
-  %806 = shl nsw i64 %805, 2
-  %807 = add nsw i64 %774, %806
-  %808 = inttoptr i64 %807 to ptr
-  %809 = load <8 x i32>, ptr %808, align 4
-  %810 = icmp eq <8 x i32> %809, %711
-  %811 = bitcast <8 x i1> %810 to i8
-  %812 = icmp eq i8 %811, 0
-  br i1 %812, label %817, label %813
+  store i64 0, ptr %28, align 8
+  call fastcc void @6(ptr %28, i64 %0, i64 %729, i64 0)
+  %780 = load i64, ptr %28, align 8
+  %781 = shl i64 %780, 32
+  br label %865
+782:
+  %783 = phi i64 [ 0, %735 ], [ %755, %761 ]
+  %784 = phi i64 [ 0, %735 ], [ %785, %761 ]
+  %785 = add nuw nsw i64 %784, 1
+  %786 = load i64, ptr %40, align 8
+  %787 = shl i64 %784, 2
+  %788 = add i64 %663, %787
+  %789 = add i64 %788, %786
+  %790 = inttoptr i64 %789 to ptr
+  %791 = load i32, ptr %790, align 4
+  %792 = zext i32 %791 to i64
+  store i64 0, ptr %27, align 8
+  %793 = add i64 %786, 376
+  %794 = inttoptr i64 %793 to ptr
+  %795 = load i64, ptr %794, align 8
+  %796 = icmp eq i64 %795, %792
+  br i1 %796, label %862, label %797
+797:
+  br i1 %738, label %820, label %798
+798:
+  br i1 %743, label %862, label %799
+799:
+  %800 = shl nuw nsw i64 %792, 1
+  %801 = add nsw i64 %800, %786
+  %802 = add i64 %801, 4
+  %803 = inttoptr i64 %802 to ptr
+  %804 = load i32, ptr %803, align 4
+  %805 = zext i32 %804 to i64
+  %806 = shl nuw nsw i64 %805, 1
+  %807 = add nsw i64 %806, %786
+  %808 = add nsw i64 %807, 8
+  %809 = inttoptr i64 %807 to ptr
+  %810 = load i32, ptr %809, align 4
+  %811 = lshr i32 %810, 1
+  %812 = zext nneg i32 %811 to i64
+  br label %838
 813:
-  %814 = tail call i8 @llvm.cttz.i8(i8 %811, i1 true)
-  %815 = zext nneg i8 %814 to i64
-  %816 = or disjoint i64 %805, %815
-  br label %820
-817:
-  %818 = add nuw nsw i64 %805, 8
-  %819 = icmp samesign ult i64 %818, %778
-  br i1 %819, label %804, label %820
+  %814 = add nsw i64 %801, 8
+  %815 = shl i64 %855, 2
+  %816 = add i64 %814, %815
+  %817 = inttoptr i64 %816 to ptr
+  %818 = load i32, ptr %817, align 4
+  %819 = zext i32 %818 to i64
+  br label %857
 820:
-  %821 = phi i64 [ %816, %813 ], [ %818, %817 ]
-  %822 = icmp slt i64 %821, %778
-  br i1 %822, label %779, label %823
-823:
-  %824 = phi i64 [ %678, %820 ], [ %803, %800 ], [ %785, %779 ]
-  %825 = icmp eq i64 %824, 0
-  br i1 %825, label %826, label %828
-826:
-  call fastcc void @6(ptr %10, i64 %0, i64 %678, i64 %758)
-  %827 = load i64, ptr %10, align 8
-  br label %828
-828:
-  %829 = phi i64 [ %678, %748 ], [ %824, %823 ], [ %827, %826 ], [ %678, %764 ]
-  %830 = icmp eq i64 %750, 0
-  br i1 %830, label %719, label %712
-831:
-  %832 = phi i64 [ %747, %745 ], [ %666, %744 ]
-  %833 = or i64 %832, %741
-  %834 = load i64, ptr %600, align 8
-  %835 = icmp eq i64 %834, 0
-  br i1 %835, label %877, label %836
-836:
-  %837 = phi i64 [ %689, %668 ], [ %833, %877 ], [ %833, %831 ]
-  %838 = and i64 %837, 4294967295
-  %839 = icmp eq i64 %670, 0
-  br i1 %839, label %847, label %840
-840:
-  store i64 0, ptr %8, align 8
-  br i1 %598, label %841, label %843
-841:
-  %842 = icmp samesign ult i64 %838, %669
-  br i1 %842, label %847, label %848
-843:
-  %844 = load i64, ptr %600, align 8
-  call fastcc void @4(ptr %8, i64 %0, i64 %838, i64 %669)
-  %845 = load i64, ptr %8, align 8
-  store i64 %844, ptr %600, align 8
-  %846 = icmp sgt i64 %845, -1
-  br i1 %846, label %848, label %847
+  %821 = xor i64 %792, -2960836687051489901
+  %822 = zext i64 %821 to i128
+  %823 = mul nuw i128 %822, %676
+  %824 = lshr i128 %823, 64
+  %825 = xor i128 %824, %823
+  %826 = trunc i128 %825 to i64
+  %827 = and i64 %826, 524272
+  %828 = add nsw i64 %827, %57
+  %829 = inttoptr i64 %828 to ptr
+  %830 = load i64, ptr %829, align 8
+  %831 = shl nuw i64 %792, 32
+  %832 = or disjoint i64 %831, %674
+  %833 = icmp eq i64 %830, %832
+  br i1 %833, label %834, label %860
+834:
+  %835 = add i64 %828, 8
+  %836 = inttoptr i64 %835 to ptr
+  %837 = load i64, ptr %836, align 8
+  br label %857
+838:
+  %839 = phi i64 [ 0, %799 ], [ %852, %851 ]
+  %840 = shl nsw i64 %839, 2
+  %841 = add nsw i64 %808, %840
+  %842 = inttoptr i64 %841 to ptr
+  %843 = load <8 x i32>, ptr %842, align 4
+  %844 = icmp eq <8 x i32> %843, %745
+  %845 = bitcast <8 x i1> %844 to i8
+  %846 = icmp eq i8 %845, 0
+  br i1 %846, label %851, label %847
 847:
-  store i64 %658, ptr %30, align 8
-  br label %852
-848:
-  %849 = icmp eq i64 %838, %669
-  br i1 %849, label %850, label %867
-850:
-  %851 = load i64, ptr %30, align 8
-  br label %852
-852:
-  %853 = phi i64 [ %658, %847 ], [ %851, %850 ]
-  %854 = phi i64 [ %838, %847 ], [ %669, %850 ]
-  %855 = load i64, ptr %24, align 8
-  %856 = lshr i64 %837, 31
-  %857 = and i64 %856, 8589934590
-  %858 = add nsw i64 %855, %857
-  %859 = add nsw i64 %858, 8
-  %860 = inttoptr i64 %858 to ptr
-  %861 = load i32, ptr %860, align 4
-  %862 = lshr i32 %861, 1
-  %863 = zext nneg i32 %862 to i64
-  %864 = add nuw nsw i64 %863, 7
-  %865 = lshr i64 %864, 3
-  %866 = icmp eq i64 %865, 0
-  br i1 %866, label %878, label %881
-867:
-  %868 = phi i64 [ %854, %878 ], [ %669, %848 ]
-  %869 = icmp eq i64 %671, %662
-  br i1 %869, label %870, label %668
+  %848 = tail call i8 @llvm.cttz.i8(i8 %845, i1 true)
+  %849 = zext nneg i8 %848 to i64
+  %850 = or disjoint i64 %839, %849
+  br label %854
+851:
+  %852 = add nuw nsw i64 %839, 8
+  %853 = icmp samesign ult i64 %852, %812
+  br i1 %853, label %838, label %854
+854:
+  %855 = phi i64 [ %850, %847 ], [ %852, %851 ]
+  %856 = icmp slt i64 %855, %812
+  br i1 %856, label %813, label %857
+857:
+  %858 = phi i64 [ %674, %854 ], [ %837, %834 ], [ %819, %813 ]
+  %859 = icmp eq i64 %858, 0
+  br i1 %859, label %860, label %862
+860:
+  call fastcc void @5(ptr %27, i64 %0, i64 %674, i64 %792)
+  %861 = load i64, ptr %27, align 8
+  br label %862
+862:
+  %863 = phi i64 [ %674, %782 ], [ %858, %857 ], [ %861, %860 ], [ %674, %798 ]
+  %864 = icmp eq i64 %784, 0
+  br i1 %864, label %753, label %746
+865:
+  %866 = phi i64 [ %781, %779 ], [ %662, %778 ]
+  %867 = or i64 %866, %775
+  %868 = load i64, ptr %59, align 8
+  %869 = icmp eq i64 %868, 0
+  br i1 %869, label %870, label %873
 870:
-  store i64 0, ptr %12, align 8
-  call fastcc void @7(ptr %12, i64 %0, i64 %658, i64 1)
-  %871 = load i64, ptr %12, align 8
-  %872 = load i64, ptr %24, align 8
-  %873 = shl nsw i64 %871, 1
-  %874 = add nsw i64 %872, %873
-  %875 = inttoptr i64 %874 to ptr
-  %876 = load i32, ptr %875, align 4
-  br label %893
+  store i64 %685, ptr %683, align 8
+  %871 = add i64 %682, 8
+  %872 = inttoptr i64 %871 to ptr
+  store i64 %867, ptr %872, align 8
+  br label %873
+873:
+  %874 = phi i64 [ %727, %724 ], [ %867, %870 ], [ %867, %865 ]
+  %875 = and i64 %874, 4294967295
+  %876 = icmp eq i64 %666, 0
+  br i1 %876, label %694, label %687
 877:
-  store i64 %692, ptr %690, align 8
-  store i64 %833, ptr %688, align 8
-  br label %836
-878:
-  %879 = shl nuw nsw i64 %863, 2
-  %880 = add nsw i64 %879, %853
-  store i64 %880, ptr %30, align 8
-  br label %867
-881:
-  %882 = phi i64 [ %884, %881 ], [ %865, %852 ]
-  %883 = phi i64 [ %885, %881 ], [ 0, %852 ]
-  %884 = add nsw i64 %882, -1
-  %885 = add nuw nsw i64 %883, 8
-  %886 = shl nsw i64 %883, 2
-  %887 = add nsw i64 %859, %886
-  %888 = add nsw i64 %886, %853
-  %889 = inttoptr i64 %887 to ptr
-  %890 = load <8 x i32>, ptr %889, align 4
-  %891 = inttoptr i64 %888 to ptr
-  store <8 x i32> %890, ptr %891, align 4
-  %892 = icmp samesign ugt i64 %882, 1
-  br i1 %892, label %881, label %878
-893:
-  %894 = phi i32 [ %1163, %631 ], [ %876, %870 ], [ %1163, %643 ], [ %1163, %634 ]
-  %895 = phi i64 [ %1160, %631 ], [ %873, %870 ], [ %1160, %643 ], [ %1160, %634 ]
-  %896 = phi i64 [ %1146, %631 ], [ %871, %870 ], [ %1146, %643 ], [ %1146, %634 ]
-  %897 = load i64, ptr %30, align 8
-  %898 = lshr i32 %894, 1
+  %878 = shl nuw nsw i64 %710, 2
+  %879 = add nsw i64 %878, %700
+  store i64 %879, ptr %46, align 8
+  br label %714
+880:
+  %881 = phi i64 [ %883, %880 ], [ %712, %699 ]
+  %882 = phi i64 [ %884, %880 ], [ 0, %699 ]
+  %883 = add nsw i64 %881, -1
+  %884 = add nuw nsw i64 %882, 8
+  %885 = shl nsw i64 %882, 2
+  %886 = add nsw i64 %706, %885
+  %887 = add nsw i64 %885, %700
+  %888 = inttoptr i64 %886 to ptr
+  %889 = load <8 x i32>, ptr %888, align 4
+  %890 = inttoptr i64 %887 to ptr
+  store <8 x i32> %889, ptr %890, align 4
+  %891 = icmp samesign ugt i64 %881, 1
+  br i1 %891, label %880, label %877
+892:
+  %893 = phi i32 [ %85, %629 ], [ %723, %717 ], [ %85, %636 ], [ %85, %630 ]
+  %894 = phi ptr [ %84, %629 ], [ %722, %717 ], [ %84, %636 ], [ %84, %630 ]
+  %895 = phi i64 [ %82, %629 ], [ %720, %717 ], [ %82, %636 ], [ %82, %630 ]
+  %896 = phi i64 [ %2143, %629 ], [ %718, %717 ], [ %2143, %636 ], [ %2143, %630 ]
+  store i64 0, ptr %24, align 8
+  %897 = load i64, ptr %46, align 8
+  %898 = lshr i32 %893, 1
   %899 = icmp eq i32 %898, 0
-  br i1 %899, label %936, label %900
+  br i1 %899, label %932, label %900
 900:
   %901 = zext nneg i32 %898 to i64
   %902 = add i64 %895, 8
-  %903 = and i64 %1158, 1
+  %903 = and i64 %66, 1
   %904 = icmp ne i64 %903, 0
-  %905 = and i64 %1158, 254
+  %905 = and i64 %66, 254
   %906 = icmp samesign ult i64 %905, 14
   %907 = select i1 %904, i1 true, i1 %906
-  %908 = insertelement <8 x i32> poison, i32 %1157, i64 0
+  %908 = insertelement <8 x i32> poison, i32 %65, i64 0
   %909 = shufflevector <8 x i32> %908, <8 x i32> poison, <8 x i32> zeroinitializer
   br label %945
 910:
-  store i64 0, ptr %5, align 8
-  br i1 %598, label %911, label %913
+  store i64 0, ptr %22, align 8
+  br i1 %55, label %911, label %913
 911:
   %912 = icmp slt i64 %1026, %946
   br i1 %912, label %917, label %918
 913:
-  %914 = load i64, ptr %600, align 8
-  call fastcc void @4(ptr %5, i64 %0, i64 %1026, i64 %946)
-  %915 = load i64, ptr %5, align 8
-  store i64 %914, ptr %600, align 8
+  %914 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %22, i64 %0, i64 %1026, i64 %946)
+  %915 = load i64, ptr %22, align 8
+  store i64 %914, ptr %59, align 8
   %916 = icmp sgt i64 %915, -1
   br i1 %916, label %918, label %917
 917:
-  store i64 %897, ptr %30, align 8
+  store i64 %897, ptr %46, align 8
   br label %918
 918:
   %919 = phi i64 [ %1026, %917 ], [ %946, %913 ], [ %946, %911 ]
   %920 = icmp eq i64 %1026, %919
   br i1 %920, label %921, label %925
 921:
-  %922 = load i64, ptr %30, align 8
+  %922 = load i64, ptr %46, align 8
   %923 = inttoptr i64 %922 to ptr
   store i32 %954, ptr %923, align 4
   %924 = add nsw i64 %922, 4
-  store i64 %924, ptr %30, align 8
+  store i64 %924, ptr %46, align 8
   br label %925
 925:
   %926 = icmp eq i64 %948, %901
   br i1 %926, label %927, label %945
 927:
-  %928 = load i64, ptr %30, align 8
-  %929 = load i64, ptr %24, align 8
+  %928 = load i64, ptr %46, align 8
+  %929 = load i64, ptr %40, align 8
   %930 = add nsw i64 %929, %895
   %931 = inttoptr i64 %930 to ptr
-  %932 = load i32, ptr %931, align 4
-  %933 = lshr i32 %932, 1
-  %934 = zext nneg i32 %933 to i64
-  %935 = shl nuw nsw i64 %934, 2
-  br label %936
-936:
-  %937 = phi i64 [ %935, %927 ], [ 0, %893 ]
-  %938 = phi i64 [ %928, %927 ], [ %897, %893 ]
-  %939 = phi i64 [ %919, %927 ], [ 0, %893 ]
-  %940 = sub nsw i64 %938, %897
-  %941 = icmp eq i64 %940, %937
+  br label %932
+932:
+  %933 = phi ptr [ %931, %927 ], [ %894, %892 ]
+  %934 = phi i64 [ %928, %927 ], [ %897, %892 ]
+  %935 = phi i64 [ %919, %927 ], [ 0, %892 ]
+  %936 = sub nsw i64 %934, %897
+  %937 = load i32, ptr %933, align 4
+  %938 = lshr i32 %937, 1
+  %939 = zext nneg i32 %938 to i64
+  %940 = shl nuw nsw i64 %939, 2
+  %941 = icmp eq i64 %936, %940
   br i1 %941, label %942, label %943
 942:
-  store i64 %897, ptr %30, align 8
+  store i64 %897, ptr %46, align 8
   br label %1028
 943:
-  store i64 0, ptr %7, align 8
-  call fastcc void @5(ptr %7, i64 %0, i64 %897, i64 0)
-  %944 = load i64, ptr %7, align 8
+  store i64 0, ptr %24, align 8
+  call fastcc void @6(ptr %24, i64 %0, i64 %897, i64 0)
+  %944 = load i64, ptr %24, align 8
   br label %1028
 945:
   %946 = phi i64 [ 0, %900 ], [ %919, %925 ]
   %947 = phi i64 [ 0, %900 ], [ %948, %925 ]
   %948 = add nuw nsw i64 %947, 1
-  %949 = load i64, ptr %24, align 8
+  %949 = load i64, ptr %40, align 8
   %950 = shl i64 %947, 2
   %951 = add i64 %902, %950
   %952 = add i64 %951, %949
   %953 = inttoptr i64 %952 to ptr
   %954 = load i32, ptr %953, align 4
   %955 = zext i32 %954 to i64
-  store i64 0, ptr %6, align 8
+  store i64 0, ptr %23, align 8
   %956 = add i64 %949, 376
   %957 = inttoptr i64 %956 to ptr
   %958 = load i64, ptr %957, align 8
   %959 = icmp eq i64 %958, %955
   br i1 %959, label %1025, label %960
 960:
-  br i1 %633, label %983, label %961
+  br i1 %68, label %983, label %961
 961:
   br i1 %907, label %1025, label %962
 962:
@@ -3559,16 +3539,16 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 983:
   %984 = xor i64 %955, -2960836687051489901
   %985 = zext i64 %984 to i128
-  %986 = mul nuw i128 %985, %614
+  %986 = mul nuw i128 %985, %101
   %987 = lshr i128 %986, 64
   %988 = xor i128 %987, %986
   %989 = trunc i128 %988 to i64
   %990 = and i64 %989, 524272
-  %991 = add nsw i64 %990, %597
+  %991 = add nsw i64 %990, %57
   %992 = inttoptr i64 %991 to ptr
   %993 = load i64, ptr %992, align 8
   %994 = shl nuw i64 %955, 32
-  %995 = or disjoint i64 %994, %1158
+  %995 = or disjoint i64 %994, %66
   %996 = icmp eq i64 %993, %995
   br i1 %996, label %997, label %1023
 997:
@@ -3600,190 +3580,1465 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %1019 = icmp slt i64 %1018, %975
   br i1 %1019, label %976, label %1020
 1020:
-  %1021 = phi i64 [ %1158, %1017 ], [ %1000, %997 ], [ %982, %976 ]
+  %1021 = phi i64 [ %66, %1017 ], [ %1000, %997 ], [ %982, %976 ]
   %1022 = icmp eq i64 %1021, 0
   br i1 %1022, label %1023, label %1025
 1023:
-  call fastcc void @6(ptr %6, i64 %0, i64 %1158, i64 %955)
-  %1024 = load i64, ptr %6, align 8
+  call fastcc void @5(ptr %23, i64 %0, i64 %66, i64 %955)
+  %1024 = load i64, ptr %23, align 8
   br label %1025
 1025:
-  %1026 = phi i64 [ %1158, %945 ], [ %1021, %1020 ], [ %1024, %1023 ], [ %1158, %961 ]
+  %1026 = phi i64 [ %66, %945 ], [ %1021, %1020 ], [ %1024, %1023 ], [ %66, %961 ]
   %1027 = icmp eq i64 %947, 0
   br i1 %1027, label %917, label %910
 1028:
   %1029 = phi i64 [ %944, %943 ], [ %896, %942 ]
   %1030 = shl i64 %1029, 32
-  %1031 = or i64 %1030, %939
-  %1032 = load i64, ptr %600, align 8
+  %1031 = or i64 %1030, %935
+  %1032 = load i64, ptr %59, align 8
   %1033 = icmp eq i64 %1032, 0
-  br i1 %1033, label %1114, label %1166
+  br i1 %1033, label %1124, label %2161
 1034:
-  %1035 = and i64 %1158, 3
-  %1036 = icmp eq i64 %1035, 0
-  br i1 %1036, label %1066, label %1037
-1037:
-  %1038 = and i64 %1158, 1
-  %1039 = icmp ne i64 %1038, 0
-  %1040 = and i64 %1158, 254
-  %1041 = icmp samesign ult i64 %1040, 14
-  %1042 = select i1 %1039, i1 true, i1 %1041
-  br i1 %1042, label %1110, label %1043
-1043:
-  %1044 = shl nuw nsw i64 %605, 1
-  %1045 = add nsw i64 %1044, %1159
-  %1046 = add i64 %1045, 4
-  %1047 = inttoptr i64 %1046 to ptr
-  %1048 = load i32, ptr %1047, align 4
-  %1049 = zext i32 %1048 to i64
-  %1050 = shl nuw nsw i64 %1049, 1
-  %1051 = add nsw i64 %1050, %1159
-  %1052 = add nsw i64 %1051, 8
-  %1053 = inttoptr i64 %1051 to ptr
-  %1054 = load i32, ptr %1053, align 4
-  %1055 = lshr i32 %1054, 1
-  %1056 = zext nneg i32 %1055 to i64
-  %1057 = insertelement <8 x i32> poison, i32 %1157, i64 0
-  %1058 = shufflevector <8 x i32> %1057, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1086
-1059:
-  %1060 = add nsw i64 %1045, 8
-  %1061 = shl i64 %1103, 2
-  %1062 = add i64 %1060, %1061
-  %1063 = inttoptr i64 %1062 to ptr
-  %1064 = load i32, ptr %1063, align 4
-  %1065 = zext i32 %1064 to i64
-  br label %1105
-1066:
-  %1067 = xor i64 %1158, -7046029254386353131
-  %1068 = xor i64 %605, -2960836687051489901
-  %1069 = zext i64 %1067 to i128
-  %1070 = zext i64 %1068 to i128
-  %1071 = mul nuw i128 %1070, %1069
-  %1072 = lshr i128 %1071, 64
-  %1073 = xor i128 %1072, %1071
-  %1074 = trunc i128 %1073 to i64
-  %1075 = and i64 %1074, 524272
-  %1076 = add nsw i64 %1075, %597
-  %1077 = inttoptr i64 %1076 to ptr
-  %1078 = load i64, ptr %1077, align 8
-  %1079 = shl nuw i64 %605, 32
-  %1080 = or disjoint i64 %1079, %1158
-  %1081 = icmp eq i64 %1078, %1080
-  br i1 %1081, label %1082, label %1108
-1082:
-  %1083 = add i64 %1076, 8
-  %1084 = inttoptr i64 %1083 to ptr
-  %1085 = load i64, ptr %1084, align 8
-  br label %1105
-1086:
-  %1087 = phi i64 [ 0, %1043 ], [ %1100, %1099 ]
-  %1088 = shl nsw i64 %1087, 2
-  %1089 = add nsw i64 %1052, %1088
-  %1090 = inttoptr i64 %1089 to ptr
-  %1091 = load <8 x i32>, ptr %1090, align 4
-  %1092 = icmp eq <8 x i32> %1091, %1058
-  %1093 = bitcast <8 x i1> %1092 to i8
-  %1094 = icmp eq i8 %1093, 0
-  br i1 %1094, label %1099, label %1095
-1095:
-  %1096 = tail call i8 @llvm.cttz.i8(i8 %1093, i1 true)
-  %1097 = zext nneg i8 %1096 to i64
-  %1098 = or disjoint i64 %1087, %1097
-  br label %1102
-1099:
-  %1100 = add nuw nsw i64 %1087, 8
-  %1101 = icmp samesign ult i64 %1100, %1056
-  br i1 %1101, label %1086, label %1102
-1102:
-  %1103 = phi i64 [ %1098, %1095 ], [ %1100, %1099 ]
-  %1104 = icmp slt i64 %1103, %1056
-  br i1 %1104, label %1059, label %1105
-1105:
-  %1106 = phi i64 [ %1158, %1102 ], [ %1085, %1082 ], [ %1065, %1059 ]
-  %1107 = icmp eq i64 %1106, 0
-  br i1 %1107, label %1108, label %1110
+  br i1 %68, label %1064, label %1035
+1035:
+  %1036 = and i64 %66, 1
+  %1037 = icmp ne i64 %1036, 0
+  %1038 = and i64 %66, 254
+  %1039 = icmp samesign ult i64 %1038, 14
+  %1040 = select i1 %1037, i1 true, i1 %1039
+  br i1 %1040, label %1108, label %1041
+1041:
+  %1042 = shl nuw nsw i64 %92, 1
+  %1043 = add nsw i64 %1042, %2153
+  %1044 = add i64 %1043, 4
+  %1045 = inttoptr i64 %1044 to ptr
+  %1046 = load i32, ptr %1045, align 4
+  %1047 = zext i32 %1046 to i64
+  %1048 = shl nuw nsw i64 %1047, 1
+  %1049 = add nsw i64 %1048, %2153
+  %1050 = add nsw i64 %1049, 8
+  %1051 = inttoptr i64 %1049 to ptr
+  %1052 = load i32, ptr %1051, align 4
+  %1053 = lshr i32 %1052, 1
+  %1054 = zext nneg i32 %1053 to i64
+  %1055 = insertelement <8 x i32> poison, i32 %65, i64 0
+  %1056 = shufflevector <8 x i32> %1055, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1084
+1057:
+  %1058 = add nsw i64 %1043, 8
+  %1059 = shl i64 %1101, 2
+  %1060 = add i64 %1058, %1059
+  %1061 = inttoptr i64 %1060 to ptr
+  %1062 = load i32, ptr %1061, align 4
+  %1063 = zext i32 %1062 to i64
+  br label %1103
+1064:
+  %1065 = xor i64 %66, -7046029254386353131
+  %1066 = xor i64 %92, -2960836687051489901
+  %1067 = zext i64 %1065 to i128
+  %1068 = zext i64 %1066 to i128
+  %1069 = mul nuw i128 %1068, %1067
+  %1070 = lshr i128 %1069, 64
+  %1071 = xor i128 %1070, %1069
+  %1072 = trunc i128 %1071 to i64
+  %1073 = and i64 %1072, 524272
+  %1074 = add nsw i64 %1073, %57
+  %1075 = inttoptr i64 %1074 to ptr
+  %1076 = load i64, ptr %1075, align 8
+  %1077 = shl nuw i64 %92, 32
+  %1078 = or disjoint i64 %1077, %66
+  %1079 = icmp eq i64 %1076, %1078
+  br i1 %1079, label %1080, label %1106
+1080:
+  %1081 = add i64 %1074, 8
+  %1082 = inttoptr i64 %1081 to ptr
+  %1083 = load i64, ptr %1082, align 8
+  br label %1103
+1084:
+  %1085 = phi i64 [ 0, %1041 ], [ %1098, %1097 ]
+  %1086 = shl nsw i64 %1085, 2
+  %1087 = add nsw i64 %1050, %1086
+  %1088 = inttoptr i64 %1087 to ptr
+  %1089 = load <8 x i32>, ptr %1088, align 4
+  %1090 = icmp eq <8 x i32> %1089, %1056
+  %1091 = bitcast <8 x i1> %1090 to i8
+  %1092 = icmp eq i8 %1091, 0
+  br i1 %1092, label %1097, label %1093
+1093:
+  %1094 = tail call i8 @llvm.cttz.i8(i8 %1091, i1 true)
+  %1095 = zext nneg i8 %1094 to i64
+  %1096 = or disjoint i64 %1085, %1095
+  br label %1100
+1097:
+  %1098 = add nuw nsw i64 %1085, 8
+  %1099 = icmp samesign ult i64 %1098, %1054
+  br i1 %1099, label %1084, label %1100
+1100:
+  %1101 = phi i64 [ %1096, %1093 ], [ %1098, %1097 ]
+  %1102 = icmp slt i64 %1101, %1054
+  br i1 %1102, label %1057, label %1103
+1103:
+  %1104 = phi i64 [ %66, %1100 ], [ %1083, %1080 ], [ %1063, %1057 ]
+  %1105 = icmp eq i64 %1104, 0
+  br i1 %1105, label %1106, label %1108
+1106:
+  call fastcc void @5(ptr %38, i64 %0, i64 %66, i64 %92)
+  %1107 = load i64, ptr %38, align 8
+  br label %1108
 1108:
-  call fastcc void @6(ptr %13, i64 %0, i64 %1158, i64 %605)
-  %1109 = load i64, ptr %13, align 8
-  br label %1110
-1110:
-  %1111 = phi i64 [ %1158, %601 ], [ %1106, %1105 ], [ %1109, %1108 ], [ %1158, %1037 ]
-  %1112 = shl i64 %1146, 32
-  %1113 = or i64 %1111, %1112
-  br label %1166
-1114:
-  store i64 %625, ptr %622, align 8
-  %1115 = add i64 %621, 8
-  %1116 = inttoptr i64 %1115 to ptr
-  store i64 %1031, ptr %1116, align 8
-  br label %1166
-1117:
-  %1118 = phi i64 [ %1121, %60 ], [ %1144, %1139 ], [ %1121, %1132 ]
-  %1119 = icmp eq i64 %1123, %34
-  br i1 %1119, label %584, label %1120
-1120:
-  %1121 = phi i64 [ %28, %36 ], [ %1118, %1117 ]
-  %1122 = phi i64 [ 0, %36 ], [ %1123, %1117 ]
-  %1123 = add nuw nsw i64 %1122, 1
-  %1124 = shl i64 %1122, 3
-  %1125 = load i64, ptr %38, align 8
-  %1126 = add i64 %1125, %1124
-  %1127 = inttoptr i64 %1126 to ptr
-  %1128 = load i64, ptr %1127, align 8
-  %1129 = and i64 %1128, 4294967296
-  %1130 = icmp eq i64 %1129, 0
-  %1131 = load i64, ptr %24, align 8
-  br i1 %1130, label %44, label %1132
-1132:
-  %1133 = shl nsw i64 %1121, 1
-  %1134 = add nsw i64 %1131, %1133
-  %1135 = inttoptr i64 %1134 to ptr
-  %1136 = load i32, ptr %1135, align 4
-  %1137 = and i32 %1136, -2
-  %1138 = icmp eq i32 %1137, 2
-  br i1 %1138, label %1117, label %44
-1139:
-  %1140 = phi i64 [ %101, %98 ], [ %580, %577 ], [ %500, %581 ], [ %500, %497 ]
-  %1141 = trunc i64 %1140 to i32
-  %1142 = add i64 %46, %2
+  %1109 = phi i64 [ %66, %88 ], [ %1104, %1103 ], [ %1107, %1106 ], [ %66, %1035 ]
+  %1110 = shl i64 %2143, 32
+  %1111 = or i64 %1109, %1110
+  br label %2161
+1112:
+  %1113 = phi i64 [ %66, %343 ], [ %418, %417 ], [ %421, %420 ], [ %66, %354 ]
+  %1114 = shl nsw i64 %345, 2
+  %1115 = add nsw i64 %1114, %176
+  store i64 %1115, ptr %46, align 8
+  store i64 0, ptr %37, align 8
+  call fastcc void @6(ptr %37, i64 %0, i64 %176, i64 0)
+  %1116 = load i64, ptr %37, align 8
+  %1117 = shl i64 %1116, 32
+  %1118 = or i64 %1117, %1113
+  %1119 = load i64, ptr %59, align 8
+  %1120 = icmp eq i64 %1119, 0
+  br i1 %1120, label %1121, label %2161
+1121:
+  store i64 %112, ptr %109, align 8
+  %1122 = add i64 %108, 8
+  %1123 = inttoptr i64 %1122 to ptr
+  store i64 %1118, ptr %1123, align 8
+  br label %2161
+1124:
+  store i64 %112, ptr %109, align 8
+  %1125 = add i64 %108, 8
+  %1126 = inttoptr i64 %1125 to ptr
+  store i64 %1031, ptr %1126, align 8
+  br label %2161
+1127:
+  %1128 = load i64, ptr %46, align 8
+  br label %1129
+1129:
+  %1130 = phi i64 [ %47, %4 ], [ %1128, %1127 ]
+  %1131 = phi i64 [ %44, %4 ], [ %2140, %1127 ]
+  %1132 = sub i64 %1130, %47
+  %1133 = add nuw i64 %1132, 3
+  %1134 = lshr i64 %1133, 2
+  %1135 = icmp slt i64 %1132, 1
+  %1136 = icmp eq i64 %1134, 0
+  %1137 = select i1 %1135, i1 true, i1 %1136
+  br i1 %1137, label %2195, label %1138
+1138:
+  %1139 = add nsw i64 %0, 36471296
+  %1140 = icmp eq i64 %3, 0
+  %1141 = add nsw i64 %0, 35947008
+  %1142 = add i64 %0, 40
   %1143 = inttoptr i64 %1142 to ptr
-  store i32 %1141, ptr %1143, align 4
-  %1144 = lshr i64 %1140, 32
-  br label %1117
-1145:
-  %1146 = phi i64 [ %588, %595 ], [ %1171, %1166 ]
-  %1147 = phi i64 [ %591, %595 ], [ %1149, %1166 ]
-  %1148 = phi i64 [ %31, %595 ], [ %1150, %1166 ]
-  %1149 = add nsw i64 %1147, -1
-  %1150 = add i64 %1148, 4
-  %1151 = inttoptr i64 %1148 to ptr
-  %1152 = load i32, ptr %1151, align 4
-  %1153 = zext i32 %1152 to i64
-  %1154 = shl nuw nsw i64 %1153, 2
-  %1155 = add i64 %1154, %1
-  %1156 = inttoptr i64 %1155 to ptr
-  %1157 = load i32, ptr %1156, align 4
-  %1158 = zext i32 %1157 to i64
-  %1159 = load i64, ptr %24, align 8
-  %1160 = shl nsw i64 %1146, 1
-  %1161 = add nsw i64 %1159, %1160
-  %1162 = inttoptr i64 %1161 to ptr
-  %1163 = load i32, ptr %1162, align 4
-  %1164 = and i32 %1163, -2
-  %1165 = icmp eq i32 %1164, 2
-  br i1 %1165, label %601, label %610
-1166:
-  %1167 = phi i64 [ %630, %627 ], [ %1113, %1110 ], [ %1031, %1114 ], [ %1031, %1028 ]
-  %1168 = trunc i64 %1167 to i32
-  %1169 = add i64 %1154, %2
-  %1170 = inttoptr i64 %1169 to ptr
-  store i32 %1168, ptr %1170, align 4
-  %1171 = lshr i64 %1167, 32
-  %1172 = icmp sgt i64 %1147, 1
-  br i1 %1172, label %1145, label %1173
-1173:
-  store i64 %31, ptr %30, align 8
+  br label %2167
+1144:
+  %1145 = add nsw i64 %2183, 8
+  %1146 = inttoptr i64 %1145 to ptr
+  %1147 = load i32, ptr %1146, align 4
+  %1148 = zext i32 %1147 to i64
+  store i64 0, ptr %21, align 8
+  %1149 = add i64 %2181, 376
+  %1150 = inttoptr i64 %1149 to ptr
+  %1151 = load i64, ptr %1150, align 8
+  %1152 = icmp eq i64 %1151, %1148
+  br i1 %1152, label %2120, label %2044
+1153:
+  %1154 = or i64 %2168, 1
+  %1155 = xor i64 %2180, -7046029254386353131
+  %1156 = xor i64 %1154, -2960836687051489901
+  %1157 = zext i64 %1155 to i128
+  %1158 = zext i64 %1156 to i128
+  %1159 = mul nuw i128 %1157, %1158
+  %1160 = lshr i128 %1159, 64
+  %1161 = xor i128 %1160, %1159
+  %1162 = trunc i128 %1161 to i64
+  %1163 = and i64 %1162, 262128
+  %1164 = add nsw i64 %1163, %1139
+  %1165 = inttoptr i64 %1164 to ptr
+  %1166 = load i64, ptr %1165, align 8
+  %1167 = shl i64 %1154, 32
+  %1168 = or disjoint i64 %1167, %2180
+  %1169 = icmp eq i64 %1166, %1168
+  br i1 %1169, label %1170, label %1174
+1170:
+  %1171 = add i64 %1164, 8
+  %1172 = inttoptr i64 %1171 to ptr
+  %1173 = load i64, ptr %1172, align 8
+  br label %2188
+1174:
+  br i1 %1140, label %1175, label %1180
+1175:
+  %1176 = add i64 %2181, 424
+  %1177 = inttoptr i64 %1176 to ptr
+  %1178 = load i64, ptr %1177, align 8
+  %1179 = icmp ne i64 %1178, 0
+  br label %1180
+1180:
+  %1181 = phi i1 [ %1179, %1175 ], [ false, %1174 ]
+  %1182 = and i64 %2180, 7
+  %1183 = icmp eq i64 %1182, 4
+  br i1 %1183, label %1184, label %1637
+1184:
+  %1185 = shl nuw nsw i64 %2180, 1
+  %1186 = add nsw i64 %1185, %2181
+  %1187 = inttoptr i64 %1186 to ptr
+  %1188 = load i32, ptr %1187, align 4
+  %1189 = lshr i32 %1188, 1
+  %1190 = icmp eq i32 %1189, 0
+  br i1 %1190, label %1637, label %1191
+1191:
+  %1192 = zext nneg i32 %1189 to i64
+  %1193 = add i64 %1186, 4
+  %1194 = inttoptr i64 %1193 to ptr
+  %1195 = load i32, ptr %1194, align 4
+  %1196 = zext i32 %1195 to i64
+  %1197 = shl nuw nsw i64 %1196, 1
+  %1198 = shl nuw nsw i64 %1192, 2
+  %1199 = add i64 %2181, 4
+  %1200 = add i64 %1198, %1199
+  %1201 = add i64 %1200, %1197
+  %1202 = inttoptr i64 %1201 to ptr
+  %1203 = load i32, ptr %1202, align 4
+  %1204 = and i32 %1203, 3
+  %1205 = icmp eq i32 %1204, 0
+  %1206 = select i1 %1205, i1 true, i1 %1181
+  br i1 %1206, label %1637, label %1207
+1207:
+  store i64 0, ptr %20, align 8
+  %1208 = add i64 %1199, %1185
+  %1209 = inttoptr i64 %1208 to ptr
+  %1210 = load i32, ptr %1209, align 4
+  %1211 = zext i32 %1210 to i64
+  %1212 = xor i64 %1211, -7046029254386353131
+  %1213 = xor i64 %2168, -2960836687051489901
+  %1214 = zext i64 %1212 to i128
+  %1215 = zext i64 %1213 to i128
+  %1216 = mul nuw i128 %1214, %1215
+  %1217 = lshr i128 %1216, 64
+  %1218 = xor i128 %1217, %1216
+  %1219 = trunc i128 %1218 to i64
+  %1220 = and i64 %1219, 262128
+  %1221 = add nsw i64 %1220, %1139
+  %1222 = inttoptr i64 %1221 to ptr
+  %1223 = load i64, ptr %1222, align 8
+  %1224 = shl i64 %2168, 32
+  %1225 = or disjoint i64 %1224, %1211
+  %1226 = icmp eq i64 %1223, %1225
+  br i1 %1226, label %1429, label %1433
+1227:
+  %1228 = load i64, ptr %40, align 8
+  %1229 = shl i64 %1577, 1
+  %1230 = and i64 %1229, 8589934590
+  %1231 = load i64, ptr %46, align 8
+  %1232 = lshr i64 %1577, 31
+  %1233 = and i64 %1232, 8589934590
+  %1234 = add nsw i64 %1228, %1233
+  %1235 = inttoptr i64 %1234 to ptr
+  %1236 = load i32, ptr %1235, align 4
+  %1237 = lshr i32 %1236, 1
+  %1238 = zext nneg i32 %1237 to i64
+  %1239 = add nsw i64 %1234, 8
+  %1240 = add nuw nsw i64 %1238, 7
+  %1241 = lshr i64 %1240, 3
+  %1242 = icmp eq i64 %1241, 0
+  br i1 %1242, label %1580, label %1595
+1243:
+  %1244 = phi i64 [ 0, %1246 ], [ %1393, %1385 ]
+  %1245 = icmp eq i64 %1610, %1590
+  br i1 %1245, label %1395, label %1607
+1246:
+  %1247 = icmp slt i64 %1608, 1
+  br i1 %1247, label %1243, label %1248
+1248:
+  %1249 = add i64 %1592, %1611
+  %1250 = inttoptr i64 %1249 to ptr
+  br label %1613
+1251:
+  %1252 = add i64 %1626, 4
+  %1253 = inttoptr i64 %1252 to ptr
+  %1254 = load i32, ptr %1253, align 4
+  %1255 = zext i32 %1254 to i64
+  %1256 = shl nuw nsw i64 %1255, 1
+  %1257 = shl i64 %1300, 2
+  %1258 = add i64 %1624, 8
+  %1259 = add i64 %1258, %1257
+  %1260 = add i64 %1259, %1256
+  %1261 = inttoptr i64 %1260 to ptr
+  %1262 = load i32, ptr %1261, align 4
+  br label %1263
+1263:
+  %1264 = phi i32 [ %1262, %1251 ], [ %1623, %1299 ]
+  %1265 = zext i32 %1264 to i64
+  %1266 = add i64 %1593, %1624
+  %1267 = inttoptr i64 %1266 to ptr
+  %1268 = load i32, ptr %1267, align 4
+  %1269 = zext i32 %1268 to i64
+  store i64 0, ptr %16, align 8
+  call fastcc void @2(ptr %16, i64 %0, i64 %1269, i64 %1265)
+  %1270 = load i64, ptr %16, align 8
+  %1271 = tail call i64 @llvm.smax.i64(i64 %1270, i64 0)
+  %1272 = load i64, ptr %40, align 8
+  %1273 = shl i64 %1271, 2
+  %1274 = add i64 %1594, %1272
+  %1275 = add i64 %1274, %1273
+  %1276 = inttoptr i64 %1275 to ptr
+  %1277 = load i32, ptr %1276, align 4
+  %1278 = zext i32 %1277 to i64
+  store i64 0, ptr %15, align 8
+  %1279 = add i64 %1272, 376
+  %1280 = inttoptr i64 %1279 to ptr
+  %1281 = load i64, ptr %1280, align 8
+  %1282 = icmp eq i64 %1281, %1622
+  br i1 %1282, label %1634, label %1302
+1283:
+  %1284 = phi i64 [ 0, %1613 ], [ %1297, %1296 ]
+  %1285 = shl nsw i64 %1284, 2
+  %1286 = add nsw i64 %1627, %1285
+  %1287 = inttoptr i64 %1286 to ptr
+  %1288 = load <8 x i32>, ptr %1287, align 4
+  %1289 = icmp eq <8 x i32> %1288, %1633
+  %1290 = bitcast <8 x i1> %1289 to i8
+  %1291 = icmp eq i8 %1290, 0
+  br i1 %1291, label %1296, label %1292
+1292:
+  %1293 = tail call i8 @llvm.cttz.i8(i8 %1290, i1 true)
+  %1294 = zext nneg i8 %1293 to i64
+  %1295 = or disjoint i64 %1284, %1294
+  br label %1299
+1296:
+  %1297 = add nuw nsw i64 %1284, 8
+  %1298 = icmp samesign ult i64 %1297, %1631
+  br i1 %1298, label %1283, label %1299
+1299:
+  %1300 = phi i64 [ %1295, %1292 ], [ %1297, %1296 ]
+  %1301 = icmp slt i64 %1300, %1631
+  br i1 %1301, label %1251, label %1263
+1302:
+  %1303 = and i64 %1278, 3
+  %1304 = icmp eq i64 %1303, 0
+  br i1 %1304, label %1333, label %1305
+1305:
+  %1306 = and i64 %1278, 1
+  %1307 = icmp ne i64 %1306, 0
+  %1308 = and i64 %1278, 254
+  %1309 = icmp samesign ult i64 %1308, 14
+  %1310 = select i1 %1307, i1 true, i1 %1309
+  br i1 %1310, label %1634, label %1311
+1311:
+  %1312 = add nsw i64 %1272, %1625
+  %1313 = add i64 %1312, 4
+  %1314 = inttoptr i64 %1313 to ptr
+  %1315 = load i32, ptr %1314, align 4
+  %1316 = zext i32 %1315 to i64
+  %1317 = shl nuw nsw i64 %1316, 1
+  %1318 = add nsw i64 %1317, %1272
+  %1319 = add nsw i64 %1318, 8
+  %1320 = inttoptr i64 %1318 to ptr
+  %1321 = load i32, ptr %1320, align 4
+  %1322 = lshr i32 %1321, 1
+  %1323 = zext nneg i32 %1322 to i64
+  %1324 = insertelement <8 x i32> poison, i32 %1277, i64 0
+  %1325 = shufflevector <8 x i32> %1324, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1353
+1326:
+  %1327 = add nsw i64 %1312, 8
+  %1328 = shl i64 %1370, 2
+  %1329 = add i64 %1327, %1328
+  %1330 = inttoptr i64 %1329 to ptr
+  %1331 = load i32, ptr %1330, align 4
+  %1332 = zext i32 %1331 to i64
+  br label %1372
+1333:
+  %1334 = xor i64 %1278, -7046029254386353131
+  %1335 = xor i64 %1622, -2960836687051489901
+  %1336 = zext i64 %1334 to i128
+  %1337 = zext i64 %1335 to i128
+  %1338 = mul nuw i128 %1336, %1337
+  %1339 = lshr i128 %1338, 64
+  %1340 = xor i128 %1339, %1338
+  %1341 = trunc i128 %1340 to i64
+  %1342 = and i64 %1341, 524272
+  %1343 = add nsw i64 %1342, %1141
+  %1344 = inttoptr i64 %1343 to ptr
+  %1345 = load i64, ptr %1344, align 8
+  %1346 = shl nuw i64 %1622, 32
+  %1347 = or disjoint i64 %1346, %1278
+  %1348 = icmp eq i64 %1345, %1347
+  br i1 %1348, label %1349, label %1375
+1349:
+  %1350 = add i64 %1343, 8
+  %1351 = inttoptr i64 %1350 to ptr
+  %1352 = load i64, ptr %1351, align 8
+  br label %1372
+1353:
+  %1354 = phi i64 [ 0, %1311 ], [ %1367, %1366 ]
+  %1355 = shl nsw i64 %1354, 2
+  %1356 = add nsw i64 %1319, %1355
+  %1357 = inttoptr i64 %1356 to ptr
+  %1358 = load <8 x i32>, ptr %1357, align 4
+  %1359 = icmp eq <8 x i32> %1358, %1325
+  %1360 = bitcast <8 x i1> %1359 to i8
+  %1361 = icmp eq i8 %1360, 0
+  br i1 %1361, label %1366, label %1362
+1362:
+  %1363 = tail call i8 @llvm.cttz.i8(i8 %1360, i1 true)
+  %1364 = zext nneg i8 %1363 to i64
+  %1365 = or disjoint i64 %1354, %1364
+  br label %1369
+1366:
+  %1367 = add nuw nsw i64 %1354, 8
+  %1368 = icmp samesign ult i64 %1367, %1323
+  br i1 %1368, label %1353, label %1369
+1369:
+  %1370 = phi i64 [ %1365, %1362 ], [ %1367, %1366 ]
+  %1371 = icmp slt i64 %1370, %1323
+  br i1 %1371, label %1326, label %1372
+1372:
+  %1373 = phi i64 [ %1278, %1369 ], [ %1352, %1349 ], [ %1332, %1326 ]
+  %1374 = icmp eq i64 %1373, 0
+  br i1 %1374, label %1375, label %1634
+1375:
+  call fastcc void @5(ptr %15, i64 %0, i64 %1278, i64 %1622)
+  %1376 = load i64, ptr %15, align 8
+  br label %1634
+1377:
+  store i64 0, ptr %14, align 8
+  br i1 %1140, label %1378, label %1380
+1378:
+  %1379 = icmp slt i64 %1635, %1614
+  br i1 %1379, label %1384, label %1385
+1380:
+  %1381 = load i64, ptr %1143, align 8
+  call fastcc void @4(ptr %14, i64 %0, i64 %1635, i64 %1614)
+  %1382 = load i64, ptr %14, align 8
+  store i64 %1381, ptr %1143, align 8
+  %1383 = icmp sgt i64 %1382, -1
+  br i1 %1383, label %1385, label %1384
+1384:
+  br label %1385
+1385:
+  %1386 = phi i64 [ 0, %1384 ], [ %1615, %1380 ], [ %1615, %1378 ]
+  %1387 = phi i64 [ %1635, %1384 ], [ %1614, %1380 ], [ %1614, %1378 ]
+  %1388 = shl i64 %1386, 2
+  %1389 = add i64 %1388, %1231
+  %1390 = inttoptr i64 %1389 to ptr
+  store i32 %1621, ptr %1390, align 4
+  %1391 = icmp eq i64 %1635, %1387
+  %1392 = zext i1 %1391 to i64
+  %1393 = add nsw i64 %1386, %1392
+  %1394 = icmp eq i64 %1617, %1608
+  br i1 %1394, label %1243, label %1613
+1395:
+  %1396 = phi i64 [ 1, %1607 ], [ %1244, %1243 ]
+  %1397 = load i64, ptr %40, align 8
+  br label %1398
+1398:
+  %1399 = phi i64 [ %1583, %1580 ], [ %1397, %1395 ]
+  %1400 = phi i64 [ %1238, %1580 ], [ %1396, %1395 ]
+  %1401 = inttoptr i64 %1231 to ptr
+  %1402 = load i32, ptr %1401, align 4
+  %1403 = zext i32 %1402 to i64
+  store i64 0, ptr %13, align 8
+  %1404 = add i64 %1399, 376
+  %1405 = inttoptr i64 %1404 to ptr
+  %1406 = load i64, ptr %1405, align 8
+  %1407 = icmp eq i64 %1406, %1403
+  br i1 %1407, label %2124, label %1408
+1408:
+  %1409 = xor i64 %1403, -2960836687051489901
+  %1410 = zext i64 %1409 to i128
+  %1411 = mul nuw i128 %1410, %1157
+  %1412 = lshr i128 %1411, 64
+  %1413 = xor i128 %1412, %1411
+  %1414 = trunc i128 %1413 to i64
+  %1415 = and i64 %1414, 524272
+  %1416 = add nsw i64 %1415, %1141
+  %1417 = inttoptr i64 %1416 to ptr
+  %1418 = load i64, ptr %1417, align 8
+  %1419 = shl nuw i64 %1403, 32
+  %1420 = or disjoint i64 %1419, %2180
+  %1421 = icmp eq i64 %1418, %1420
+  br i1 %1421, label %1422, label %1427
+1422:
+  %1423 = add i64 %1416, 8
+  %1424 = inttoptr i64 %1423 to ptr
+  %1425 = load i64, ptr %1424, align 8
+  %1426 = icmp eq i64 %1425, 0
+  br i1 %1426, label %1427, label %2124
+1427:
+  call fastcc void @5(ptr %13, i64 %0, i64 %2180, i64 %1403)
+  %1428 = load i64, ptr %13, align 8
+  br label %2124
+1429:
+  %1430 = add i64 %1221, 8
+  %1431 = inttoptr i64 %1430 to ptr
+  %1432 = load i64, ptr %1431, align 8
+  br label %1576
+1433:
+  store i64 0, ptr %19, align 8
+  %1434 = load i64, ptr %46, align 8
+  %1435 = lshr i32 %2185, 1
+  %1436 = icmp eq i32 %1435, 0
+  br i1 %1436, label %1475, label %1437
+1437:
+  %1438 = zext nneg i32 %1435 to i64
+  %1439 = add i64 %2182, 8
+  %1440 = and i64 %1211, 3
+  %1441 = icmp eq i64 %1440, 0
+  %1442 = and i64 %1211, 1
+  %1443 = icmp ne i64 %1442, 0
+  %1444 = and i64 %1211, 254
+  %1445 = icmp samesign ult i64 %1444, 14
+  %1446 = select i1 %1443, i1 true, i1 %1445
+  %1447 = insertelement <8 x i32> poison, i32 %1210, i64 0
+  %1448 = shufflevector <8 x i32> %1447, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1485
+1449:
+  store i64 0, ptr %17, align 8
+  br i1 %1140, label %1450, label %1452
+1450:
+  %1451 = icmp slt i64 %1566, %1486
+  br i1 %1451, label %1456, label %1457
+1452:
+  %1453 = load i64, ptr %1143, align 8
+  call fastcc void @4(ptr %17, i64 %0, i64 %1566, i64 %1486)
+  %1454 = load i64, ptr %17, align 8
+  store i64 %1453, ptr %1143, align 8
+  %1455 = icmp sgt i64 %1454, -1
+  br i1 %1455, label %1457, label %1456
+1456:
+  store i64 %1434, ptr %46, align 8
+  br label %1457
+1457:
+  %1458 = phi i64 [ %1566, %1456 ], [ %1486, %1452 ], [ %1486, %1450 ]
+  %1459 = icmp eq i64 %1566, %1458
+  br i1 %1459, label %1460, label %1464
+1460:
+  %1461 = load i64, ptr %46, align 8
+  %1462 = inttoptr i64 %1461 to ptr
+  store i32 %1494, ptr %1462, align 4
+  %1463 = add nsw i64 %1461, 4
+  store i64 %1463, ptr %46, align 8
+  br label %1464
+1464:
+  %1465 = icmp eq i64 %1488, %1438
+  br i1 %1465, label %1466, label %1485
+1466:
+  %1467 = load i64, ptr %46, align 8
+  %1468 = load i64, ptr %40, align 8
+  %1469 = add nsw i64 %1468, %2182
+  %1470 = inttoptr i64 %1469 to ptr
+  %1471 = load i32, ptr %1470, align 4
+  %1472 = lshr i32 %1471, 1
+  %1473 = zext nneg i32 %1472 to i64
+  %1474 = shl nuw nsw i64 %1473, 2
+  br label %1475
+1475:
+  %1476 = phi i64 [ %1474, %1466 ], [ 0, %1433 ]
+  %1477 = phi i64 [ %1467, %1466 ], [ %1434, %1433 ]
+  %1478 = phi i64 [ %1458, %1466 ], [ 0, %1433 ]
+  %1479 = sub nsw i64 %1477, %1434
+  %1480 = icmp eq i64 %1479, %1476
+  br i1 %1480, label %1481, label %1482
+1481:
+  store i64 %1434, ptr %46, align 8
+  br label %1568
+1482:
+  store i64 0, ptr %19, align 8
+  call fastcc void @6(ptr %19, i64 %0, i64 %1434, i64 0)
+  %1483 = load i64, ptr %19, align 8
+  %1484 = shl i64 %1483, 32
+  br label %1568
+1485:
+  %1486 = phi i64 [ 0, %1437 ], [ %1458, %1464 ]
+  %1487 = phi i64 [ 0, %1437 ], [ %1488, %1464 ]
+  %1488 = add nuw nsw i64 %1487, 1
+  %1489 = load i64, ptr %40, align 8
+  %1490 = shl i64 %1487, 2
+  %1491 = add i64 %1439, %1490
+  %1492 = add i64 %1491, %1489
+  %1493 = inttoptr i64 %1492 to ptr
+  %1494 = load i32, ptr %1493, align 4
+  %1495 = zext i32 %1494 to i64
+  store i64 0, ptr %18, align 8
+  %1496 = add i64 %1489, 376
+  %1497 = inttoptr i64 %1496 to ptr
+  %1498 = load i64, ptr %1497, align 8
+  %1499 = icmp eq i64 %1498, %1495
+  br i1 %1499, label %1565, label %1500
+1500:
+  br i1 %1441, label %1523, label %1501
+1501:
+  br i1 %1446, label %1565, label %1502
+1502:
+  %1503 = shl nuw nsw i64 %1495, 1
+  %1504 = add nsw i64 %1503, %1489
+  %1505 = add i64 %1504, 4
+  %1506 = inttoptr i64 %1505 to ptr
+  %1507 = load i32, ptr %1506, align 4
+  %1508 = zext i32 %1507 to i64
+  %1509 = shl nuw nsw i64 %1508, 1
+  %1510 = add nsw i64 %1509, %1489
+  %1511 = add nsw i64 %1510, 8
+  %1512 = inttoptr i64 %1510 to ptr
+  %1513 = load i32, ptr %1512, align 4
+  %1514 = lshr i32 %1513, 1
+  %1515 = zext nneg i32 %1514 to i64
+  br label %1541
+1516:
+  %1517 = add nsw i64 %1504, 8
+  %1518 = shl i64 %1558, 2
+  %1519 = add i64 %1517, %1518
+  %1520 = inttoptr i64 %1519 to ptr
+  %1521 = load i32, ptr %1520, align 4
+  %1522 = zext i32 %1521 to i64
+  br label %1560
+1523:
+  %1524 = xor i64 %1495, -2960836687051489901
+  %1525 = zext i64 %1524 to i128
+  %1526 = mul nuw i128 %1525, %1214
+  %1527 = lshr i128 %1526, 64
+  %1528 = xor i128 %1527, %1526
+  %1529 = trunc i128 %1528 to i64
+  %1530 = and i64 %1529, 524272
+  %1531 = add nsw i64 %1530, %1141
+  %1532 = inttoptr i64 %1531 to ptr
+  %1533 = load i64, ptr %1532, align 8
+  %1534 = shl nuw i64 %1495, 32
+  %1535 = or disjoint i64 %1534, %1211
+  %1536 = icmp eq i64 %1533, %1535
+  br i1 %1536, label %1537, label %1563
+1537:
+  %1538 = add i64 %1531, 8
+  %1539 = inttoptr i64 %1538 to ptr
+  %1540 = load i64, ptr %1539, align 8
+  br label %1560
+1541:
+  %1542 = phi i64 [ 0, %1502 ], [ %1555, %1554 ]
+  %1543 = shl nsw i64 %1542, 2
+  %1544 = add nsw i64 %1511, %1543
+  %1545 = inttoptr i64 %1544 to ptr
+  %1546 = load <8 x i32>, ptr %1545, align 4
+  %1547 = icmp eq <8 x i32> %1546, %1448
+  %1548 = bitcast <8 x i1> %1547 to i8
+  %1549 = icmp eq i8 %1548, 0
+  br i1 %1549, label %1554, label %1550
+1550:
+  %1551 = tail call i8 @llvm.cttz.i8(i8 %1548, i1 true)
+  %1552 = zext nneg i8 %1551 to i64
+  %1553 = or disjoint i64 %1542, %1552
+  br label %1557
+1554:
+  %1555 = add nuw nsw i64 %1542, 8
+  %1556 = icmp samesign ult i64 %1555, %1515
+  br i1 %1556, label %1541, label %1557
+1557:
+  %1558 = phi i64 [ %1553, %1550 ], [ %1555, %1554 ]
+  %1559 = icmp slt i64 %1558, %1515
+  br i1 %1559, label %1516, label %1560
+1560:
+  %1561 = phi i64 [ %1211, %1557 ], [ %1540, %1537 ], [ %1522, %1516 ]
+  %1562 = icmp eq i64 %1561, 0
+  br i1 %1562, label %1563, label %1565
+1563:
+  call fastcc void @5(ptr %18, i64 %0, i64 %1211, i64 %1495)
+  %1564 = load i64, ptr %18, align 8
+  br label %1565
+1565:
+  %1566 = phi i64 [ %1211, %1485 ], [ %1561, %1560 ], [ %1564, %1563 ], [ %1211, %1501 ]
+  %1567 = icmp eq i64 %1487, 0
+  br i1 %1567, label %1456, label %1449
+1568:
+  %1569 = phi i64 [ %1484, %1482 ], [ %1224, %1481 ]
+  %1570 = load i64, ptr %1143, align 8
+  %1571 = icmp eq i64 %1570, 0
+  br i1 %1571, label %1572, label %2188
+1572:
+  %1573 = or i64 %1569, %1478
+  store i64 %1225, ptr %1222, align 8
+  %1574 = add i64 %1221, 8
+  %1575 = inttoptr i64 %1574 to ptr
+  store i64 %1573, ptr %1575, align 8
+  br label %1576
+1576:
+  %1577 = phi i64 [ %1573, %1572 ], [ %1432, %1429 ]
+  %1578 = load i64, ptr %1143, align 8
+  %1579 = icmp eq i64 %1578, 0
+  br i1 %1579, label %1227, label %2188
+1580:
+  %1581 = shl nuw nsw i64 %1238, 2
+  %1582 = add nsw i64 %1581, %1231
+  store i64 %1582, ptr %46, align 8
+  %1583 = load i64, ptr %40, align 8
+  %1584 = add nsw i64 %1583, %1185
+  %1585 = inttoptr i64 %1584 to ptr
+  %1586 = load i32, ptr %1585, align 4
+  %1587 = lshr i32 %1586, 1
+  %1588 = icmp eq i32 %1587, 0
+  br i1 %1588, label %1398, label %1589
+1589:
+  %1590 = zext nneg i32 %1587 to i64
+  %1591 = add nuw nsw i64 %1230, 8
+  %1592 = add i64 %1591, %1228
+  %1593 = or disjoint i64 %1185, 4
+  %1594 = add nuw nsw i64 %1185, 8
+  br label %1607
+1595:
+  %1596 = phi i64 [ %1598, %1595 ], [ %1241, %1227 ]
+  %1597 = phi i64 [ %1599, %1595 ], [ 0, %1227 ]
+  %1598 = add nsw i64 %1596, -1
+  %1599 = add nuw nsw i64 %1597, 8
+  %1600 = shl nsw i64 %1597, 2
+  %1601 = add nsw i64 %1239, %1600
+  %1602 = add nsw i64 %1600, %1231
+  %1603 = inttoptr i64 %1601 to ptr
+  %1604 = load <8 x i32>, ptr %1603, align 4
+  %1605 = inttoptr i64 %1602 to ptr
+  store <8 x i32> %1604, ptr %1605, align 4
+  %1606 = icmp samesign ugt i64 %1596, 1
+  br i1 %1606, label %1595, label %1580
+1607:
+  %1608 = phi i64 [ %1238, %1589 ], [ %1244, %1243 ]
+  %1609 = phi i64 [ 0, %1589 ], [ %1610, %1243 ]
+  %1610 = add nuw nsw i64 %1609, 1
+  %1611 = shl i64 %1609, 2
+  %1612 = icmp eq i64 %1608, 1
+  br i1 %1612, label %1395, label %1246
+1613:
+  %1614 = phi i64 [ 0, %1248 ], [ %1387, %1385 ]
+  %1615 = phi i64 [ 0, %1248 ], [ %1393, %1385 ]
+  %1616 = phi i64 [ 0, %1248 ], [ %1617, %1385 ]
+  %1617 = add nuw nsw i64 %1616, 1
+  %1618 = shl i64 %1616, 2
+  %1619 = add i64 %1618, %1231
+  %1620 = inttoptr i64 %1619 to ptr
+  %1621 = load i32, ptr %1620, align 4
+  %1622 = zext i32 %1621 to i64
+  %1623 = load i32, ptr %1250, align 4
+  %1624 = load i64, ptr %40, align 8
+  %1625 = shl nuw nsw i64 %1622, 1
+  %1626 = add nsw i64 %1624, %1625
+  %1627 = add nsw i64 %1626, 8
+  %1628 = inttoptr i64 %1626 to ptr
+  %1629 = load i32, ptr %1628, align 4
+  %1630 = lshr i32 %1629, 1
+  %1631 = zext nneg i32 %1630 to i64
+  %1632 = insertelement <8 x i32> poison, i32 %1623, i64 0
+  %1633 = shufflevector <8 x i32> %1632, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1283
+1634:
+  %1635 = phi i64 [ %1278, %1263 ], [ %1373, %1372 ], [ %1376, %1375 ], [ %1278, %1305 ]
+  %1636 = icmp eq i64 %1616, 0
+  br i1 %1636, label %1384, label %1377
+1637:
+  %1638 = and i64 %2180, 3
+  %1639 = icmp eq i64 %1638, 0
+  br i1 %1639, label %1640, label %1902
+1640:
+  %1641 = shl nuw nsw i64 %2180, 1
+  %1642 = add nsw i64 %1641, %2181
+  %1643 = inttoptr i64 %1642 to ptr
+  %1644 = load i32, ptr %1643, align 4
+  %1645 = icmp ult i32 %1644, 10
+  br i1 %1645, label %1902, label %1649
+1646:
+  %1647 = and i32 %1644, 1
+  %1648 = icmp eq i32 %1647, 0
+  br i1 %1648, label %1652, label %1902
+1649:
+  br i1 %1183, label %1646, label %1650
+1650:
+  %1651 = icmp eq i64 %1182, 0
+  br i1 %1651, label %1661, label %1652
+1652:
+  %1653 = add i64 %1642, 4
+  %1654 = inttoptr i64 %1653 to ptr
+  %1655 = load i32, ptr %1654, align 4
+  %1656 = zext i32 %1655 to i64
+  %1657 = shl nuw nsw i64 %1656, 1
+  %1658 = add nsw i64 %1657, %2181
+  %1659 = inttoptr i64 %1658 to ptr
+  %1660 = load i32, ptr %1659, align 4
+  br label %1661
+1661:
+  %1662 = phi i32 [ %1644, %1650 ], [ %1660, %1652 ]
+  %1663 = phi i64 [ %1641, %1650 ], [ %1657, %1652 ]
+  %1664 = load i64, ptr %46, align 8
+  %1665 = lshr i32 %1662, 1
+  %1666 = icmp eq i32 %1665, 0
+  br i1 %1666, label %1727, label %1667
+1667:
+  %1668 = zext nneg i32 %1665 to i64
+  %1669 = add nuw nsw i64 %1663, 8
+  %1670 = xor i64 %2168, -2960836687051489901
+  %1671 = zext i64 %1670 to i128
+  %1672 = shl i64 %2168, 32
+  %1673 = add i64 %2182, 8
+  br label %1674
+1674:
+  %1675 = phi i64 [ 0, %1667 ], [ %1725, %1724 ]
+  %1676 = phi i64 [ 0, %1667 ], [ %1677, %1724 ]
+  %1677 = add nuw nsw i64 %1676, 1
+  %1678 = load i64, ptr %40, align 8
+  %1679 = shl i64 %1676, 2
+  %1680 = add nuw nsw i64 %1669, %1679
+  %1681 = add i64 %1680, %1678
+  %1682 = inttoptr i64 %1681 to ptr
+  %1683 = load i32, ptr %1682, align 4
+  %1684 = zext i32 %1683 to i64
+  %1685 = xor i64 %1684, -7046029254386353131
+  %1686 = zext i64 %1685 to i128
+  %1687 = mul nuw i128 %1686, %1671
+  %1688 = lshr i128 %1687, 64
+  %1689 = xor i128 %1688, %1687
+  %1690 = trunc i128 %1689 to i64
+  %1691 = and i64 %1690, 262128
+  %1692 = add nsw i64 %1691, %1139
+  %1693 = inttoptr i64 %1692 to ptr
+  %1694 = load i64, ptr %1693, align 8
+  %1695 = or disjoint i64 %1672, %1684
+  %1696 = icmp eq i64 %1694, %1695
+  br i1 %1696, label %1734, label %1738
+1697:
+  store i64 0, ptr %8, align 8
+  br i1 %1140, label %1698, label %1700
+1698:
+  %1699 = icmp samesign ult i64 %1885, %1675
+  br i1 %1699, label %1704, label %1705
+1700:
+  %1701 = load i64, ptr %1143, align 8
+  call fastcc void @4(ptr %8, i64 %0, i64 %1885, i64 %1675)
+  %1702 = load i64, ptr %8, align 8
+  store i64 %1701, ptr %1143, align 8
+  %1703 = icmp sgt i64 %1702, -1
+  br i1 %1703, label %1705, label %1704
+1704:
+  store i64 %1664, ptr %46, align 8
+  br label %1709
+1705:
+  %1706 = icmp eq i64 %1885, %1675
+  br i1 %1706, label %1707, label %1724
+1707:
+  %1708 = load i64, ptr %46, align 8
+  br label %1709
+1709:
+  %1710 = phi i64 [ %1664, %1704 ], [ %1708, %1707 ]
+  %1711 = phi i64 [ %1885, %1704 ], [ %1675, %1707 ]
+  %1712 = load i64, ptr %40, align 8
+  %1713 = lshr i64 %1884, 31
+  %1714 = and i64 %1713, 8589934590
+  %1715 = add nsw i64 %1712, %1714
+  %1716 = add nsw i64 %1715, 8
+  %1717 = inttoptr i64 %1715 to ptr
+  %1718 = load i32, ptr %1717, align 4
+  %1719 = lshr i32 %1718, 1
+  %1720 = zext nneg i32 %1719 to i64
+  %1721 = add nuw nsw i64 %1720, 7
+  %1722 = lshr i64 %1721, 3
+  %1723 = icmp eq i64 %1722, 0
+  br i1 %1723, label %1887, label %1890
+1724:
+  %1725 = phi i64 [ %1711, %1887 ], [ %1675, %1705 ]
+  %1726 = icmp eq i64 %1677, %1668
+  br i1 %1726, label %1727, label %1674
+1727:
+  store i64 0, ptr %12, align 8
+  call fastcc void @7(ptr %12, i64 %0, i64 %1664, i64 1)
+  %1728 = load i64, ptr %12, align 8
+  %1729 = load i64, ptr %40, align 8
+  %1730 = shl nsw i64 %1728, 1
+  %1731 = add nsw i64 %1729, %1730
+  %1732 = inttoptr i64 %1731 to ptr
+  %1733 = load i32, ptr %1732, align 4
+  br label %1902
+1734:
+  %1735 = add i64 %1692, 8
+  %1736 = inttoptr i64 %1735 to ptr
+  %1737 = load i64, ptr %1736, align 8
+  br label %1883
+1738:
+  store i64 0, ptr %11, align 8
+  %1739 = load i64, ptr %46, align 8
+  %1740 = add nsw i64 %1678, %2182
+  %1741 = inttoptr i64 %1740 to ptr
+  %1742 = load i32, ptr %1741, align 4
+  %1743 = lshr i32 %1742, 1
+  %1744 = icmp eq i32 %1743, 0
+  br i1 %1744, label %1782, label %1745
+1745:
+  %1746 = zext nneg i32 %1743 to i64
+  %1747 = and i64 %1684, 3
+  %1748 = icmp eq i64 %1747, 0
+  %1749 = and i64 %1684, 1
+  %1750 = icmp ne i64 %1749, 0
+  %1751 = and i64 %1684, 254
+  %1752 = icmp samesign ult i64 %1751, 14
+  %1753 = select i1 %1750, i1 true, i1 %1752
+  %1754 = insertelement <8 x i32> poison, i32 %1683, i64 0
+  %1755 = shufflevector <8 x i32> %1754, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1792
+1756:
+  store i64 0, ptr %9, align 8
+  br i1 %1140, label %1757, label %1759
+1757:
+  %1758 = icmp slt i64 %1873, %1793
+  br i1 %1758, label %1763, label %1764
+1759:
+  %1760 = load i64, ptr %1143, align 8
+  call fastcc void @4(ptr %9, i64 %0, i64 %1873, i64 %1793)
+  %1761 = load i64, ptr %9, align 8
+  store i64 %1760, ptr %1143, align 8
+  %1762 = icmp sgt i64 %1761, -1
+  br i1 %1762, label %1764, label %1763
+1763:
+  store i64 %1739, ptr %46, align 8
+  br label %1764
+1764:
+  %1765 = phi i64 [ %1873, %1763 ], [ %1793, %1759 ], [ %1793, %1757 ]
+  %1766 = icmp eq i64 %1873, %1765
+  br i1 %1766, label %1767, label %1771
+1767:
+  %1768 = load i64, ptr %46, align 8
+  %1769 = inttoptr i64 %1768 to ptr
+  store i32 %1801, ptr %1769, align 4
+  %1770 = add nsw i64 %1768, 4
+  store i64 %1770, ptr %46, align 8
+  br label %1771
+1771:
+  %1772 = icmp eq i64 %1795, %1746
+  br i1 %1772, label %1773, label %1792
+1773:
+  %1774 = load i64, ptr %46, align 8
+  %1775 = load i64, ptr %40, align 8
+  %1776 = add nsw i64 %1775, %2182
+  %1777 = inttoptr i64 %1776 to ptr
+  %1778 = load i32, ptr %1777, align 4
+  %1779 = lshr i32 %1778, 1
+  %1780 = zext nneg i32 %1779 to i64
+  %1781 = shl nuw nsw i64 %1780, 2
+  br label %1782
+1782:
+  %1783 = phi i64 [ %1781, %1773 ], [ 0, %1738 ]
+  %1784 = phi i64 [ %1774, %1773 ], [ %1739, %1738 ]
+  %1785 = phi i64 [ %1765, %1773 ], [ 0, %1738 ]
+  %1786 = sub nsw i64 %1784, %1739
+  %1787 = icmp eq i64 %1786, %1783
+  br i1 %1787, label %1788, label %1789
+1788:
+  store i64 %1739, ptr %46, align 8
+  br label %1875
+1789:
+  store i64 0, ptr %11, align 8
+  call fastcc void @6(ptr %11, i64 %0, i64 %1739, i64 0)
+  %1790 = load i64, ptr %11, align 8
+  %1791 = shl i64 %1790, 32
+  br label %1875
+1792:
+  %1793 = phi i64 [ 0, %1745 ], [ %1765, %1771 ]
+  %1794 = phi i64 [ 0, %1745 ], [ %1795, %1771 ]
+  %1795 = add nuw nsw i64 %1794, 1
+  %1796 = load i64, ptr %40, align 8
+  %1797 = shl i64 %1794, 2
+  %1798 = add i64 %1673, %1797
+  %1799 = add i64 %1798, %1796
+  %1800 = inttoptr i64 %1799 to ptr
+  %1801 = load i32, ptr %1800, align 4
+  %1802 = zext i32 %1801 to i64
+  store i64 0, ptr %10, align 8
+  %1803 = add i64 %1796, 376
+  %1804 = inttoptr i64 %1803 to ptr
+  %1805 = load i64, ptr %1804, align 8
+  %1806 = icmp eq i64 %1805, %1802
+  br i1 %1806, label %1872, label %1807
+1807:
+  br i1 %1748, label %1830, label %1808
+1808:
+  br i1 %1753, label %1872, label %1809
+1809:
+  %1810 = shl nuw nsw i64 %1802, 1
+  %1811 = add nsw i64 %1810, %1796
+  %1812 = add i64 %1811, 4
+  %1813 = inttoptr i64 %1812 to ptr
+  %1814 = load i32, ptr %1813, align 4
+  %1815 = zext i32 %1814 to i64
+  %1816 = shl nuw nsw i64 %1815, 1
+  %1817 = add nsw i64 %1816, %1796
+  %1818 = add nsw i64 %1817, 8
+  %1819 = inttoptr i64 %1817 to ptr
+  %1820 = load i32, ptr %1819, align 4
+  %1821 = lshr i32 %1820, 1
+  %1822 = zext nneg i32 %1821 to i64
+  br label %1848
+1823:
+  %1824 = add nsw i64 %1811, 8
+  %1825 = shl i64 %1865, 2
+  %1826 = add i64 %1824, %1825
+  %1827 = inttoptr i64 %1826 to ptr
+  %1828 = load i32, ptr %1827, align 4
+  %1829 = zext i32 %1828 to i64
+  br label %1867
+1830:
+  %1831 = xor i64 %1802, -2960836687051489901
+  %1832 = zext i64 %1831 to i128
+  %1833 = mul nuw i128 %1832, %1686
+  %1834 = lshr i128 %1833, 64
+  %1835 = xor i128 %1834, %1833
+  %1836 = trunc i128 %1835 to i64
+  %1837 = and i64 %1836, 524272
+  %1838 = add nsw i64 %1837, %1141
+  %1839 = inttoptr i64 %1838 to ptr
+  %1840 = load i64, ptr %1839, align 8
+  %1841 = shl nuw i64 %1802, 32
+  %1842 = or disjoint i64 %1841, %1684
+  %1843 = icmp eq i64 %1840, %1842
+  br i1 %1843, label %1844, label %1870
+1844:
+  %1845 = add i64 %1838, 8
+  %1846 = inttoptr i64 %1845 to ptr
+  %1847 = load i64, ptr %1846, align 8
+  br label %1867
+1848:
+  %1849 = phi i64 [ 0, %1809 ], [ %1862, %1861 ]
+  %1850 = shl nsw i64 %1849, 2
+  %1851 = add nsw i64 %1818, %1850
+  %1852 = inttoptr i64 %1851 to ptr
+  %1853 = load <8 x i32>, ptr %1852, align 4
+  %1854 = icmp eq <8 x i32> %1853, %1755
+  %1855 = bitcast <8 x i1> %1854 to i8
+  %1856 = icmp eq i8 %1855, 0
+  br i1 %1856, label %1861, label %1857
+1857:
+  %1858 = tail call i8 @llvm.cttz.i8(i8 %1855, i1 true)
+  %1859 = zext nneg i8 %1858 to i64
+  %1860 = or disjoint i64 %1849, %1859
+  br label %1864
+1861:
+  %1862 = add nuw nsw i64 %1849, 8
+  %1863 = icmp samesign ult i64 %1862, %1822
+  br i1 %1863, label %1848, label %1864
+1864:
+  %1865 = phi i64 [ %1860, %1857 ], [ %1862, %1861 ]
+  %1866 = icmp slt i64 %1865, %1822
+  br i1 %1866, label %1823, label %1867
+1867:
+  %1868 = phi i64 [ %1684, %1864 ], [ %1847, %1844 ], [ %1829, %1823 ]
+  %1869 = icmp eq i64 %1868, 0
+  br i1 %1869, label %1870, label %1872
+1870:
+  call fastcc void @5(ptr %10, i64 %0, i64 %1684, i64 %1802)
+  %1871 = load i64, ptr %10, align 8
+  br label %1872
+1872:
+  %1873 = phi i64 [ %1684, %1792 ], [ %1868, %1867 ], [ %1871, %1870 ], [ %1684, %1808 ]
+  %1874 = icmp eq i64 %1794, 0
+  br i1 %1874, label %1763, label %1756
+1875:
+  %1876 = phi i64 [ %1791, %1789 ], [ %1672, %1788 ]
+  %1877 = or i64 %1876, %1785
+  %1878 = load i64, ptr %1143, align 8
+  %1879 = icmp eq i64 %1878, 0
+  br i1 %1879, label %1880, label %1883
+1880:
+  store i64 %1695, ptr %1693, align 8
+  %1881 = add i64 %1692, 8
+  %1882 = inttoptr i64 %1881 to ptr
+  store i64 %1877, ptr %1882, align 8
+  br label %1883
+1883:
+  %1884 = phi i64 [ %1737, %1734 ], [ %1877, %1880 ], [ %1877, %1875 ]
+  %1885 = and i64 %1884, 4294967295
+  %1886 = icmp eq i64 %1676, 0
+  br i1 %1886, label %1704, label %1697
+1887:
+  %1888 = shl nuw nsw i64 %1720, 2
+  %1889 = add nsw i64 %1888, %1710
+  store i64 %1889, ptr %46, align 8
+  br label %1724
+1890:
+  %1891 = phi i64 [ %1893, %1890 ], [ %1722, %1709 ]
+  %1892 = phi i64 [ %1894, %1890 ], [ 0, %1709 ]
+  %1893 = add nsw i64 %1891, -1
+  %1894 = add nuw nsw i64 %1892, 8
+  %1895 = shl nsw i64 %1892, 2
+  %1896 = add nsw i64 %1716, %1895
+  %1897 = add nsw i64 %1895, %1710
+  %1898 = inttoptr i64 %1896 to ptr
+  %1899 = load <8 x i32>, ptr %1898, align 4
+  %1900 = inttoptr i64 %1897 to ptr
+  store <8 x i32> %1899, ptr %1900, align 4
+  %1901 = icmp samesign ugt i64 %1891, 1
+  br i1 %1901, label %1890, label %1887
+1902:
+  %1903 = phi i32 [ %2185, %1637 ], [ %1733, %1727 ], [ %2185, %1646 ], [ %2185, %1640 ]
+  %1904 = phi ptr [ %2184, %1637 ], [ %1732, %1727 ], [ %2184, %1646 ], [ %2184, %1640 ]
+  %1905 = phi i64 [ %2182, %1637 ], [ %1730, %1727 ], [ %2182, %1646 ], [ %2182, %1640 ]
+  %1906 = phi i64 [ %2168, %1637 ], [ %1728, %1727 ], [ %2168, %1646 ], [ %2168, %1640 ]
+  store i64 0, ptr %7, align 8
+  %1907 = load i64, ptr %46, align 8
+  %1908 = lshr i32 %1903, 1
+  %1909 = icmp eq i32 %1908, 0
+  br i1 %1909, label %1942, label %1910
+1910:
+  %1911 = zext nneg i32 %1908 to i64
+  %1912 = add i64 %1905, 8
+  %1913 = and i64 %2180, 1
+  %1914 = icmp ne i64 %1913, 0
+  %1915 = and i64 %2180, 254
+  %1916 = icmp samesign ult i64 %1915, 14
+  %1917 = select i1 %1914, i1 true, i1 %1916
+  %1918 = insertelement <8 x i32> poison, i32 %2179, i64 0
+  %1919 = shufflevector <8 x i32> %1918, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1955
+1920:
+  store i64 0, ptr %5, align 8
+  br i1 %1140, label %1921, label %1923
+1921:
+  %1922 = icmp slt i64 %2036, %1956
+  br i1 %1922, label %1927, label %1928
+1923:
+  %1924 = load i64, ptr %1143, align 8
+  call fastcc void @4(ptr %5, i64 %0, i64 %2036, i64 %1956)
+  %1925 = load i64, ptr %5, align 8
+  store i64 %1924, ptr %1143, align 8
+  %1926 = icmp sgt i64 %1925, -1
+  br i1 %1926, label %1928, label %1927
+1927:
+  store i64 %1907, ptr %46, align 8
+  br label %1928
+1928:
+  %1929 = phi i64 [ %2036, %1927 ], [ %1956, %1923 ], [ %1956, %1921 ]
+  %1930 = icmp eq i64 %2036, %1929
+  br i1 %1930, label %1931, label %1935
+1931:
+  %1932 = load i64, ptr %46, align 8
+  %1933 = inttoptr i64 %1932 to ptr
+  store i32 %1964, ptr %1933, align 4
+  %1934 = add nsw i64 %1932, 4
+  store i64 %1934, ptr %46, align 8
+  br label %1935
+1935:
+  %1936 = icmp eq i64 %1958, %1911
+  br i1 %1936, label %1937, label %1955
+1937:
+  %1938 = load i64, ptr %46, align 8
+  %1939 = load i64, ptr %40, align 8
+  %1940 = add nsw i64 %1939, %1905
+  %1941 = inttoptr i64 %1940 to ptr
+  br label %1942
+1942:
+  %1943 = phi ptr [ %1941, %1937 ], [ %1904, %1902 ]
+  %1944 = phi i64 [ %1938, %1937 ], [ %1907, %1902 ]
+  %1945 = phi i64 [ %1929, %1937 ], [ 0, %1902 ]
+  %1946 = sub nsw i64 %1944, %1907
+  %1947 = load i32, ptr %1943, align 4
+  %1948 = lshr i32 %1947, 1
+  %1949 = zext nneg i32 %1948 to i64
+  %1950 = shl nuw nsw i64 %1949, 2
+  %1951 = icmp eq i64 %1946, %1950
+  br i1 %1951, label %1952, label %1953
+1952:
+  store i64 %1907, ptr %46, align 8
+  br label %2038
+1953:
+  store i64 0, ptr %7, align 8
+  call fastcc void @6(ptr %7, i64 %0, i64 %1907, i64 0)
+  %1954 = load i64, ptr %7, align 8
+  br label %2038
+1955:
+  %1956 = phi i64 [ 0, %1910 ], [ %1929, %1935 ]
+  %1957 = phi i64 [ 0, %1910 ], [ %1958, %1935 ]
+  %1958 = add nuw nsw i64 %1957, 1
+  %1959 = load i64, ptr %40, align 8
+  %1960 = shl i64 %1957, 2
+  %1961 = add i64 %1912, %1960
+  %1962 = add i64 %1961, %1959
+  %1963 = inttoptr i64 %1962 to ptr
+  %1964 = load i32, ptr %1963, align 4
+  %1965 = zext i32 %1964 to i64
+  store i64 0, ptr %6, align 8
+  %1966 = add i64 %1959, 376
+  %1967 = inttoptr i64 %1966 to ptr
+  %1968 = load i64, ptr %1967, align 8
+  %1969 = icmp eq i64 %1968, %1965
+  br i1 %1969, label %2035, label %1970
+1970:
+  br i1 %1639, label %1993, label %1971
+1971:
+  br i1 %1917, label %2035, label %1972
+1972:
+  %1973 = shl nuw nsw i64 %1965, 1
+  %1974 = add nsw i64 %1973, %1959
+  %1975 = add i64 %1974, 4
+  %1976 = inttoptr i64 %1975 to ptr
+  %1977 = load i32, ptr %1976, align 4
+  %1978 = zext i32 %1977 to i64
+  %1979 = shl nuw nsw i64 %1978, 1
+  %1980 = add nsw i64 %1979, %1959
+  %1981 = add nsw i64 %1980, 8
+  %1982 = inttoptr i64 %1980 to ptr
+  %1983 = load i32, ptr %1982, align 4
+  %1984 = lshr i32 %1983, 1
+  %1985 = zext nneg i32 %1984 to i64
+  br label %2011
+1986:
+  %1987 = add nsw i64 %1974, 8
+  %1988 = shl i64 %2028, 2
+  %1989 = add i64 %1987, %1988
+  %1990 = inttoptr i64 %1989 to ptr
+  %1991 = load i32, ptr %1990, align 4
+  %1992 = zext i32 %1991 to i64
+  br label %2030
+1993:
+  %1994 = xor i64 %1965, -2960836687051489901
+  %1995 = zext i64 %1994 to i128
+  %1996 = mul nuw i128 %1995, %1157
+  %1997 = lshr i128 %1996, 64
+  %1998 = xor i128 %1997, %1996
+  %1999 = trunc i128 %1998 to i64
+  %2000 = and i64 %1999, 524272
+  %2001 = add nsw i64 %2000, %1141
+  %2002 = inttoptr i64 %2001 to ptr
+  %2003 = load i64, ptr %2002, align 8
+  %2004 = shl nuw i64 %1965, 32
+  %2005 = or disjoint i64 %2004, %2180
+  %2006 = icmp eq i64 %2003, %2005
+  br i1 %2006, label %2007, label %2033
+2007:
+  %2008 = add i64 %2001, 8
+  %2009 = inttoptr i64 %2008 to ptr
+  %2010 = load i64, ptr %2009, align 8
+  br label %2030
+2011:
+  %2012 = phi i64 [ 0, %1972 ], [ %2025, %2024 ]
+  %2013 = shl nsw i64 %2012, 2
+  %2014 = add nsw i64 %1981, %2013
+  %2015 = inttoptr i64 %2014 to ptr
+  %2016 = load <8 x i32>, ptr %2015, align 4
+  %2017 = icmp eq <8 x i32> %2016, %1919
+  %2018 = bitcast <8 x i1> %2017 to i8
+  %2019 = icmp eq i8 %2018, 0
+  br i1 %2019, label %2024, label %2020
+2020:
+  %2021 = tail call i8 @llvm.cttz.i8(i8 %2018, i1 true)
+  %2022 = zext nneg i8 %2021 to i64
+  %2023 = or disjoint i64 %2012, %2022
+  br label %2027
+2024:
+  %2025 = add nuw nsw i64 %2012, 8
+  %2026 = icmp samesign ult i64 %2025, %1985
+  br i1 %2026, label %2011, label %2027
+2027:
+  %2028 = phi i64 [ %2023, %2020 ], [ %2025, %2024 ]
+  %2029 = icmp slt i64 %2028, %1985
+  br i1 %2029, label %1986, label %2030
+2030:
+  %2031 = phi i64 [ %2180, %2027 ], [ %2010, %2007 ], [ %1992, %1986 ]
+  %2032 = icmp eq i64 %2031, 0
+  br i1 %2032, label %2033, label %2035
+2033:
+  call fastcc void @5(ptr %6, i64 %0, i64 %2180, i64 %1965)
+  %2034 = load i64, ptr %6, align 8
+  br label %2035
+2035:
+  %2036 = phi i64 [ %2180, %1955 ], [ %2031, %2030 ], [ %2034, %2033 ], [ %2180, %1971 ]
+  %2037 = icmp eq i64 %1957, 0
+  br i1 %2037, label %1927, label %1920
+2038:
+  %2039 = phi i64 [ %1954, %1953 ], [ %1906, %1952 ]
+  %2040 = shl i64 %2039, 32
+  %2041 = or i64 %2040, %1945
+  %2042 = load i64, ptr %1143, align 8
+  %2043 = icmp eq i64 %2042, 0
+  br i1 %2043, label %2136, label %2188
+2044:
+  %2045 = and i64 %2180, 3
+  %2046 = icmp eq i64 %2045, 0
+  br i1 %2046, label %2076, label %2047
+2047:
+  %2048 = and i64 %2180, 1
+  %2049 = icmp ne i64 %2048, 0
+  %2050 = and i64 %2180, 254
+  %2051 = icmp samesign ult i64 %2050, 14
+  %2052 = select i1 %2049, i1 true, i1 %2051
+  br i1 %2052, label %2120, label %2053
+2053:
+  %2054 = shl nuw nsw i64 %1148, 1
+  %2055 = add nsw i64 %2054, %2181
+  %2056 = add i64 %2055, 4
+  %2057 = inttoptr i64 %2056 to ptr
+  %2058 = load i32, ptr %2057, align 4
+  %2059 = zext i32 %2058 to i64
+  %2060 = shl nuw nsw i64 %2059, 1
+  %2061 = add nsw i64 %2060, %2181
+  %2062 = add nsw i64 %2061, 8
+  %2063 = inttoptr i64 %2061 to ptr
+  %2064 = load i32, ptr %2063, align 4
+  %2065 = lshr i32 %2064, 1
+  %2066 = zext nneg i32 %2065 to i64
+  %2067 = insertelement <8 x i32> poison, i32 %2179, i64 0
+  %2068 = shufflevector <8 x i32> %2067, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %2096
+2069:
+  %2070 = add nsw i64 %2055, 8
+  %2071 = shl i64 %2113, 2
+  %2072 = add i64 %2070, %2071
+  %2073 = inttoptr i64 %2072 to ptr
+  %2074 = load i32, ptr %2073, align 4
+  %2075 = zext i32 %2074 to i64
+  br label %2115
+2076:
+  %2077 = xor i64 %2180, -7046029254386353131
+  %2078 = xor i64 %1148, -2960836687051489901
+  %2079 = zext i64 %2077 to i128
+  %2080 = zext i64 %2078 to i128
+  %2081 = mul nuw i128 %2080, %2079
+  %2082 = lshr i128 %2081, 64
+  %2083 = xor i128 %2082, %2081
+  %2084 = trunc i128 %2083 to i64
+  %2085 = and i64 %2084, 524272
+  %2086 = add nsw i64 %2085, %1141
+  %2087 = inttoptr i64 %2086 to ptr
+  %2088 = load i64, ptr %2087, align 8
+  %2089 = shl nuw i64 %1148, 32
+  %2090 = or disjoint i64 %2089, %2180
+  %2091 = icmp eq i64 %2088, %2090
+  br i1 %2091, label %2092, label %2118
+2092:
+  %2093 = add i64 %2086, 8
+  %2094 = inttoptr i64 %2093 to ptr
+  %2095 = load i64, ptr %2094, align 8
+  br label %2115
+2096:
+  %2097 = phi i64 [ 0, %2053 ], [ %2110, %2109 ]
+  %2098 = shl nsw i64 %2097, 2
+  %2099 = add nsw i64 %2062, %2098
+  %2100 = inttoptr i64 %2099 to ptr
+  %2101 = load <8 x i32>, ptr %2100, align 4
+  %2102 = icmp eq <8 x i32> %2101, %2068
+  %2103 = bitcast <8 x i1> %2102 to i8
+  %2104 = icmp eq i8 %2103, 0
+  br i1 %2104, label %2109, label %2105
+2105:
+  %2106 = tail call i8 @llvm.cttz.i8(i8 %2103, i1 true)
+  %2107 = zext nneg i8 %2106 to i64
+  %2108 = or disjoint i64 %2097, %2107
+  br label %2112
+2109:
+  %2110 = add nuw nsw i64 %2097, 8
+  %2111 = icmp samesign ult i64 %2110, %2066
+  br i1 %2111, label %2096, label %2112
+2112:
+  %2113 = phi i64 [ %2108, %2105 ], [ %2110, %2109 ]
+  %2114 = icmp slt i64 %2113, %2066
+  br i1 %2114, label %2069, label %2115
+2115:
+  %2116 = phi i64 [ %2180, %2112 ], [ %2095, %2092 ], [ %2075, %2069 ]
+  %2117 = icmp eq i64 %2116, 0
+  br i1 %2117, label %2118, label %2120
+2118:
+  call fastcc void @5(ptr %21, i64 %0, i64 %2180, i64 %1148)
+  %2119 = load i64, ptr %21, align 8
+  br label %2120
+2120:
+  %2121 = phi i64 [ %2180, %1144 ], [ %2116, %2115 ], [ %2119, %2118 ], [ %2180, %2047 ]
+  %2122 = shl i64 %2168, 32
+  %2123 = or i64 %2121, %2122
+  br label %2188
+2124:
+  %2125 = phi i64 [ %2180, %1398 ], [ %1425, %1422 ], [ %1428, %1427 ]
+  %2126 = shl nsw i64 %1400, 2
+  %2127 = add nsw i64 %2126, %1231
+  store i64 %2127, ptr %46, align 8
+  store i64 0, ptr %20, align 8
+  call fastcc void @6(ptr %20, i64 %0, i64 %1231, i64 0)
+  %2128 = load i64, ptr %20, align 8
+  %2129 = shl i64 %2128, 32
+  %2130 = or i64 %2129, %2125
+  %2131 = load i64, ptr %1143, align 8
+  %2132 = icmp eq i64 %2131, 0
+  br i1 %2132, label %2133, label %2188
+2133:
+  store i64 %1168, ptr %1165, align 8
+  %2134 = add i64 %1164, 8
+  %2135 = inttoptr i64 %2134 to ptr
+  store i64 %2130, ptr %2135, align 8
+  br label %2188
+2136:
+  store i64 %1168, ptr %1165, align 8
+  %2137 = add i64 %1164, 8
+  %2138 = inttoptr i64 %2137 to ptr
+  store i64 %2041, ptr %2138, align 8
+  br label %2188
+2139:
+  %2140 = phi i64 [ %2143, %76 ], [ %2166, %2161 ], [ %2143, %2154 ]
+  %2141 = icmp eq i64 %2145, %50
+  br i1 %2141, label %1127, label %2142
+2142:
+  %2143 = phi i64 [ %44, %52 ], [ %2140, %2139 ]
+  %2144 = phi i64 [ 0, %52 ], [ %2145, %2139 ]
+  %2145 = add nuw nsw i64 %2144, 1
+  %2146 = shl i64 %2144, 3
+  %2147 = load i64, ptr %54, align 8
+  %2148 = add i64 %2147, %2146
+  %2149 = inttoptr i64 %2148 to ptr
+  %2150 = load i64, ptr %2149, align 8
+  %2151 = and i64 %2150, 4294967296
+  %2152 = icmp eq i64 %2151, 0
+  %2153 = load i64, ptr %40, align 8
+  br i1 %2152, label %60, label %2154
+2154:
+  %2155 = shl nsw i64 %2143, 1
+  %2156 = add nsw i64 %2153, %2155
+  %2157 = inttoptr i64 %2156 to ptr
+  %2158 = load i32, ptr %2157, align 4
+  %2159 = and i32 %2158, -2
+  %2160 = icmp eq i32 %2159, 2
+  br i1 %2160, label %2139, label %60
+2161:
+  %2162 = phi i64 [ %1118, %1112 ], [ %1111, %1108 ], [ %117, %114 ], [ %1118, %1121 ], [ %1031, %1124 ], [ %1031, %1028 ], [ 0, %569 ], [ 0, %561 ]
+  %2163 = trunc i64 %2162 to i32
+  %2164 = add i64 %62, %2
+  %2165 = inttoptr i64 %2164 to ptr
+  store i32 %2163, ptr %2165, align 4
+  %2166 = lshr i64 %2162, 32
+  br label %2139
+2167:
+  %2168 = phi i64 [ %1131, %1138 ], [ %2193, %2188 ]
+  %2169 = phi i64 [ %1134, %1138 ], [ %2171, %2188 ]
+  %2170 = phi i64 [ %47, %1138 ], [ %2172, %2188 ]
+  %2171 = add nsw i64 %2169, -1
+  %2172 = add i64 %2170, 4
+  %2173 = inttoptr i64 %2170 to ptr
+  %2174 = load i32, ptr %2173, align 4
+  %2175 = zext i32 %2174 to i64
+  %2176 = shl nuw nsw i64 %2175, 2
+  %2177 = add i64 %2176, %1
+  %2178 = inttoptr i64 %2177 to ptr
+  %2179 = load i32, ptr %2178, align 4
+  %2180 = zext i32 %2179 to i64
+  %2181 = load i64, ptr %40, align 8
+  %2182 = shl nsw i64 %2168, 1
+  %2183 = add nsw i64 %2181, %2182
+  %2184 = inttoptr i64 %2183 to ptr
+  %2185 = load i32, ptr %2184, align 4
+  %2186 = and i32 %2185, -2
+  %2187 = icmp eq i32 %2186, 2
+  br i1 %2187, label %1144, label %1153
+2188:
+  %2189 = phi i64 [ %2130, %2124 ], [ %2123, %2120 ], [ %1173, %1170 ], [ %2130, %2133 ], [ %2041, %2136 ], [ %2041, %2038 ], [ 0, %1576 ], [ 0, %1568 ]
+  %2190 = trunc i64 %2189 to i32
+  %2191 = add i64 %2176, %2
+  %2192 = inttoptr i64 %2191 to ptr
+  store i32 %2190, ptr %2192, align 4
+  %2193 = lshr i64 %2189, 32
+  %2194 = icmp sgt i64 %2169, 1
+  br i1 %2194, label %2167, label %2195
+2195:
+  store i64 %47, ptr %46, align 8
   ret i64 0
 }
 define i64 @index_objects(i64 %0, i64 %1) nounwind {
@@ -4198,7 +5453,7 @@ define i64 @make_subset(i64 %0, i64 %1, i64 %2) nounwind {
   br label %26
 24:
   store i64 0, ptr %4, align 8
-  call fastcc void @5(ptr %4, i64 %0, i64 %1, i64 0)
+  call fastcc void @6(ptr %4, i64 %0, i64 %1, i64 0)
   %25 = load i64, ptr %4, align 8
   br label %26
 26:
@@ -4450,7 +5705,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 203:
   %204 = phi ptr [ %273, %271 ], [ %277, %288 ]
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %1, i64 %244, i64 0)
+  call fastcc void @6(ptr %5, i64 %1, i64 %244, i64 0)
   %205 = load i64, ptr %5, align 8
   %206 = load i64, ptr %204, align 8
   %207 = icmp eq i64 %206, 0
@@ -4712,7 +5967,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %118 = add nsw i64 %96, %117
   store i64 %118, ptr %90, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @5(ptr %7, i64 %1, i64 %89, i64 0)
+  call fastcc void @6(ptr %7, i64 %1, i64 %89, i64 0)
   %119 = load i64, ptr %7, align 8
   %120 = add i64 %1, 40
   %121 = inttoptr i64 %120 to ptr
@@ -4898,7 +6153,7 @@ define i64 @remove(i64 %0, i64 %1, i64 %2) nounwind {
   %129 = add nsw i64 %128, %99
   store i64 %129, ptr %84, align 8
   store i64 0, ptr %6, align 8
-  call fastcc void @5(ptr %6, i64 %0, i64 %85, i64 0)
+  call fastcc void @6(ptr %6, i64 %0, i64 %85, i64 0)
   %130 = load i64, ptr %6, align 8
   %131 = add i64 %0, 40
   %132 = inttoptr i64 %131 to ptr
@@ -5216,7 +6471,7 @@ define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 129:
   %130 = phi ptr [ %60, %58 ], [ %66, %127 ]
   store i64 0, ptr %8, align 8
-  call fastcc void @5(ptr %8, i64 %1, i64 %48, i64 0)
+  call fastcc void @6(ptr %8, i64 %1, i64 %48, i64 0)
   %131 = load i64, ptr %8, align 8
   %132 = load i64, ptr %130, align 8
   %133 = icmp eq i64 %132, 0
@@ -5572,7 +6827,7 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %172 = add nsw i64 %171, %55
   store i64 %172, ptr %54, align 8
   store i64 0, ptr %7, align 8
-  call fastcc void @5(ptr %7, i64 %0, i64 %55, i64 0)
+  call fastcc void @6(ptr %7, i64 %0, i64 %55, i64 0)
   %173 = load i64, ptr %7, align 8
   %174 = load i64, ptr %77, align 8
   %175 = icmp eq i64 %174, 0
@@ -5733,7 +6988,7 @@ define internal fastcc void @15(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   br i1 %31, label %32, label %45
 32:
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %1, i64 %27, i64 0)
+  call fastcc void @6(ptr %5, i64 %1, i64 %27, i64 0)
   %33 = load i64, ptr %5, align 8
   %34 = load i64, ptr %22, align 8
   %35 = trunc i64 %33 to i32
@@ -5849,7 +7104,7 @@ define i64 @powerset(i64 %0, i64 %1) nounwind {
   br label %61
 55:
   store i64 0, ptr %4, align 8
-  call fastcc void @5(ptr %4, i64 %0, i64 %52, i64 0)
+  call fastcc void @6(ptr %4, i64 %0, i64 %52, i64 0)
   %56 = load i64, ptr %4, align 8
   %57 = add i64 %0, 40
   %58 = inttoptr i64 %57 to ptr
@@ -5925,7 +7180,7 @@ define i64 @subsets_of_size(i64 %0, i64 %1, i64 %2) nounwind {
   br label %62
 46:
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %0, i64 %30, i64 0)
+  call fastcc void @6(ptr %5, i64 %0, i64 %30, i64 0)
   %47 = load i64, ptr %5, align 8
   br label %62
 48:
@@ -6013,7 +7268,7 @@ define internal fastcc void @16(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %51 = add nsw i64 %86, %49
   store i64 %51, ptr %8, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %1, i64 %86, i64 %3)
+  call fastcc void @6(ptr %5, i64 %1, i64 %86, i64 %3)
   %52 = load i64, ptr %5, align 8
   %53 = load i64, ptr %8, align 8
   %54 = trunc i64 %52 to i32
@@ -6026,7 +7281,7 @@ define internal fastcc void @16(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 58:
   %59 = phi i64 [ %41, %40 ], [ %44, %50 ]
   store i64 0, ptr %6, align 8
-  call fastcc void @5(ptr %6, i64 %1, i64 %59, i64 0)
+  call fastcc void @6(ptr %6, i64 %1, i64 %59, i64 0)
   %60 = load i64, ptr %6, align 8
   store i64 %2, ptr %8, align 8
   br label %61
@@ -6215,7 +7470,7 @@ define i64 @make_function(i64 %0, i64 %1, i64 %2) nounwind {
   br label %14
 12:
   store i64 0, ptr %4, align 8
-  call fastcc void @5(ptr %4, i64 %0, i64 %1, i64 %2)
+  call fastcc void @6(ptr %4, i64 %0, i64 %1, i64 %2)
   %13 = load i64, ptr %4, align 8
   br label %14
 14:
@@ -6245,7 +7500,7 @@ define internal fastcc void @17(ptr noalias nonnull writeonly initializes((0, 8)
 18:
   %19 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @5(ptr %4, i64 %1, i64 %2, i64 %19)
+  call fastcc void @6(ptr %4, i64 %1, i64 %2, i64 %19)
   %20 = load i64, ptr %4, align 8
   br label %21
 21:
@@ -6276,7 +7531,7 @@ define i64 @make_sequence(i64 %0, i64 %1) nounwind {
 17:
   %18 = load i64, ptr %4, align 8
   store i64 0, ptr %3, align 8
-  call fastcc void @5(ptr %3, i64 %0, i64 %1, i64 %18)
+  call fastcc void @6(ptr %3, i64 %0, i64 %1, i64 %18)
   %19 = load i64, ptr %3, align 8
   br label %20
 20:
@@ -6336,7 +7591,7 @@ define i64 @pair(i64 %0, i64 %1, i64 %2) nounwind {
 44:
   %45 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @5(ptr %4, i64 %0, i64 %32, i64 %45)
+  call fastcc void @6(ptr %4, i64 %0, i64 %32, i64 %45)
   %46 = load i64, ptr %4, align 8
   br label %47
 47:
@@ -6446,7 +7701,7 @@ define i64 @replace(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %83 = load i32, ptr %82, align 4
   %84 = zext i32 %83 to i64
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %0, i64 %47, i64 %84)
+  call fastcc void @6(ptr %5, i64 %0, i64 %47, i64 %84)
   %85 = load i64, ptr %5, align 8
   br label %86
 86:
@@ -6552,7 +7807,7 @@ define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = add nsw i64 %32, 4
   store i64 %35, ptr %31, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %0, i64 %32, i64 0)
+  call fastcc void @6(ptr %5, i64 %0, i64 %32, i64 0)
   %36 = load i64, ptr %5, align 8
   %37 = load i64, ptr %31, align 8
   %38 = trunc i64 %2 to i32
@@ -6570,7 +7825,7 @@ define i64 @singleton(i64 %0, i64 %1, i64 %2) nounwind {
   br label %48
 46:
   store i64 0, ptr %4, align 8
-  call fastcc void @5(ptr %4, i64 %0, i64 %32, i64 %36)
+  call fastcc void @6(ptr %4, i64 %0, i64 %32, i64 %36)
   %47 = load i64, ptr %4, align 8
   br label %48
 48:
@@ -6932,7 +8187,7 @@ define i64 @override(i64 %0, i64 %1, i64 %2) nounwind {
   br label %299
 299:
   store i64 0, ptr %7, align 8
-  call fastcc void @5(ptr %7, i64 %0, i64 %66, i64 %58)
+  call fastcc void @6(ptr %7, i64 %0, i64 %66, i64 %58)
   %300 = load i64, ptr %7, align 8
   %301 = load i64, ptr %60, align 8
   %302 = icmp eq i64 %301, 0
@@ -7109,7 +8364,7 @@ define i64 @append(i64 %0, i64 %1, i64 %2) nounwind {
 72:
   %73 = load i64, ptr %5, align 8
   store i64 0, ptr %4, align 8
-  call fastcc void @5(ptr %4, i64 %0, i64 %50, i64 %73)
+  call fastcc void @6(ptr %4, i64 %0, i64 %50, i64 %73)
   %74 = load i64, ptr %4, align 8
   br label %75
 75:
@@ -8000,7 +9255,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 343:
   %344 = load i64, ptr %6, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %0, i64 %315, i64 %344)
+  call fastcc void @6(ptr %5, i64 %0, i64 %315, i64 %344)
   %345 = load i64, ptr %5, align 8
   br label %346
 346:
@@ -8132,6 +9387,6 @@ define i64 @is_prefix(i64 %0, i64 %1, i64 %2) nounwind {
   ret i64 %73
 }
 declare i8 @llvm.cttz.i8(i8, i1 immarg)
-declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.smax.i64(i64, i64)
+declare i64 @llvm.smin.i64(i64, i64)
 declare i32 @llvm.umin.i32(i32, i32)

@@ -1,4 +1,4 @@
-; made from 1be90f69ef1268c39e8e317ebe5e2485287b6ca14dd7bb6f878e8b387613add1
+; made from c058e98ee845b510348f5ff6cf4f2ef72f7f778a5de93e64c339c92c0e5965fe
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1

@@ -1,4 +1,4 @@
-; made from e4d0b011c4ca33f252234c511dfe43483bf3016d9b474d83354d4262c90eb80c
+; made from 5931ebb98a8ea0b7c53d0ce7e6ae450ab93723e36bd0969e3009dcf22dc5fb85
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %3 = add i64 %1, 64

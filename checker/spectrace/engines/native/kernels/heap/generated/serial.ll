@@ -1,4 +1,4 @@
-; made from 80682a7faa4a87fe424493068b26d68743d492762ed6fd20f0ccbbf4ae37c620
+; made from 9fa031d16175bf20e865cbb3d35fa4e94162f0ba2ba0edf74af94d1c51c467b2
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64

@@ -1,4 +1,4 @@
-; made from e00e07ae3ce6feb2192bcb4c3d3f1fef7d1189d3400b071f96988b6fc0aec382
+; made from c55c0929679140d4f3d37b08a5403108729fcc6561877032af8be528dd3a93b8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {

@@ -1,4 +1,4 @@
-; made from 0bbb89fac992e782298e20b2bd5d16482bec1f215aafae678babbe45a46ad4ac
+; made from da792a733ee66113bb7f67e0b77423f11dd64e0314a8ca5708fcea7a4f8075f3
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @evaluate_gates(ptr readonly %0, i64 %1, ptr %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = ptrtoint ptr %2 to i64

@@ -1,4 +1,4 @@
-; made from 7703ebf72b6eed5f01bdfdfc387d037808b064fed24098454d20d52af23fb63a
+; made from 4e023b78588d1283b377c7f8a5eb517493ecf66c5820a91c95113ca5b1f5b054
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @is_violated(ptr %0, i64 %1, i64 %2, ptr %3, i64 %4, ptr %5, i64 %6, i64 %7, ptr %8, i64 %9, i64 %10) nounwind {

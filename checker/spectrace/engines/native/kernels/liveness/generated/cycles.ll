@@ -1,4 +1,4 @@
-; made from 7f2678ec6e31421faf6c9bd2244c68796a2601cd35f6e1e36c6fcfd6f94e69a1
+; made from ec247fcc9d6cf58559e49cd29c0fd4745edf8e4954cee770baafdc086112ad70
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr %0) nounwind {
   %2 = icmp eq ptr %0, null

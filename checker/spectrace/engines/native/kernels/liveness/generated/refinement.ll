@@ -1,4 +1,4 @@
-; made from 8f9d0eede7b5af4d4906456eaea633d3d7aa0bca41ad5d3bd459b5e3f2af5485
+; made from 10d2296dfefd33d91124fe4aebb54e748026a2ec74d087d31ed1b5384e0e66c2
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @images(ptr readonly %0, i64 %1, ptr readonly %2, i64 %3, ptr readonly %4, i64 %5, i64 %6) nounwind {
   %8 = getelementptr i8, ptr %2, i64 72

@@ -1,4 +1,4 @@
-; made from 66d81e8be6d9c8ba821d1730b58d74eaa7a90ce2bea9ecf24acf032eaa2e4a5e
+; made from 469437de797f4a3c4c6d3b400b7b999b2d7171b87d938e9c3f589357f830262d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @sweep(ptr readonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5) nounwind {
   %7 = sub i64 %5, %4
@@ -2551,7 +2551,7 @@ define i64 @explore(ptr %0, i64 %1) nounwind {
   br i1 %61, label %1741, label %62
 62:
   %63 = load i64, ptr %9, align 8
-  %64 = icmp eq i64 %63, 1024
+  %64 = icmp eq i64 %63, 16384
   br i1 %64, label %1741, label %65
 65:
   %66 = load i64, ptr %6, align 8

@@ -1,4 +1,4 @@
-; made from 8efd5c3a6a5f1d6734f34388797b11649b967ad1728a56b22371c254143239c8
+; made from 9d80a581bfa9b973f66c7f0de414587fd27629731b770b706c9437c4c4719911
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = shl nsw i64 %3, 3

@@ -1,4 +1,4 @@
-; made from 063fc8686eb535c2d431c095aa8fcfcbaa8f24a767e19190a72eb43a57b874d4
+; made from 4a84e3decb45351701cfeaa89b375002de392b871209bd2c6c2a3483ab225ed4
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @forget(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = inttoptr i64 %2 to ptr

@@ -1,4 +1,4 @@
-; made from f3863b1bc0e6302ef76c829cb6086ce51efcf57bac74acd14762669c2191ea3e
+; made from 8e566b0f33d1e954f068899d0d4aa0e0d6651a05aad09c28122effe767802a91
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @pack(i64 %0, i64 %1, i64 %2, i64 %3, ptr %4, i64 %5, ptr %6, i64 %7, i64 %8, ptr %9, i64 %10) nounwind {
   %12 = ptrtoint ptr %4 to i64

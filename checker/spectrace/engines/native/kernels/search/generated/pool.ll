@@ -1,4 +1,4 @@
-; made from 9a7b4569342000930ba6ccecd3d4d44f1354db8f029d67cfb6425a460fb40834
+; made from e1a414c395ad81d6fdcc212149d171dbccfb3434c997b051df3da078c5d25e6a
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @serve(i64 %0, i64 %1) nounwind {
   %3 = inttoptr i64 %0 to ptr

@@ -1,4 +1,4 @@
-; made from 6ec61e31fa369765ede885e85cf1fc22c3c08d82019b6492b39fb7a6040dc915
+; made from c427c43f510b364fca4c7fd4475f628327c0e572c229a63306a7e0591413410b
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @run_walks(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from 4f4ad8b3dcd339221274f5c9dc5e0e44e011d21ada94436c901ddba3720da344
+; made from 815b9846b3893f37e64e809ea362b452a7f42ab020d42051ebaba2e554be7182
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare i64 @llvm.cttz.i64(i64, i1 immarg)
 define i64 @expand_bits(ptr %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from cb86d4e95ff86313ac33eda80314c780d287c7f8ea005b0d37a0232b5363a20c
+; made from c3013ab284362f43e86244b66319aa1e1bb9978c875fba574420a9356ab17587
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

@@ -1,4 +1,4 @@
-; made from 410634d6972e3ce0deddec9c7667b8f54f42c9cf85119990774694a091ad39b0
+; made from fbecc19082d956bc2847eb6dcdb92429e53ddf6b5827a329fb52d44e89a630f8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
