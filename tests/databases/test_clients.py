@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import socket
 import subprocess
 import sys
 import threading
@@ -15,6 +16,7 @@ import pytest
 
 import spectrace
 from spectrace.testing import Driver, action
+from spectrace.testing.concurrent.round_trips import find_round_trips
 
 pytestmark = pytest.mark.slow
 
@@ -605,6 +607,36 @@ def test_a_timeout_of_asyncpg_is_virtual(drive, async_counter, postgresql, is_de
     Hasty.aborts = (TimeoutError,)
     result = drive(Hasty)
     assert result.verdict == "accept" and result.aborted_calls, result
+
+
+def test_a_wake_up_that_a_client_has_consumed_ends_no_schedule(drive) -> None:
+    """Asking whether a statement still waits runs its loop, which empties the loop's pipe."""
+
+    class Woken(Driver):
+        async def setup(self):
+            self.count = 0
+            self.sockets = socket.socketpair()
+            asyncio.get_running_loop().add_reader(self.sockets[0], bool)
+
+        @action
+        async def Add(self, first):
+            trips = find_round_trips()
+            await asyncio.sleep(0)
+            for _ in range(5):
+                trips.loop._write_to_self()
+                await trips._pause(lambda: not trips.poll([], 0))
+            self.count += 1
+
+        def observe(self):
+            return {"count": self.count % 8}
+
+        async def teardown(self):
+            asyncio.get_running_loop().remove_reader(self.sockets[0])
+            for end in self.sockets:
+                end.close()
+
+    result = drive(Woken, schedules=10)
+    assert result.schedules == 10 and not result.failure, result
 
 
 @pytest.fixture

@@ -98,7 +98,9 @@ class Loops:
         def is_ready() -> object:
             if is_due or (loop._ready and loop in task.scheduler.loops.shared):
                 return True
-            return (loop._ready or has_sockets) and _list_events(task.scheduler, loop, poll)
+            events = _list_events(task.scheduler, loop, poll) if loop._ready or has_sockets else []
+            # Whether an old wake-up is still in the loop's pipe depends on timing.
+            return any(loop._ready or key.fd != loop._ssock.fileno() for key, _ in events)
 
         timer: Any = loop._scheduled[0] if loop._scheduled else None
         alarm = timer and self._add_alarm(task, loop, timer, ring)

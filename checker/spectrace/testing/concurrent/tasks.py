@@ -163,7 +163,8 @@ class Task:
                 if ready():
                     return True
             if self.due is None or self.scheduler.is_at_rest:
-                if self.number == MAIN:  # only this one is chosen while it cannot go on
+                # Only the main thread is chosen while it cannot go on.
+                if self.number == MAIN and (self.scheduler.is_at_rest or self.scheduler.errors):
                     raise Stuck
                 return True  # something outside has been faster, so the caller tries again
             self.scheduler.advance(self.due)

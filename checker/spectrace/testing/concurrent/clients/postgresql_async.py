@@ -99,6 +99,8 @@ class _AsyncServer(Server):
         trips.scheduler.findings.backends.add(backend.pid)
         if trips.scheduler.is_settling:  # the transactions of `setup` are its own
             trips.scheduler.loops.cleanups[self, backend.pid] = backend.roll_back
+        if self.pending:  # or it might overtake a statement that was woken in this turn
+            self._settle()
         job = trips.start(statement())
         if not trips.poll([job], POLL_SECONDS):
             async with asyncio.timeout(backend.timeout):
