@@ -277,6 +277,18 @@ def test_the_same_output_every_time(args):
     assert "violated" in outs.pop()
 
 
+@pytest.mark.slow
+def test_the_same_lemmas_every_time():
+    spec = HERE.parents[1] / "benchmarks/lemmas/distributed_lock.spec"
+    args = ["prove", str(spec), "--find-lemmas", "--no-deadlock"]
+    lemmas = set()
+    for seed in ("1", "2", "3"):
+        env = {**environment(), "PYTHONHASHSEED": seed}
+        out = subprocess.check_output(command(*args), env=env)
+        lemmas.add(out[out.index(b"lemma Found1") :])
+    assert len(lemmas) == 1
+
+
 def test_version(process):
     from spectrace import __version__
 

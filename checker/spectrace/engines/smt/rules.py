@@ -173,7 +173,8 @@ class RuleBuilder:
             return
         a, b = ends
         written = a.written | b.written
-        state = {**path.state, **{v: merge(condition, a.state[v], b.state[v]) for v in written}}
+        merged = {v: merge(condition, a.state[v], b.state[v]) for v in sorted(written)}
+        state = {**path.state, **merged}
         yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
 
     def _for_all(self, s: ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:

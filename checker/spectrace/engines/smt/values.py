@@ -350,6 +350,8 @@ class SymbolicOperations:
 
     def constant(self, t: types.Type, v: Value) -> Any:
         """A plain value as a symbolic one."""
+        if isinstance(t, types.Set):  # or the solver's time would depend on Python's hash seed
+            v = sorted(v, key=repr)
         match t:
             case types.Option(e):
                 return Maybe(False, arbitrary(e)) if v is None else Maybe(True, self.constant(e, v))
