@@ -135,6 +135,9 @@ Narrow == [](x > 0 => [](x < 0 \/ TLCGet("queue") < 6))"""
         "NEXT Guarded PROPERTY Returns",
         "NEXT Next CONSTRAINT Counted PROPERTY Returns",
         "NEXT Next CONSTRAINT Counted PROPERTY Returns SYMMETRY Same",
+        "NEXT Counting PROPERTY Returns",
+        "NEXT Counting PROPERTY Returns SYMMETRY Same",
+        "NEXT Next CONSTRAINT Near INVARIANT Noted PROPERTY Returns SYMMETRY Same",
     ],
 )
 def test_final_statistics_and_registers_hide_no_violation(
@@ -147,6 +150,9 @@ Next == x' = x + 1
 Guarded == TLCGet("distinct") > 0 /\ x' = (x + 1) % 9
 Few == TLCGet("distinct") < 9
 Counted == TLCSet(1, TLCGet(1) + 1) /\ TLCGet(1) < 10
+Counting == x' = (x + 1) % 9 /\ Counted
+Noted == TLCSet(1, x)
+Near == x <= TLCGet(1) + 1 /\ x < 9
 Small == x < 9
 Returns == []<>(x < 8)
 Same == Permutations(Node)"""
@@ -155,3 +161,23 @@ Same == Permutations(Node)"""
     path.with_suffix(".cfg").write_text(f"CONSTANT Node = {{a, b}} INIT Init {config}")
     result = spectrace.check(path, engine=engine)
     assert (result.verdict, result.distinct_states) == ("violated", 9)
+
+
+@pytest.mark.parametrize("is_saved", [False, True])
+@pytest.mark.parametrize(
+    "config", ["NEXT Jump", pytest.param("NEXT Next CONSTRAINT Soon", marks=pytest.mark.slow)]
+)
+def test_chance_and_clocks_hide_no_lasso(config: str, is_saved: bool, tmp_path: Path) -> None:
+    body = r"""VARIABLE x
+Init == x = 0
+Next == x' = x + 1
+Jump == x < 40 /\ x' = x + RandomElement({1, 2})
+Soon == x = 0 \/ TLCGet("duration") < 2
+Returns == []<>(x < 30)"""
+    path = tmp_path / "Test.tla"
+    path.write_text(module_text(body))
+    path.with_suffix(".cfg").write_text(f"INIT Init {config} PROPERTY Returns")
+    save = tmp_path / "saved" if is_saved else None
+    result = spectrace.check(path, engine="compiled", deadlock=False, save=save)
+    has_had_no_time = "Soon" in config and result.distinct_states <= 30
+    assert result.verdict == "violated" or has_had_no_time

@@ -114,6 +114,7 @@ class ModelSearch:
 
         context = self.evaluator.context
         registers = dict(context.registers)
+        context.statistics.started = time.monotonic()
         try:
             native = NativeModelSearch(self.inspector, options, self.end)
             with self._open_exploration() as exploration:
@@ -128,6 +129,7 @@ class ModelSearch:
             raise UsageError(f"this search cannot be saved: {obstacle}")
         context.registers = registers
         context.exit_requested = False
+        context.statistics.started = time.monotonic()  # or a constraint on it may cut every state
         conclusion = self._search_with_reference(self.end)
         conclusion.result.advice = f"explored without machine code, which is slower: {obstacle}"
         return conclusion

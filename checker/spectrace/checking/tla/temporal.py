@@ -41,11 +41,12 @@ from spectrace.checking.tla.prefixes import find_decisive_prefix, measure_nestin
 from spectrace.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
 from spectrace.spec.semantics.lasso import Lasso
-from spectrace.tla.replay import Behaviour, Failure, Inspector, ReplayError, rehearse
+from spectrace.tla.replay import Behaviour, Failure, Inspector, ReplayError, rehearse, uses_register
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator, Step
 from spectrace.tla.semantics.model import Formula as Property
 from spectrace.tla.semantics.symmetry import Canonicalizer
+from spectrace.tla.semantics.terms import TRUE, Kind, make, walk
 from spectrace.tla.semantics.values import State
 
 if TYPE_CHECKING:
@@ -156,6 +157,15 @@ class TemporalCheck:
             action_properties=(),
             check_deadlock=False,
         )
+        self._is_repeatable = Inspector(self.model, evaluator).is_repeatable()
+        if not self._is_repeatable:  # the steps may read a register that a property sets
+            self.model = replace(
+                self.model,
+                invariants=_keep_registers(evaluator.model.invariants),
+                initial_properties=_keep_registers(evaluator.model.initial_properties),
+                action_properties=_keep_registers(evaluator.model.action_properties),
+            )
+        self._recorded: TlaSearchResult | None = None  # the search behind a reference graph
         options = replace(evaluator.context.options, quiet=True)
         self.evaluator = Evaluator(self.model, options, evaluator.order)
         self.evaluator.context.registers = dict(evaluator.context.registers)
@@ -193,7 +203,9 @@ class TemporalCheck:
         if is_native:
             from spectrace.engines.native.tla.heap import NotCompilable
 
-            with suppress(NotCompilable):
+            # Only the reference search records the actions of steps that cannot be replayed.
+            may_fail = self.has_symmetry and not self._is_repeatable
+            with suppress(NotCompilable, *[ReplayError] * may_fail):
                 return self._check_all(self._build_native_graph(searched), fairness, properties)
         return self._check_all(self._build_reference_graph(searched), fairness, properties)
 
@@ -322,6 +334,7 @@ class TemporalCheck:
     ) -> ModelGraph:
         with self._within_limits():
             if isinstance(searched, TlaSearchResult) and searched.edges and not self.has_symmetry:
+                self._recorded = searched
                 return ReferenceGraph(searched, self.translator)
             options = TlaSearchOptions(
                 self.limits.max_states, self.limits.max_depth, keep_graph=True
@@ -332,6 +345,7 @@ class TemporalCheck:
                 raise searched.error
             if searched.stopped_by not in (None, *self.accepted_stops):
                 raise _SearchStopped(TemporalOutcome(stopped_by=searched.stopped_by))
+            self._recorded = searched
             return ReferenceGraph(searched, self.translator)
 
     # ── counterexamples ──
@@ -392,7 +406,9 @@ class TemporalCheck:
             return canonicalizer.key(state)
 
         # Constraints have allowed the stored steps, and may now see other registers or statistics.
-        is_allowed = self.model.view is None and not inspector.is_repeatable()
+        is_allowed = self.model.view is None and not self._is_repeatable
+        if is_allowed and self._recorded:
+            return Behaviour(stored[0], tuple(_follow_edges(self._recorded, stored)), loop)
         state = inspector.replay(stored[:1]).initial
         steps: list[Step] = []
         for level, wanted in enumerate(stored[1:], 1):
@@ -408,6 +424,22 @@ class TemporalCheck:
             steps.append(chooser.choose(changing, wanted))
             state = steps[-1].state
         return Behaviour(stored[0], tuple(steps), loop)
+
+
+def _keep_registers(formulas: tuple[Property, ...]) -> tuple[Property, ...]:
+    """Those that use a register, changed so that they are always true."""
+    return tuple(
+        replace(formula, term=make(Kind.OR, formula.term, TRUE))
+        for formula in formulas
+        if any(uses_register(term) for term in walk([formula.term]) if term.kind is Kind.EFFECT)
+    )
+
+
+def _follow_edges(searched: TlaSearchResult, states: list[State]) -> Iterator[Step]:
+    number = searched.states.index(states[0])
+    for wanted in states[1:]:
+        number, step = next(edge for edge in searched.edges[number] if edge[1].state == wanted)
+        yield step
 
 
 class _JudgedLasso:

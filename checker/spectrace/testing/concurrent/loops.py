@@ -100,7 +100,8 @@ class Loops:
                 return True
             events = _list_events(task.scheduler, loop, poll) if loop._ready or has_sockets else []
             # Whether an old wake-up is still in the loop's pipe depends on timing.
-            return any(loop._ready or key.fd != loop._ssock.fileno() for key, _ in events)
+            is_woken = loop._ready or getattr(loop, "_signal_handlers", None)
+            return any(is_woken or key.fd != loop._ssock.fileno() for key, _ in events)
 
         timer: Any = loop._scheduled[0] if loop._scheduled else None
         alarm = timer and self._add_alarm(task, loop, timer, ring)

@@ -38,12 +38,13 @@ from spectrace.engines.native.tla.rewriting import Rewriter
 from spectrace.engines.native.tla.units import ACTION_NUMBER, Goal, Mode, Units
 from spectrace.system.cores import count_cores
 from spectrace.system.memory import UNLIMITED, address_space_left
+from spectrace.tla.semantics.builtins import GET_RECENT
 from spectrace.tla.semantics.errors import EvaluationError
 from spectrace.tla.semantics.evaluator import Evaluator
 from spectrace.tla.semantics.expressions import literal_value
 from spectrace.tla.semantics.model import Formula, Model
 from spectrace.tla.semantics.symmetry import Canonicalizer
-from spectrace.tla.semantics.terms import LITERALS, Kind, Term, Variable, make, number
+from spectrace.tla.semantics.terms import LITERALS, Kind, Term, Variable, make, number, walk
 from spectrace.tla.semantics.values import Function, LazySet, State
 
 FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
@@ -130,6 +131,10 @@ class Machine:
         self.may_exit = self._rewriter.may_exit or for_init.may_exit
         self._rewriters = for_init, self._rewriter
         self.has_effects = any(term.has_effects for term in self._roots.values())
+        self.has_varying_steps = self.sets_registers or any(
+            map(_reads_clock_or_chance, walk(self._roots.values()) if self.has_effects else ())
+        )
+        """May a state have other steps when it is expanded again?"""
         self.canonicalizer = Canonicalizer(evaluator)
         self._group = self.canonicalizer.permutations
         self.layout = plan_layout(
@@ -499,6 +504,11 @@ class Machine:
             status = STEPS.complete_row(context.address, address_of(row))
         self.raise_error()
         return None if status else row
+
+
+def _reads_clock_or_chance(term: Term) -> bool:
+    is_effect = term.kind is Kind.EFFECT
+    return is_effect and (term.data in (GET_RECENT, "TLC!JavaTime") or "!Random" in term.data)
 
 
 def _flatten(view: Term) -> list[Term]:

@@ -124,7 +124,7 @@ class TlaExploration(SearchRunner):
         self.end = None if limits.time_limit is None else perf_counter() + limits.time_limit
         self._memory = memory_budget(limits)
         threads = limit_threads(threads)
-        self.machine = machine = self._make_machine(threads)
+        self.machine = machine = self._make_machine(threads, is_saved=bool(folder))
         tally = ActionTally(machine)
         if machine.has_effects or self.is_sequential:  # the order of evaluation matters
             threads = 1
@@ -166,13 +166,13 @@ class TlaExploration(SearchRunner):
             self.close()
             raise
 
-    def _make_machine(self, threads: int) -> Machine:
+    def _make_machine(self, threads: int, is_saved: bool = False) -> Machine:
         start = self.model, self.evaluator, self._memory
         if not (self.depth_first or self.continues):
             with suppress(NotCompilable):  # the spec may need exact statistics
                 machine = Machine(*start, threads, self._tuning, bool(self.on_actions))
-                # Its graph would take the steps again, with the registers of the end.
-                if not (machine.sets_registers and self.model.temporal_properties):
+                # Its graph would take the steps again.
+                if is_saved or not (machine.has_varying_steps and self.model.temporal_properties):
                     return machine
         return SequentialMachine(*start, 1, self._tuning, bool(self.on_actions))
 
@@ -372,5 +372,7 @@ class TlaExploration(SearchRunner):
     def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> TlaGraph:
         """The graph of a search in memory."""
         assert isinstance(self.search, TlaMemorySearch)
+        if self.machine.has_varying_steps and not self.is_sequential:
+            raise NotCompilable("the steps from a state are not the same each time")
         make_graph = RecordedGraph if self.is_sequential else TlaGraph
         return make_graph(self.machine, self.search, state_atoms, action_atoms, self._searched)
