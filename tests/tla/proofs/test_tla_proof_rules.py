@@ -109,6 +109,21 @@ def test_an_assertion_before_a_false_guard_is_checked(prove, guard):
     assert prove(module, audit=False).verdict == "spec_fault"
 
 
+@slow
+def test_the_verdict_names_an_override_that_it_has_dropped(prove):
+    result = prove(
+        COUNTER + r"Allowed == Nat Few == 0..1 Safe == x \in Allowed", "CONSTANT Allowed <- Few"
+    )
+    assert "configuration, without Allowed <- Few," in " ".join(str(result).split())
+
+
+@slow
+@pytest.mark.parametrize(("claim", "verdict"), [("x >= 0", "holds"), ("x # 7", "violated")])
+def test_a_composed_action_draws_any_number(prove, claim, verdict):
+    module = state(claim).replace("x' = x", r"(x' \in Nat) \cdot (x' = x + 1)")
+    assert prove(module).verdict == verdict
+
+
 def test_a_random_constant_is_not_one_draw(prove):
     with pytest.raises(UnsupportedError, match="RandomElement"):
         prove(state("x # 77", "Drawn", "Drawn == RandomElement(1..100)"))

@@ -145,6 +145,9 @@ class TlaProof(CommandResult):
         scope = "within the constraint" if self.theorem.constraints else "of this configuration"
         if set(self.theorem.arbitrary.values()) - {"not used"}:
             scope = "for all values of the arbitrary constants"
+        # Unlike a constraint, an override may also have strengthened a property.
+        if overrides := [x for x in self.theorem.ignored if "<-" in x or "=" in x]:
+            scope += f", without {', '.join(overrides)}"
         method = f"{options.k}-induction" if options.method == "k-induction" else "induction"
         return f"in all reachable states {scope}, by {method}"
 

@@ -25,7 +25,7 @@ LATER = slice(1, None)
 GROWING = dict.fromkeys([Kind.CUP, Kind.PRODUCT, Kind.RECORD_SET], ALL) | {Kind.FUNCTION_SET: LATER}
 GROWING |= dict.fromkeys([Kind.FILTER, Kind.MAP, Kind.DIFFERENCE, Kind.CAP], FIRST)
 # The operands of an action that may give values to variables.
-ASSIGNING = {Kind.AND: ALL, Kind.OR: ALL, Kind.ACTION: FIRST}
+ASSIGNING = {Kind.AND: ALL, Kind.OR: ALL, Kind.COMPOSE: ALL, Kind.ACTION: FIRST}
 ASSIGNING |= dict.fromkeys([Kind.IF, Kind.IMPLIES, Kind.EXISTS], LATER)
 
 

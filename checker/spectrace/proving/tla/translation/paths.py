@@ -97,10 +97,10 @@ class _Splitter:
             yield from self.split([operands[0], *rest], path)
         elif term.kind is Kind.AND:
             yield from self.split([*operands, *rest], path)
-        elif extreme := self._find_extreme(term, path):
-            yield from self._split_extreme(extreme, [term, *rest], path)
         elif choose := self._find_choose(term, path):
             yield from self._split_choose(choose, [term, *rest], path)
+        elif extreme := self._find_extreme(term, path):
+            yield from self._split_extreme(extreme, [term, *rest], path)
         elif term.kind is Kind.FAIL:
             yield path.then(forms.UNDEFINED)
         elif not self._is_known(term):
