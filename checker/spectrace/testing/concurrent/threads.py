@@ -423,6 +423,8 @@ def _refuse_awaitable(result: Any) -> Any:
 
 
 def _format_stack(stack: traceback.StackSummary) -> str:
-    frames = [frame for frame in stack if not frame.filename.startswith(OWN_FOLDER)]
+    # The scheduler's own query to a database would displace the line that waits.
+    outer = itertools.takewhile(lambda frame: frame.name != "can_go_on", stack)
+    frames = [frame for frame in outer if not frame.filename.startswith(OWN_FOLDER)]
     own = itertools.dropwhile(lambda frame: frame.filename == threading.__file__, frames)
     return "".join(traceback.format_list(list(own)[-SHOWN_FRAMES:])).rstrip()
