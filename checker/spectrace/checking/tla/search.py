@@ -114,7 +114,6 @@ class ModelSearch:
 
         context = self.evaluator.context
         registers = dict(context.registers)
-        context.statistics.started = time.monotonic()
         try:
             native = NativeModelSearch(self.inspector, options, self.end)
             with self._open_exploration() as exploration:

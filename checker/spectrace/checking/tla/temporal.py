@@ -204,8 +204,8 @@ class TemporalCheck:
             from spectrace.engines.native.tla.heap import NotCompilable
 
             # Only the reference search records the actions of steps that cannot be replayed.
-            may_fail = self.has_symmetry and not self._is_repeatable
-            with suppress(NotCompilable, *[ReplayError] * may_fail):
+            tolerated = [ReplayError] if self.has_symmetry and not self._is_repeatable else []
+            with suppress(NotCompilable, *tolerated):
                 return self._check_all(self._build_native_graph(searched), fairness, properties)
         return self._check_all(self._build_reference_graph(searched), fairness, properties)
 

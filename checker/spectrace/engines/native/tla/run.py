@@ -166,7 +166,7 @@ class TlaExploration(SearchRunner):
             self.close()
             raise
 
-    def _make_machine(self, threads: int, is_saved: bool = False) -> Machine:
+    def _make_machine(self, threads: int, is_saved: bool) -> Machine:
         start = self.model, self.evaluator, self._memory
         if not (self.depth_first or self.continues):
             with suppress(NotCompilable):  # the spec may need exact statistics

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from bisect import bisect_left
 from typing import Any
 
@@ -31,6 +32,8 @@ class TlaMemorySearch(MemorySearch):
 
     def run(self) -> SearchOutcome:
         fallback = self._machine.fallback
+        # Otherwise a constraint on the duration might cut every state after a long compilation.
+        self._context.statistics.started = time.monotonic()
         outer = fallback.synchronise
         fallback.synchronise = self._synchronise
         try:
