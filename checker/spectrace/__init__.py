@@ -41,6 +41,7 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace.base.errors import SpecErrors as SpecErrors
     from spectrace.base.errors import UnsupportedError as UnsupportedError
     from spectrace.base.errors import UsageError as UsageError
+    from spectrace.base.not_checked import NotChecked as NotChecked
     from spectrace.checking.api import check as check
     from spectrace.checking.api import explore as explore
     from spectrace.checking.mutants.api import weaken as weaken
@@ -103,6 +104,7 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
         "UnsupportedError",
         "UsageError",
     ],
+    "spectrace.base.not_checked": ["NotChecked"],
     "spectrace.checking.api": ["check", "explore"],
     "spectrace.checking.mutants.api": ["weaken"],
     "spectrace.checking.scenario_api": ["scenario"],

@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from spectrace.base.errors import UsageError
-from spectrace.base.exits import VERDICTS
+from spectrace.base.exits import VERDICTS, Exit
+from spectrace.base.not_checked import NotChecked, format_not_checked
 from spectrace.base.thread_stack import deepen_methods
 
 if TYPE_CHECKING:
@@ -44,6 +45,8 @@ class CommandResult:
     verdict: str
     total: float = 0.0
     """The seconds that the whole request took."""
+    strict: bool = False
+    """Is a pass turned into exit code 20 by an entry of `not_checked` that is not intended?"""
     is_prose: ClassVar[bool] = False
     """May the command break long lines? Not those of tables, or of text to be pasted."""
 
@@ -55,7 +58,32 @@ class CommandResult:
     @property
     def exit(self) -> int:
         """The exit code of the command."""
+        return Exit.UNKNOWN if self.fails_strictly else self.verdict_exit
+
+    @property
+    def verdict_exit(self) -> int:
+        """The exit code without `strict`."""
         return VERDICTS[self.verdict]
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        """What the user has supplied, and the verdict does not cover."""
+        return []
+
+    @property
+    def fails_strictly(self) -> bool:
+        """Would this be a pass without `strict`?"""
+        if not self.strict or self.verdict_exit != Exit.OK:
+            return False
+        return not all(entry.intended for entry in self.not_checked)
+
+    def format_not_checked(self) -> list[str]:
+        """`not_checked` as lines of the text."""
+        return format_not_checked(self.not_checked, self.fails_strictly)
+
+    def not_checked_data(self) -> list[dict[str, Any]]:
+        """`not_checked` as JSON."""
+        return [entry.data() for entry in self.not_checked]
 
     def lines(self) -> list[str]:
         """The text that the command prints, line by line."""

@@ -8,7 +8,6 @@ checkout of a CI job, or else to the current folder.
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -16,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from spectrace.base.errors import CODES
+from spectrace.base.escaping import printable
 from spectrace.base.source import Span
 
 if TYPE_CHECKING:
@@ -23,23 +23,12 @@ if TYPE_CHECKING:
 
 # variables in which GitHub and GitLab name the checkout
 CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")
-UNPRINTABLE = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
 MAX_ANNOTATION = 30_000  # characters of an annotation; GitHub drops what is longer than 64 kB
 OUTCOMES = {  # status of a case → the id, level and description of its rule
     "FAIL": ("unexpected", "error", "An instance is not as the spec expects"),
     "unknown": ("no-verdict", "warning", "A limit was reached before a verdict"),
 }
 CAVEAT = {"caveat": "The result is not for all that the spec says"}
-
-
-def printable(text: str) -> str:
-    """The text with control characters and lone surrogates escaped; newlines and tabs stay."""
-    return UNPRINTABLE.sub(lambda c: c[0].encode("unicode_escape").decode("ascii"), text)
-
-
-def one_line(text: str) -> str:
-    """Like `printable`, but also escapes newlines."""
-    return printable(text).replace("\n", "\\n")
 
 
 @dataclass(frozen=True)

@@ -60,7 +60,7 @@ class Scenarios(CommandResult):
         return "as_expected" if all(outcome.expected for outcome in self.found) else "unexpected"
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         if any(outcome.stopped_by == "interrupt" for outcome in self.found):
             return Exit.INTERRUPTED
         if any(outcome.status != "unknown" and not outcome.expected for outcome in self.found):

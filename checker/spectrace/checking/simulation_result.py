@@ -116,7 +116,7 @@ class Simulation(CommandResult):
         return self.result.verdict is not Verdict.UNKNOWN
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         if self.result.internal_errors:
             return Exit.BUG
         if self.wrong or self.result.stopped_by or self.result.message:

@@ -10,6 +10,7 @@ from rich.text import Text
 
 from spectrace.base import arguments, spec_files
 from spectrace.base.command_result import CommandResult, to_lines
+from spectrace.base.escaping import one_line
 from spectrace.base.exits import Exit
 from spectrace.checking import ci_reports
 from spectrace.checking.loading import PlusCalChoice
@@ -55,7 +56,7 @@ class Tests(CommandResult):
         return "unknown" if self._count("unknown") else "as_expected"
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         if any(case.refuted for case in self.cases):
             return Exit.DISAGREE
         if any(case.has_crashed for case in self.cases):
@@ -83,11 +84,11 @@ class Tests(CommandResult):
         if self.others:
             files = format_count(len(self.others), "file")
             verb = "does" if len(self.others) == 1 else "do"
-            example = ci_reports.one_line(self.others[0])
+            example = one_line(self.others[0])
             lines.append(
                 Text(f"left out: {files} that {verb} not begin with `protocol`, such as {example}")
             )
-        for config in map(ci_reports.one_line, self.unmatched):
+        for config in map(one_line, self.unmatched):
             lines.append(Text(f"not tested: {config}; its name must begin with that of its module"))
         return [*lines, Text(", ").join([*counts, Text(f"{self.total:.1f} s")])]
 
@@ -181,19 +182,19 @@ def format_case(case: Case, verbose: bool = False) -> list[Text]:
     is_skipped = case.status == "skipped"
     row = Text.assemble(
         (f"{case.status:<8}", COLOURS.get(case.status, DIM)),
-        f"{ci_reports.one_line(case.title):<34}",
+        f"{one_line(case.title):<34}",
         f"{case.seconds:8.2f} s" if verbose else "",
         f"  {case.expected if is_skipped else case.found}",
         (f"  {'slow' if is_skipped else _format_counts(case)}", DIM),
     )
     row.rstrip()
-    details = [ci_reports.one_line(problem) for problem in case.problems]
+    details = [one_line(problem) for problem in case.problems]
     if case.found == "holds" and (scope := _format_scope(case)):
         details.insert(0, scope)
     if case.caveat:
         details.insert(0, case.caveat)
     if case.status == "FAIL" and case.file and case.line and not case.diagnostics:
-        details.append(f"--> {ci_reports.one_line(case.file)}:{case.line}")
+        details.append(f"--> {one_line(case.file)}:{case.line}")
     if case.counterexample:
         details += ["", *case.counterexample, ""]
     return [row, *(Text(f"        {line}".rstrip()) for line in details)]

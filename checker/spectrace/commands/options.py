@@ -67,6 +67,9 @@ Faults = Annotated[
     ),
 ]
 Json = Annotated[bool, Option("--json", help="Print one JSON object instead of text.")]
+Strict = Annotated[
+    bool, Option("--strict", help="Exit with 20 if something was not checked, unless intended.")
+]
 Brief = Annotated[
     bool, Option("--brief", help="Print at most a page: verdict, step names and reason.")
 ]

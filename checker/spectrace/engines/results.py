@@ -129,7 +129,7 @@ class LazilyReported(CommandResult):
         return self.reporter(self)
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         if self.internal_errors:
             return Exit.BUG
         return self._report.exit if self.reporter else VERDICTS[self.verdict]

@@ -126,7 +126,7 @@ class Bounded(ProofResult):
         return self.report.result.exhaustive
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         return Exit.BUG if self.internal_errors else self.report.exit
 
     def draw(self, form: str = "html") -> str:
@@ -173,7 +173,7 @@ class Inductive(ProofResult):
         return self.proof.counterexample or self.proof.cti_report
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         if self.internal_errors:
             return Exit.BUG
         is_cut_short = self.proof.interrupted and not self.proof.counterexample

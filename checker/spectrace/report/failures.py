@@ -37,7 +37,7 @@ class CommandFailure(CommandResult):
     """The errors in a spec. If there are any, `message` is their summary."""
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         return self.code
 
     @property

@@ -85,7 +85,7 @@ class SpecReport(SearchReport):
             self.result = result.with_(trace=trace, witness_traces=witness_traces)
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         if self.cross and self.cross.disagreements:
             return Exit.DISAGREE
         if self.result.stopped_by == "interrupt":

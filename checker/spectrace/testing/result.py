@@ -165,7 +165,7 @@ class DriveResult(CommandResult):
         return f"<DriveResult of {self.driver}: {self.verdict}>"
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         if self.stopped_by == "interrupt" and self.verdict == "inconclusive":
             return Exit.INTERRUPTED
         return self.violation_exit if self.verdict == "violated" else VERDICTS[self.verdict]

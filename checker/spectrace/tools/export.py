@@ -157,7 +157,7 @@ class Exported(TextDocument):
     """The reasons why TLC may fail on the module."""
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         return Exit.INTERRUPTED if isinstance(self.files, InterruptedFiles) else Exit.OK
 
 

@@ -25,7 +25,7 @@ class Formatted(TextDocument):
     """The specs whose text formatting changes."""
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         return Exit.USAGE if self.verdict == "unformatted" else Exit.OK
 
 

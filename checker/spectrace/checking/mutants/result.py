@@ -52,8 +52,8 @@ class Weakening(CommandResult):
         self.skipped: list[str] = []
 
     @property
-    def exit(self) -> int:
-        return Exit.INTERRUPTED if self.stopped_by == "interrupt" else super().exit
+    def verdict_exit(self) -> int:
+        return Exit.INTERRUPTED if self.stopped_by == "interrupt" else super().verdict_exit
 
     @property
     def unnoticed(self) -> list[MutantOutcome]:

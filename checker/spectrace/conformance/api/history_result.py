@@ -116,8 +116,8 @@ class HistoryResult(ReportedResult):
         ]
 
     @property
-    def exit(self) -> int:
-        return Exit.INTERRUPTED if self.reason == "interrupted" else super().exit
+    def verdict_exit(self) -> int:
+        return Exit.INTERRUPTED if self.reason == "interrupted" else super().verdict_exit
 
     # ── the witness ──
 

@@ -151,8 +151,8 @@ class IsolationResult(ReportedResult):
         return report
 
     @property
-    def exit(self) -> int:
-        return Exit.INTERRUPTED if self.reason == "interrupted" else super().exit
+    def verdict_exit(self) -> int:
+        return Exit.INTERRUPTED if self.reason == "interrupted" else super().verdict_exit
 
     def data(self) -> dict[str, Any]:
         return {

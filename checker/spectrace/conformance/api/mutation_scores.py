@@ -46,8 +46,8 @@ class Scores(ReportedResult):
             self.verdict = "inconclusive"
 
     @property
-    def exit(self) -> int:
-        return Exit.INTERRUPTED if self.untried else super().exit
+    def verdict_exit(self) -> int:
+        return Exit.INTERRUPTED if self.untried else super().verdict_exit
 
     def _fields(self) -> dict[tuple[str, str], Score]:
         changed = (outcome for outcome in self.outcomes if outcome.mutant.kind == "field")

@@ -110,9 +110,9 @@ class LogReport(Validated):
         return stopped.event.place if stopped and self.verdict == "reject" else None
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         is_interrupted = self.result.interrupted and not self.result.stopped
-        return Exit.INTERRUPTED if is_interrupted else super().exit
+        return Exit.INTERRUPTED if is_interrupted else super().verdict_exit
 
     def pictured(self) -> bool:
         return self.diagnosis is not None
@@ -370,8 +370,8 @@ class Unfinished(Validated):
     interrupted: bool = False
 
     @property
-    def exit(self) -> int:
-        return Exit.INTERRUPTED if self.interrupted else super().exit
+    def verdict_exit(self) -> int:
+        return Exit.INTERRUPTED if self.interrupted else super().verdict_exit
 
     def data(self) -> dict[str, Any]:
         return {

@@ -85,7 +85,7 @@ class TlaProof(CommandResult):
         return Verdict.UNKNOWN if self.doubt else self.translated.verdict
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         if self.translated.exit in (Exit.BUG, Exit.INTERRUPTED):
             return self.translated.exit
         return self.counterexample.exit if self.counterexample else VERDICTS[self.verdict]

@@ -74,7 +74,7 @@ class TlaReport(SearchReport):
     deepest: Deepest = ()
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         if self.result.stopped_by == "interrupt":
             return Exit.INTERRUPTED
         kind = self.failure.kind if self.failure else ""

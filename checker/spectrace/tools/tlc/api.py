@@ -38,7 +38,7 @@ class TlcResult(CommandResult):
     """That of the search or of the walks."""
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         return int(self.status)
 
     def lines(self) -> list[str]:

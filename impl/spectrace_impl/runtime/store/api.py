@@ -30,7 +30,7 @@ class Reply(CommandResult):
         return "refused" if self.result is False else "done"
 
     @property
-    def exit(self) -> int:
+    def verdict_exit(self) -> int:
         return Exit.USAGE if self.result is False else Exit.OK
 
     def lines(self) -> list[str]:
