@@ -86,6 +86,7 @@ OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
     "--depth-first": "only for TLA+",
     "--no-early-liveness": "they start by the clock; tests/tla/test_early_liveness.py draws specs",
     "--write": "it stores the lemmas of --find-lemmas, and changes no verdict",
+    "--strict": "it changes only the exit code",
     "--html": OUTPUT,
     "--brief": OUTPUT,
     "--json": OUTPUT,

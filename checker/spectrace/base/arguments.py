@@ -68,7 +68,8 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
     Each argument is converted to the type of its annotation (see `_convert`), or raises
     InvalidArgumentError. `None` stands for the default, unless that is True or the annotation
     allows None. An OSError becomes an `Error` that is still an OSError, and so does a UsageError
-    that was raised in its place or `from` it.
+    that was raised in its place or `from` it. The argument `strict` is set on the result here,
+    so that no way of returning can forget it.
     """
     signature = cache(lambda: evaluate_signature(function))
 
@@ -86,7 +87,7 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
             bound.arguments[name] = _convert_parameter(parameters, name, value)
         callers_error = sys.exception()
         try:
-            return function(*bound.args, **bound.kwargs)
+            result = function(*bound.args, **bound.kwargs)
         except UsageError as error:
             cause = error.__cause__ or (error.__context__ if error.__suppress_context__ else None)
             is_from_system = isinstance(cause, OSError) and cause is not callers_error
@@ -99,6 +100,9 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
             if error.errno is None:  # it is not from a system call
                 raise
             raise system_error(error) from error
+        if bound.arguments.get("strict"):
+            cast(Any, result).strict = True
+        return result
 
     return call
 

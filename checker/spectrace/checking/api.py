@@ -64,6 +64,7 @@ def check(
     on_print: Callable[[str], None] | None = None,
     depth_first: bool = False,
     pluscal: PlusCalChoice | None = None,
+    strict: bool = False,
 ) -> Result:
     """Explores every reachable state of an instance.
 
@@ -107,6 +108,7 @@ def check(
     - depth_first: For TLA+, expand the newest state first, with one thread. A trace
       spec then reaches the end of its log sooner; a counterexample need not be a shortest one.
     - pluscal: Check the "algorithm" of a module, or the "translation" in its file (the default).
+    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
     AuditError if the reference interpreter refutes the verdict.
@@ -215,6 +217,7 @@ def explore(
     ray: str | None = None,
     audit: bool | float | str = True,
     progress: Callable[[Progress], None] | None = None,
+    strict: bool = False,
 ) -> Result:
     """Explores an instance that `bind` made, as `check` does.
 
@@ -222,6 +225,7 @@ def explore(
 
     deepest: without a counterexample, `trace` is a shortest path to one of the farthest states
     (with one thread).
+    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
     """
     from spectrace.checking.search import check_model
 

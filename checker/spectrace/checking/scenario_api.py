@@ -197,6 +197,7 @@ def scenario(
     config: str | Path | None = None,
     library: str | Path | Sequence[str | Path] = (),
     pluscal: PlusCalChoice | None = None,
+    strict: bool = False,
 ) -> Scenarios:
     """Are these steps possible, in this order? If not, which guard forbids them?
 
@@ -206,6 +207,7 @@ def scenario(
     steps: as they are printed, `...` for any steps between, and `expect EXPR` for a condition; or
     the name of a scenario in the spec. By default all scenarios of the spec are checked.
     config, library, pluscal: for TLA+, as for `check`.
+    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises what `bind` does, and SpecErrors for errors in the steps.
     """

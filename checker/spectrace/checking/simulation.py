@@ -54,6 +54,7 @@ def simulate(
     allow_writes: bool = False,
     on_print: Callable[[str], None] | None = None,
     pluscal: PlusCalChoice | None = None,
+    strict: bool = False,
 ) -> Simulation:
     """Walks through an instance at random: `traces` walks of at most `depth` steps.
 
@@ -77,6 +78,7 @@ def simulate(
       30 s, or when they find no new states.
     - threads: For a swarm and for TLA+; by default all cores. The result does not depend on it.
     - config, library, allow_writes, on_print, pluscal: For TLA+, as for `check`.
+    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises what `bind` does, and TimeLimitExceeded or MemoryLimitExceeded if a limit is hit before
     the first step.

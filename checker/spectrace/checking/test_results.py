@@ -126,6 +126,7 @@ def test(
     ray: str | None = None,
     progress: Callable[[Progress], None] | None = None,
     pluscal: PlusCalChoice | None = None,
+    strict: bool = False,
 ) -> Tests:
     """Checks every instance of specs against what it expects.
 
@@ -137,6 +138,7 @@ def test(
     - max_memory, time_limit: Limits for each instance, in bytes and seconds.
     - ray: The address of a Ray cluster that checks several instances at a time, or "local".
     - pluscal: For the TLA+ modules, as for `check`.
+    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     The result's `junit()`, `sarif()` and `github()` return the reports for CI. Raises UsageError
     if a file is missing; a spec with errors is a failing case.

@@ -133,6 +133,7 @@ def command(
     html: options.Html = None,
     brief: options.Brief = False,
     verbose: options.Verbose = False,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Explore every reachable state of an instance.
@@ -180,6 +181,7 @@ def command(
             allow_writes=allow_writes,
             depth_first=depth_first,
             pluscal=pluscal,
+            strict=strict,
             on_print=options.make_printer(aside=json or brief or str(html) == "-"),
         ),
         json,

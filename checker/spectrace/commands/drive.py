@@ -75,6 +75,7 @@ def command(
     ] = False,
     html: options.Html = None,
     brief: options.Brief = False,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Test code by taking the steps of a spec in it.
@@ -106,6 +107,7 @@ def command(
             replay=replay,
             echo=_echo if verbose else None,
             threads=threads,
+            strict=strict,
             schedules=schedules,
         )
     return options.print_result(result, json, html=html, brief=brief, verbose=verbose)

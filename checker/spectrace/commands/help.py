@@ -9,7 +9,7 @@ from typer.core import TyperCommand
 MAX_UNGROUPED_FLAGS = 12
 OTHER_FLAGS = "Other options"
 FLAG_GROUPS = {
-    "Common options": ("--instance", "-D", "--time-limit", "--verbose", "--json"),
+    "Common options": ("--instance", "-D", "--time-limit", "--strict", "--verbose", "--json"),
     OTHER_FLAGS: (),
     "Large runs": (
         *("--threads", "--jobs", "--max-states", "--max-depth", "--max-memory"),

@@ -96,6 +96,7 @@ def command(
     html: options.Html = None,
     brief: options.Brief = False,
     verbose: options.Verbose = False,
+    strict: options.Strict = False,
     json: options.Json = False,
     isolation: Annotated[
         str | None,
@@ -124,6 +125,7 @@ def command(
         any_initial=any_initial,
         uncertainty=uncertainty,
         time_limit=seconds,
+        strict=strict,
         isolation=isolation,
         config=config,
         library=library or (),

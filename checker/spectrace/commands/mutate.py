@@ -45,6 +45,7 @@ def command(
         int, Option("--jobs", metavar="N", help="Number of processes.", min=1, max=64)
     ] = 2,
     verbose: options.Verbose = False,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Score a spec and a binding by how many small changes of an accepted log they reject.
@@ -67,6 +68,7 @@ def command(
         limit=limit,
         seed=seed,
         horizon=horizon,
+        strict=strict,
         jobs=jobs,
     )
     return options.print_result(scores, json, verbose=verbose)

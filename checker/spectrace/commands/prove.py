@@ -102,6 +102,7 @@ def command(
     html: options.Html = None,
     brief: options.Brief = False,
     verbose: options.Verbose = False,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Prove an instance with a solver, without exploring it.
@@ -140,6 +141,7 @@ def command(
             invariants=invariant or (),
             config=config,
             library=library or (),
+            strict=strict,
             pluscal=pluscal,
         ),
         json,

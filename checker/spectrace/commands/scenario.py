@@ -35,6 +35,7 @@ def command(
     html: options.Html = None,
     brief: options.Brief = False,
     verbose: options.Verbose = False,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Check whether a sequence of steps is possible, and if not, which guard blocks it.
@@ -57,6 +58,7 @@ def command(
             time_limit=seconds,
             config=config,
             library=library or (),
+            strict=strict,
             pluscal=pluscal,
         ),
         json,

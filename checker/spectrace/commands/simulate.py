@@ -81,6 +81,7 @@ def command(
     ] = None,
     brief: options.Brief = False,
     verbose: options.Verbose = False,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Run random walks through an instance.
@@ -109,6 +110,7 @@ def command(
         library=library or (),
         allow_writes=allow_writes,
         pluscal=pluscal,
+        strict=strict,
         on_print=options.make_printer(aside or json or brief),
     )
     if output:

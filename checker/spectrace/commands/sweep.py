@@ -30,6 +30,7 @@ def command(
     ] = None,
     retry: Annotated[bool, Option("--retry", help="Repeat the runs that failed.")] = False,
     ray: options.Ray = None,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Run commands over ranges of sizes, parameters, faults and seeds.
@@ -50,4 +51,5 @@ def command(
         resume_hint="run the same command to resume",
         title=Path(file).stem,
     )
+    result.strict = strict
     return options.print_result(result, json, aside, lines=lines)

@@ -49,6 +49,7 @@ def command(
     verbose: Annotated[
         bool, Option("--verbose", "-v", help="Also print the time of each instance.")
     ] = False,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Check every instance against what it expects.
@@ -71,6 +72,7 @@ def command(
             print_lines(format_case(case, verbose), aside, wrap=True)
 
     tests = run_tests(specs or [], slow, threads, limits, ray, progress, print_case, pluscal)
+    tests.strict = strict
     tests.total = process_seconds()
     if junit:
         spec_files.write(junit, tests.junit())

@@ -50,6 +50,7 @@ def command(
     html: options.Html = None,
     brief: options.Brief = False,
     verbose: options.Verbose = False,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Check an implementation's log against a spec.
@@ -80,6 +81,7 @@ def command(
             html=html,
             brief=brief,
             verbose=verbose,
+            strict=strict,
             json=json,
             config=config,
             library=library,
@@ -97,6 +99,7 @@ def command(
         library=library or (),
         pluscal=pluscal,
         per=per,
+        strict=strict,
         follow=follow,
         max_memory=max_bytes,
         time_limit=seconds,

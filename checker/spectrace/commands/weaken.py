@@ -37,6 +37,7 @@ def command(
     verbose: Annotated[
         bool, Option("--verbose", "-v", help="Also print defaults, and every unnoticed change.")
     ] = False,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Change a spec in small ways, and list the changes that no property notices.
@@ -65,6 +66,7 @@ def command(
             max_states=max_states,
             max_memory=memory,
             time_limit=seconds,
+            strict=strict,
             progress=bar,
         )
     return options.print_result(result, json, brief=brief, verbose=verbose)

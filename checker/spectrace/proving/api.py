@@ -82,6 +82,7 @@ def prove(
     config: str | Path | None = None,
     library: str | Path | Sequence[str | Path] = (),
     pluscal: PlusCalChoice | None = None,
+    strict: bool = False,
 ) -> Inductive | Bounded | EprReport | TlaProof:
     """Proves an instance with an SMT solver, without exploring its states.
 
@@ -104,6 +105,7 @@ def prove(
         an inductive invariant.
     max_memory, time_limit, deadlock, faults, progress, audit: as for `check`.
     config, library, pluscal: likewise, for TLA+.
+    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises the errors of `bind`, UnsupportedError if the solver cannot represent the instance, and
     AuditError if the audit refutes the result.

@@ -53,6 +53,7 @@ def drive(
     echo: Callable[[str], None] | None = None,
     threads: int | None = None,
     schedules: int | None = None,
+    strict: bool = False,
 ) -> DriveResult:
     """Takes the steps of a spec in real code, and compares the two after each step.
 
@@ -94,6 +95,7 @@ def drive(
         echo: Gets the conversation with the program, and what it writes to stderr.
         threads: Let this many callers overlap. Random schedules replace the walks and the tour.
         schedules: How many to try with `threads`; by default 2,000.
+        strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises what `bind` does, and UsageError if the driver does not fit the spec or compares nothing.
     """

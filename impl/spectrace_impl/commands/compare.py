@@ -46,6 +46,7 @@ def command(
             "--store", metavar="FILE", help="Keep the runs in this file, and run only new ones."
         ),
     ] = None,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Compare protocols under the same load, on the same simulated machines, network and disks.
@@ -66,4 +67,5 @@ def command(
     result, lines = run_and_save(
         plan, lambda bar: run_comparison(plan, jobs, store, bar), output or (), resume_hint
     )
+    result.strict = strict
     return options.print_result(result, json, aside, lines=lines)

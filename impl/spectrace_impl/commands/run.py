@@ -107,6 +107,7 @@ def command(
             help="Inject a known bug into the runtime, to test its detection (simulated).",
         ),
     ] = None,
+    strict: options.Strict = False,
     json: options.Json = False,
 ) -> int:
     """Run a spec as a cluster, over TCP or simulated.
@@ -146,6 +147,7 @@ def command(
             check=not no_check,
             clients=clients,
             workload=workload,
+            strict=strict,
             bug=bug,
         )
         return options.print_result(result, json, aside)

@@ -42,6 +42,7 @@ def compare(
     jobs: int | None = None,
     store: str | Path | None = None,
     progress: Callable[[int, int, str], None] | None = None,
+    strict: bool = False,
 ) -> Comparison:
     """Measures protocols under the same load, on the same simulated machines, network and disks.
 
@@ -58,6 +59,7 @@ def compare(
     jobs: the number of parallel runs (default: one per core).
     store: a SQLite file that keeps the runs.
     progress: as for `sweep`.
+    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises UsageError.
     """

@@ -51,6 +51,7 @@ def weaken(
     max_memory: int | None = None,
     time_limit: float | None = None,
     progress: Callable[[int, int, str], None] | None = None,
+    strict: bool = False,
 ) -> Weakening:
     """Changes a spec in small ways, and lists the changes that no property notices.
 
@@ -65,6 +66,7 @@ def weaken(
     - max_states: The limit for each changed instance.
     - max_memory, time_limit: Limits for all changes together, in bytes and seconds.
     - progress: Called with the number of changes tried, their total, and the text of the last.
+    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises what `check` does, and UsageError if the instance does not hold.
     """

@@ -44,6 +44,7 @@ def linearizable(
     isolation: str | None = None,
     config: str | Path | None = None,
     library: str | Path | Sequence[str | Path] = (),
+    strict: bool = False,
 ) -> HistoryResult | IsolationResult:
     """Is a history of clients linearizable?
 
@@ -63,6 +64,7 @@ def linearizable(
         isolation: check transactions for "serializable", "snapshot-isolation" or "read-committed"
             instead of strict serializability.
         config, library: for an object in TLA+, as for `check`.
+        strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises UsageError for a history that cannot be read, whatever `bind` raises, and NoReplyError
     if the time limit is reached before the search starts.

@@ -41,6 +41,7 @@ def mutate(
     seed: int | None = 0,
     horizon: int = 500,
     jobs: int = 2,
+    strict: bool = False,
 ) -> Scores:
     """Changes an accepted log in small ways, and counts how many changes `validate` notices.
 
@@ -55,6 +56,7 @@ def mutate(
         seed: selects the mutants.
         horizon: a mutant counts as accepted if this many events after the change are accepted.
         jobs: the number of processes.
+        strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises whatever `validate` raises, and UsageError if the log is rejected.
     """

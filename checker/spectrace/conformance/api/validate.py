@@ -79,6 +79,7 @@ def validate(
     follow: bool = False,
     max_memory: int | None = None,
     time_limit: float | None = None,
+    strict: bool = False,
 ) -> Validated:
     """Checks logs of an implementation against a spec: can the spec explain every line?
 
@@ -98,6 +99,7 @@ def validate(
         follow: wait for more lines, until Ctrl-C, a rejection, or the end of a pipe.
         max_memory: in bytes.
         time_limit: in seconds.
+        strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises UsageError for a log or a binding that cannot be read, and whatever `bind` raises.
     """

@@ -35,6 +35,7 @@ def watch(
     config: str | Path | None = None,
     library: str | Path | Sequence[str | Path] = (),
     pluscal: PlusCalChoice | None = None,
+    strict: bool = False,
 ) -> Watcher:
     """Makes a watcher, to which running code reports its steps.
 
@@ -57,6 +58,7 @@ def watch(
         config: for TLA+, the configuration; by default the `.cfg` with the name of the module.
         library: for TLA+, folders with further modules.
         pluscal: for TLA+, as for `check`.
+        strict: set `strict` of the watcher, so that what it does not check is a failure.
 
     Raises UsageError if the keys share state, and whatever `bind` raises.
     """

@@ -35,6 +35,9 @@ class Watcher:
     report raises.
     """
 
+    strict: bool = False
+    """Was it made with `watch(strict=True)`?"""
+
     def __init__(self, model: WatchedModel, options: WatchOptions) -> None:
         self._monitor = Monitor(model, options)
         self._delivering = threading.local()

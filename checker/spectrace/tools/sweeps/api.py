@@ -30,6 +30,7 @@ def sweep(
     retry: bool = False,
     ray: str | None = None,
     progress: Callable[[int, int, str], None] | None = None,
+    strict: bool = False,
 ) -> Sweep:
     """Runs the sweep that a file or a dict describes, and returns a table with a row per run.
 
@@ -43,6 +44,7 @@ def sweep(
     retry: repeat the runs that failed.
     ray: the address of a Ray cluster to run on, or "local".
     progress: called with the number of finished runs, the total, and the title of the last run.
+    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises UsageError.
     """

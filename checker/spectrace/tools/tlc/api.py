@@ -55,6 +55,7 @@ def tlc(
     translate: bool = False,
     parse: bool = False,
     echo: Callable[[str], None] | None = None,
+    strict: bool = False,
 ) -> TlcResult:
     """Does what TLC does with a command line.
 
@@ -65,6 +66,7 @@ def tlc(
     - translate: Do what `pcal.trans` does with the arguments.
     - parse: Do what `tla2sany.SANY` does with them.
     - echo: Gets each message as soon as there is one, and the result then has no text.
+    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     As with TLC, a spec may write files, and errors are messages and exit codes, not exceptions.
     """
@@ -90,6 +92,7 @@ def tlc(
     writer.write(Code.VERSION, VERSION)
     try:
         settings = parse_arguments(words)
+        run.strict = settings.strict = strict or settings.strict
         writer = MessageWriter(emit, settings.tool, settings.warnings, settings.suppressed)
         with _open_user_file(settings.user_file) as print_line, _open_class_path(settings):
             _run(run, settings, writer, print_line or emit)

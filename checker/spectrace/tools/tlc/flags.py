@@ -50,6 +50,7 @@ class Settings:
     """Or "simulate" or "generate"."""
     deadlock: bool = True
     continues: bool = False
+    strict: bool = False
     depth_first: bool = False
     pluscal: PlusCalChoice | None = None
     early_liveness: bool = True
@@ -264,6 +265,8 @@ FLAGS = {
     "-dump": stores("dump", _read_dump),
     "-dumpTrace": supported(_read_trace_file),
     "--pluscal": stores("pluscal", _read_choice),
+    "-strict": stores("strict", lambda _: True),
+    "--strict": stores("strict", lambda _: True),
     "-modelcheck": ignored(),
     "-cleanup": ignored(),
     "-gzip": ignored(),

@@ -69,6 +69,7 @@ def run(
     clients: int = 0,
     workload: str = "store",
     bug: str | None = None,
+    strict: bool = False,
 ) -> Run:
     """Runs a spec as a simulated cluster, with simulated time, network and disks.
 
@@ -88,6 +89,7 @@ def run(
     clients: how many clients use the store that the protocol serves.
     workload: what they do, "store" or "lock".
     bug: a known bug to inject into the runtime.
+    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises the same errors as `bind`.
     """
