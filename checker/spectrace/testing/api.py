@@ -133,6 +133,7 @@ def drive(
                     runner = Runner(player, options, started)
                     result = runner.replay(script) if script else runner.search(store)
     result.warnings += warnings
+    result.declare_intended(graph.methods.intended)
     return result
 
 

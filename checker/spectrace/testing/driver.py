@@ -150,6 +150,8 @@ class Driver(AsyncControls):
     """The messages whose sending is not compared."""
     choices: Sequence[str] = ()
     """The names of `choose` that the test decides, besides those that a method names."""
+    not_checked: Sequence[str] = ()
+    """The entries of the result's `not_checked` that are intended, such as "variable:log"."""
 
     checks_itself: bool | None = None
     """True if assertions are the test, so that nothing has to be compared with the spec."""

@@ -50,6 +50,7 @@ class DriverMethods:
         self.outputs = self.select("outputs", [s for s in spec.actions if s.kind in WRITTEN])
         self.skipped = self.select("skip", spec.actions, also=FAULTS)
         self.ignored_messages = frozenset(self._list_names("ignored_messages"))
+        self.intended = self._list_names("not_checked")
         self.returning = {s for s in spec.actions if is_concurrent and _has_result(s)}
         """The actions whose methods return the parameter `result`, instead of getting it."""
         self._bindings: dict[tuple[str, str, str | None], _Binding] = {}

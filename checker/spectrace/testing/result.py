@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import traceback
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
@@ -15,6 +15,7 @@ from rich.text import Text
 from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.errors import UsageError
 from spectrace.base.exits import VERDICTS, Exit
+from spectrace.base.not_checked import NotChecked, mark_intended
 from spectrace.engines.results import Trace
 from spectrace.models.presenter import Coverage, ShownTrace
 from spectrace.report.text import BAD, DOUBT, GOOD, STOPS, Lines, format_warnings
@@ -95,6 +96,10 @@ def _format_traceback(error: BaseException, is_shown: Callable[[str], bool]) -> 
     return "".join(report.format()).rstrip() if report.stack else None
 
 
+def _as_warning(entry: NotChecked) -> str:
+    return f"{entry.reason}; {entry.remedy}"
+
+
 @dataclass(repr=False)
 class DriveResult(CommandResult):
     """The outcome of driving code with a spec."""
@@ -160,6 +165,7 @@ class DriveResult(CommandResult):
     report: ShownTrace | None = None
     scenario: str | None = None
     """The trace as a `scenario` block for the spec."""
+    _entries: list[NotChecked] = field(default_factory=list, init=False)
 
     def __repr__(self) -> str:
         return f"<DriveResult of {self.driver}: {self.verdict}>"
@@ -179,6 +185,31 @@ class DriveResult(CommandResult):
     def never_taken(self) -> list[str]:
         """The actions, handlers and branches that the code has never taken."""
         return self.coverage.never_taken
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        """What the spec, the driver and the options offer, and the run has not tested."""
+        return self._entries
+
+    def add_not_checked(self, *entries: NotChecked, warns: bool = False) -> None:
+        """warns: put their reasons and remedies into `warnings`, too."""
+        for entry in entries:
+            if entry not in self._entries:
+                self._entries.append(entry)
+            if warns and _as_warning(entry) not in self.warnings:
+                self.warnings.append(_as_warning(entry))
+
+    def declare_intended(self, declarations: Sequence[str]) -> None:
+        """Applies the driver's `not_checked`. What is intended is no warning."""
+        self._entries = mark_intended(self._entries, declarations)
+        unintended = {_as_warning(entry) for entry in self._entries if not entry.intended}
+        others = self.list_other_warnings()
+        self.warnings = [text for text in self.warnings if text in unintended or text in others]
+
+    def list_other_warnings(self) -> list[str]:
+        """The `warnings` that do not repeat an entry of `not_checked`."""
+        repeated = set(map(_as_warning, self._entries))
+        return [text for text in self.warnings if text not in repeated]
 
     # text
 
@@ -280,7 +311,8 @@ class DriveResult(CommandResult):
         verdict = Text.assemble((word, COLOURS.get(self.verdict, BAD)), " ", claim)
         heading: Lines = [Text(self.title), verdict]
         heading += [Text(f"  {line}") for line in self._list_details(verbose)]
-        lines = to_lines([*heading, *format_warnings(self.warnings)])
+        heading += [Text(f"  {line}") for line in self.format_not_checked()]
+        lines = to_lines([*heading, *format_warnings(self.list_other_warnings())])
         if self.report:
             lines += ["", *to_lines(self.report.lines())]
         if self.failure:
@@ -314,6 +346,7 @@ class DriveResult(CommandResult):
         )
         return {
             **{name: getattr(self, name) for name in plain},
+            "not_checked": self.not_checked_data(),
             "failure": failure,
             "trace": self.report.data() if self.report else None,
             "saved_in": self.saved_in and str(self.saved_in),

@@ -78,6 +78,7 @@ def _open_program(
             "choices": greeting.choices,
             "skip": greeting.skip,
             "ignored_messages": greeting.ignored_messages,
+            "not_checked": greeting.not_checked,
             "dictated": greeting.initial,
         }
         # The name also identifies the saved failures.

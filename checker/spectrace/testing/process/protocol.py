@@ -40,6 +40,7 @@ class Greeting(Answer):
     choices: list[str] = []
     skip: list[str] = []
     ignored_messages: list[str] = []
+    not_checked: list[str] = []
     # the variables whose initial values the test decides; None for all
     initial: list[str] | None = None
 
