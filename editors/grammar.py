@@ -23,7 +23,7 @@ OPERATORS = {"and", "or", "not", "in", "implies", "subset"}
 DECLARATION_WORDS = {*DECLARATIONS, *MEMBERS}
 FAIRNESS_WORDS = {"jointly", "strongly", "fair", "unfair", "on"}
 CLAUSE_WORDS = {"fault", "bound", "view", "expect", "volatile", "durable", "hide", "slow", "asks"}
-INSTANCE_WORDS = CLAUSE_WORDS | FAIRNESS_WORDS | {"by"}
+INSTANCE_WORDS = CLAUSE_WORDS | FAIRNESS_WORDS | {"by", "not_checked"}
 # A declaration keyword is also a valid variable name. This lookahead rules out that use.
 NOT_A_VARIABLE = r"(?!\s*(?::=|\+=|-=|[\[.'(]))"
 # A word between two operands can only be an infix keyword.

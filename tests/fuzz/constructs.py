@@ -42,12 +42,15 @@ variable view who with_
 """
 DRAWN_SYNTAX = set(SYNTAX.split())
 ONLY_FOR_TEST = "only `spectrace test` reads it"
+ONLY_FOR_STRICT = "it changes no verdict, only the exit code with --strict"
 UNDRAWN_SYNTAX = {
     "expectation": ONLY_FOR_TEST,
     "count": ONLY_FOR_TEST,
     '"by"': ONLY_FOR_TEST,
     "slow": ONLY_FOR_TEST,
     '"slow"': ONLY_FOR_TEST,
+    "not_checked": ONLY_FOR_STRICT,
+    '"not_checked"': ONLY_FOR_STRICT,
 }
 
 OPERATORS = """

@@ -186,6 +186,7 @@ items = st.one_of(
     node(s.BoundItem, exprs),
     node(s.CountItem, idents, st.integers(0, 10**6), maybe(texts)),
     node(s.SlowItem),
+    node(s.NotCheckedItem, st.sampled_from(["Retry", "action:On*"])),
     node(s.NetworkItem, idents),
     node(s.ExpectItem, idents, maybe(idents)),
 )

@@ -7,7 +7,7 @@ used. The rest is the result's `not_checked`. So code that forgets an item repor
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import asdict, replace
+from dataclasses import asdict, field, replace
 from enum import StrEnum
 from typing import Any
 
@@ -54,6 +54,8 @@ class NotChecked:
     """Where it is, as `file:line` or `file`."""
     intended: bool = False
     """Has the user declared that it need not be checked?"""
+    warning: str = field(default="", repr=False, compare=False)
+    """Its text in the result's `warnings`, if programs look for it there."""
 
     def matches(self, declaration: str) -> bool:
         """Does `kind`, `subject` or `kind:subject` name it? A final `*` stands for any text."""
@@ -64,7 +66,9 @@ class NotChecked:
 
     def data(self) -> dict[str, Any]:
         """The entry as JSON."""
-        return {**asdict(self), "kind": self.kind.value}
+        data = {**asdict(self), "kind": self.kind.value}
+        del data["warning"]
+        return data
 
 
 class Account:

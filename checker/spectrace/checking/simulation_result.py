@@ -13,6 +13,7 @@ from rich.text import Text
 from spectrace.base import arguments
 from spectrace.base.command_result import CommandResult, to_lines
 from spectrace.base.exits import Exit
+from spectrace.base.not_checked import NotChecked
 from spectrace.base.spec_files import write
 from spectrace.base.stops import format_bugs
 from spectrace.engines.results import Result, Trace, Verdict
@@ -36,6 +37,7 @@ SHARED_KEYS = (
     "trace",
     "reason",
     "stopped_by",
+    "not_checked",
     "internal_errors",
 )
 
@@ -120,8 +122,12 @@ class Simulation(CommandResult):
         if self.result.internal_errors:
             return Exit.BUG
         if self.wrong or self.result.stopped_by or self.result.message:
-            return self.report.exit
+            return self.report.verdict_exit
         return 0
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return self.report.not_checked
 
     def lines(self) -> list[str]:
         return self._format(verbose=False)
@@ -164,7 +170,8 @@ class Simulation(CommandResult):
         details += format_bugs(result.internal_errors)
         lines = self.report.format_heading(headline, verbose)
         lines += [Text(f"  {line}") for line in details]
-        lines += report.format_warnings(self.report.list_warnings())
+        lines += [Text(f"  {line}") for line in self.format_not_checked()]
+        lines += self.report.format_warnings()
         if files:
             last = f" … {files[-1]}" if len(files) > 1 else ""
             lines.append(Text(f"  wrote {files[0]}{last}"))

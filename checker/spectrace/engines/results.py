@@ -14,6 +14,7 @@ from spectrace.base.command_result import CommandResult, embed_page
 from spectrace.base.exits import VERDICTS, Exit
 from spectrace.base.limits import Limits as Limits
 from spectrace.base.limits import Progress as Progress
+from spectrace.base.not_checked import NotChecked
 from spectrace.engines.profiles import Profile
 from spectrace.spec.semantics.liveness import FairnessCondition
 from spectrace.spec.typed.ir import ErrorKind, base_name
@@ -132,7 +133,11 @@ class LazilyReported(CommandResult):
     def verdict_exit(self) -> int:
         if self.internal_errors:
             return Exit.BUG
-        return self._report.exit if self.reporter else VERDICTS[self.verdict]
+        return self._report.verdict_exit if self.reporter else VERDICTS[self.verdict]
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return self._report.not_checked if self.reporter else []
 
     def lines(self) -> list[str]:
         return self._timed_report().lines()
@@ -145,6 +150,7 @@ class LazilyReported(CommandResult):
 
     def _timed_report(self) -> CommandResult:
         self._report.total = self.total or sum(self.seconds.values())
+        self._report.strict = self.strict
         return self._report
 
     def draw(self, form: str = "html") -> str:
@@ -296,12 +302,20 @@ class Result(LazilyReported):
     """Bugs of spectrace that have left the verdict without its "audit", "explanation", "hint",
     "warnings" or "profile". With one, the exit code is 70.
     """
+    omissions: list[NotChecked] = field(default_factory=list, repr=False)
+    """What the engines know to have left out. The report adds the rest of `not_checked`."""
 
     def __str__(self) -> str:
         return super().__str__() if self.reporter else repr(self)
 
     def with_(self, **changes: Any) -> Result:
         return replace(self, **changes)
+
+    def omit(self, *entries: NotChecked) -> None:
+        """Records what the verdict does not cover."""
+        self.omissions = [*self.omissions, *entries]
+        warnings = dict.fromkeys(entry.warning for entry in entries if entry.warning)
+        self.warnings = [*self.warnings, *warnings]
 
     def with_error(self, error: LocatedError, trace: Trace | None = None) -> Result:
         """The result for an evaluation error in the step after `trace`."""

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 from rich.text import Text
 
 from spectrace.base.command_result import CommandResult, to_lines
+from spectrace.base.not_checked import NotChecked, mark_intended
 from spectrace.base.source import LINES_PER_MODULE
 from spectrace.base.stops import format_bugs, recording_bugs
 from spectrace.engines.results import Limits, Result, Trace, Verdict
@@ -61,6 +62,11 @@ class SearchReport(CommandResult, ABC):
     @abstractmethod
     def view(self) -> str | None:
         """Likewise, the view."""
+
+    @property
+    @abstractmethod
+    def intended(self) -> Sequence[str]:
+        """What the instance or configuration declares as `not_checked`."""
 
     @abstractmethod
     def format_sizes(self, defaults: bool = True) -> str:
@@ -128,6 +134,16 @@ class SearchReport(CommandResult, ABC):
     def list_warnings(self) -> list[str]:
         return self.result.warnings
 
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return mark_intended(self.result.omissions, self.intended)
+
+    def format_warnings(self) -> text.Lines:
+        """Those that do not repeat an entry of `not_checked`."""
+        repeated = {entry.warning for entry in self.not_checked}
+        warnings = [warning for warning in self.list_warnings() if warning not in repeated]
+        return text.format_warnings(warnings)
+
     def format_appendix(self) -> text.Lines:
         """What follows the explanation, such as witnesses and hints."""
         if self.result.profile is None:
@@ -161,7 +177,8 @@ class SearchReport(CommandResult, ABC):
         details = [*self._list_details(verbose), *format_bugs(self.result.internal_errors)]
         lines = self.format_heading(self.headline(), verbose)
         lines += [Text(f"  {line}") for line in details]
-        lines += text.format_warnings(self.list_warnings())
+        lines += [Text(f"  {line}") for line in self.format_not_checked()]
+        lines += self.format_warnings()
         lines += [Text("  also ") + report.headline() for report in reports]
         return lines + body
 
@@ -301,6 +318,7 @@ class SearchReport(CommandResult, ABC):
             "bytes_per_state": result.bytes_per_state,
             "fired": result.fired,
             "warnings": self.list_warnings(),
+            "not_checked": self.not_checked_data(),
             "switched_off": result.switched_off,
             "witnesses": result.witnesses,
             **origin_data(result),

@@ -158,6 +158,10 @@ class SpecReport(SearchReport):
     def view(self) -> str | None:
         return text.format_view(self.instance) if self.result.viewed else None
 
+    @property
+    def intended(self) -> Sequence[str]:
+        return self.instance.intended
+
     def locate(self) -> tuple[str, int | None]:
         model = self.instance.model
         if self.result.place:

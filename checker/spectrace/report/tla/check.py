@@ -165,6 +165,10 @@ class TlaReport(SearchReport):
         return self.model.view.name if self.model.view else None
 
     @property
+    def intended(self) -> Sequence[str]:
+        return self.model.intended
+
+    @property
     def caveat(self) -> str | None:
         algorithms = self.model.algorithms
         if any(each.translation == "stale" and not each.is_checked for each in algorithms):

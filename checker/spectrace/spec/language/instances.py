@@ -110,6 +110,7 @@ class Instances:
             network,
             tuple(hidden),
             tuple(view),
+            tuple(item.pattern for item in d.items if isinstance(item, s.NotCheckedItem)),
             span=d.name.span,
         )
 

@@ -212,6 +212,12 @@ class Instance:
         return f"<Instance {self.name} of {self.model.name}: {sizes}>"
 
     @property
+    def intended(self) -> tuple[str, ...]:
+        """What its declaration lists as `not_checked`."""
+        declaration = self.model.instances.get(self.name)
+        return declaration.intended if declaration else ()
+
+    @property
     def sorts(self) -> dict[str, int]:
         """The number of identities of each sort."""
         return {s: int(self.sizes[s]) for s in self.model.sorts}

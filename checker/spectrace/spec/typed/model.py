@@ -261,6 +261,8 @@ class InstanceDecl(Node):
     """Ghosts that are left out of the state."""
     view: tuple[Expr, ...] = ()
     """If not empty, `check` identifies states by these expressions."""
+    intended: tuple[str, ...] = ()
+    """The patterns of its `not_checked` items."""
 
     @property
     def bound_span(self) -> Span | None:

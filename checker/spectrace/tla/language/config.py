@@ -36,6 +36,7 @@ _UNSUPPORTED = ("_RL_REWARD",)
 _KEYWORDS = frozenset([*_SINGLE, *_PLURALS, *_PLURALS.values(), "_POSSIBLE", *_UNSUPPORTED])
 _TOKEN = re.compile(rf"\\\*.*|\(\*|{STRING}|<-|-?\w+|\\[a-zA-Z]+|[-+*/^%&|@<>:.#$?~]+|\S")
 _EMBEDDED = re.compile(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}\s*$(.*?)(?:^====|\Z)", re.M | re.S)
+_INTENDED = re.compile(r"\\\*\s*not_checked:(.*)")  # a comment, so that TLC can read the file
 _VALUE_HINT = (
     "a value is a number, a string, TRUE, FALSE, a model value or a set of values; for anything "
     "else, define an operator in the module and write `Name <- Operator`"
@@ -66,6 +67,8 @@ class Config:
     assignments: list[Assignment] = field(default_factory=list)
     atoms: list[Term] = field(default_factory=list)
     """Its strings and model values, in the written order."""
+    intended: list[str] = field(default_factory=list)
+    """The patterns in its comments `\\* not_checked: A, B`."""
 
     def names(self, keyword: str) -> list[Word]:
         return self.sections.get(keyword, [])
@@ -130,6 +133,8 @@ class _Parser:
             position = token.end()
             if token[0] == "(*":
                 position = skip_comment(source, token.start())
+            elif declaration := _INTENDED.match(token[0]):
+                config.intended += declaration[1].replace(",", " ").split()
             elif not token[0].startswith("\\*"):
                 self.words.append(Word(token[0], locate_offset(source, *token.span())))
         last = self.words[-1].location if self.words else locate_offset(source, 0, 0)

@@ -493,6 +493,7 @@ class LoadedSpec:
             periodic=self._single("_PERIODIC", Level.CONSTANT),
             check_deadlock=all(word.text == "TRUE" for word in config.names("CHECK_DEADLOCK")),
             warnings=tuple(self._loader.warnings),
+            intended=tuple(config.intended),
             data_hashes=self._data_hashes,
         )
 

@@ -131,6 +131,8 @@ class Model:
     check_deadlock: bool = True
     warnings: tuple[str, ...] = ()
     """What the user should know about the files, each with its location."""
+    intended: tuple[str, ...] = ()
+    """What the configuration declares as `not_checked`."""
     periodic: Formula | None = None
     """Is evaluated now and then during a long run, and must not be false."""
     algorithms: tuple[Algorithm, ...] = ()

@@ -63,6 +63,7 @@ INSTANCE_KEYWORDS = (
     "slow",
     "network",
     "asks",
+    "not_checked",
     "fair",
     "unfair",
     *COUNTS,

@@ -223,6 +223,9 @@ class Declarations(Children):
     def asks(self, c: list[Any]) -> s.Item:
         return s.AsksItem(span_over(c), self.ident(c[1]))
 
+    def not_checked(self, c: list[Any]) -> s.Item:
+        return s.NotCheckedItem(span_over(c), c[1][1:-1])
+
     def network_item(self, c: list[Any]) -> s.Item:
         return s.NetworkItem(span_over(c), self.ident_of_any_word(c[1]))
 

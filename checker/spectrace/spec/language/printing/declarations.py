@@ -311,6 +311,8 @@ def _format_item(item: s.Item) -> str:
             return "slow"
         case s.AsksItem():
             return f"asks {item.name.name}"
+        case s.NotCheckedItem():
+            return f'not_checked "{item.pattern}"'
         case s.FairItem():
             fairness = _fairness_prefix(item.fair) or "unfair "
             target = f"on {item.name.name}" if item.handler else item.name.name

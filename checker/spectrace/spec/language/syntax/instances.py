@@ -69,6 +69,13 @@ class AsksItem(Item):
 
 
 @dataclass(slots=True)
+class NotCheckedItem(Item):
+    """`not_checked "Retry"`: the verdict need not cover this."""
+
+    pattern: str
+
+
+@dataclass(slots=True)
 class NetworkItem(Item):
     """Overrides the kind of network."""
 
