@@ -148,7 +148,8 @@ def prove(
             from spectrace.proving.tla.api import open_request, prove_module
 
             names = [invariants] if isinstance(invariants, str) else invariants
-            request = open_request(tla, names, replace(options, instance=None, sizes={}))
+            with enforce_deadline(options.end):
+                request = open_request(tla, names, replace(options, instance=None, sizes={}))
             result = prove_module(replace(request, progress=progress), prover, budget)
         else:
             result = prover(options, progress)

@@ -311,7 +311,8 @@ def _prove(request: Request, prover: Prover) -> tuple[Attempt, TlaProof]:
         if not _may_overflow(first):
             return attempt, first
     try:
-        wider = Attempt(request, attempt.constants, guess_ranges=False)
+        with encoding_in_time(Settings(end=request.options.end)):
+            wider = Attempt(request, attempt.constants, guess_ranges=False)
         return wider, wider.run(prover)
     except (Untranslatable, UnsupportedError):
         if first is None:
