@@ -9,6 +9,7 @@ import pytest
 from archives import unpack
 
 import spectrace
+from spectrace.base.spec_files import shipped_specs
 from spectrace.engines.native.searching.checksums import CheckpointError
 from spectrace.models.loading.released import RELEASES, load_released, released_texts
 from spectrace.spec.semantics.initial import initial_states
@@ -19,6 +20,7 @@ from spectrace.tools.sweeps.store import RunStore
 from spectrace_impl.compare.api import plan_comparison
 
 SPECS = Path(__file__).parent / "specs"
+SHIPPED = shipped_specs()
 SWITCH = (False, True)
 # spec: an instance with crashes, and the values to draw for its parameters
 REWRITTEN = {
@@ -128,7 +130,12 @@ def test_a_rewritten_spec_has_the_released_steps(name, seed):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "name"),
-    [(release, name) for release in RELEASES for name in released_texts(release)],
+    [
+        (release, name)
+        for release in RELEASES
+        for name, text in released_texts(release).items()
+        if name not in SHIPPED or text != SHIPPED[name].read_text(encoding="utf-8")
+    ],
 )
 def test_the_released_instances_and_parameters_stay(release, name):
     new = spectrace.load(name)

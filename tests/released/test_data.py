@@ -2,12 +2,13 @@
 
 Those of 0.1.0 (format 0) name their spec without including its text, so these tests also fail if a
 shipped spec changes and its old text is not kept. Names that begin with `v1_` are from 0.2.0
-(format 1).
+(format 1), and those with `v2_` from 0.5.0 (format 2, where an entry of a log has many commands).
 """
 
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -24,6 +25,7 @@ from spectrace_impl.runtime.plan import make_plan
 # their instances have no crashes, so what a restart forgets may violate a property
 WITHOUT_CRASHES = ("lock_server", "two_phase_commit")
 QUICK_FOLDERS = ("killed_raft", "v1_raft")
+NAME_PREFIX = re.compile(r"^(real_|killed_)?(v\d_)?")  # before the name of the spec
 RECORDS = sorted((DATA / "records").glob("*.gz"))
 FOLDERS = sorted(p.name.removesuffix(".tar.xz") for p in (DATA / "folders").glob("*.tar.xz"))
 
@@ -31,7 +33,7 @@ FOLDERS = sorted(p.name.removesuffix(".tar.xz") for p in (DATA / "folders").glob
 @pytest.mark.parametrize("path", RECORDS, ids=lambda p: p.name.removesuffix(".ndjson.gz"))
 @pytest.mark.mostly_slow(every=4)
 def test_records_are_accepted(path: Path) -> None:
-    name = path.name.removesuffix(".ndjson.gz").removeprefix("real_").removeprefix("v1_")
+    name = NAME_PREFIX.sub("", path.name.removesuffix(".ndjson.gz"))
     result = validate_record(load(name), [Log(str(path))])
     assert result.verdict == "accept", (result.place, result.rejected)
 
@@ -39,7 +41,7 @@ def test_records_are_accepted(path: Path) -> None:
 def assert_restarts(name: str, parent: Path) -> None:
     """Restarts a cluster from its stored folder, and validates the record of its run."""
     folder = unpack("folders", name, parent)
-    spec = name.removeprefix("killed_").removeprefix("v1_")
+    spec = NAME_PREFIX.sub("", name)
     metadata = json.loads((folder / "cluster.json").read_bytes())
     # Another test may have been given one of the stored ports.
     endpoints = metadata["endpoints"].values()

@@ -60,6 +60,14 @@ SEARCHES |= {
     "v4_tla_disk": (7, {"spec": "Mail.tla"}, ("holds", 1187, 2910)),
     "v4_tla_disk_reduced": (7, *REDUCED_MAIL),
 }
+# saved by 0.5.0, whose TLA+ values have version 3
+SEARCHES |= {
+    "v5_shipped": SEARCHES["v3_shipped"],
+    "v5_tla": (4, *SEARCHES["v4_tla_disk"][1:]),
+    "v5_tla_reduced": (4, *REDUCED_MAIL),
+    "v5_tla_symmetric": SEARCHES["v4_tla_symmetric"],
+    "v5_tla_disk": (5, *SEARCHES["v4_tla_disk"][1:]),
+}
 
 
 def manifest(folder):

@@ -1,0 +1,22 @@
+"""The lemma modules that `prove --find-lemmas --write` of a release wrote still complete a proof."""
+
+import shutil
+from pathlib import Path
+
+import pytest
+from archives import DATA
+
+import spectrace
+
+SPECS = Path(__file__).parent / "specs"
+
+
+@pytest.mark.slow
+def test_a_lemma_module_is_used_and_can_be_checked(tmp_path: Path) -> None:
+    for file in SPECS.glob("Ballot.*"):
+        shutil.copy(file, tmp_path)
+    assert spectrace.prove(tmp_path / "Ballot.tla").verdict == "not_inductive"
+
+    shutil.copytree(DATA / "lemmas", tmp_path, dirs_exist_ok=True)
+    assert spectrace.prove(tmp_path / "Ballot.tla", unbounded=True).verdict == "holds"
+    assert spectrace.check(tmp_path / "Ballot_lemmas.tla").verdict == "holds"
