@@ -28,7 +28,7 @@ repos:
         name: generated parser tables
         entry: python tests/generate_parser.py
         language: system
-        files: ^checker/spectrace/spec/language/(parsing|building)/
+        files: ^checker/spectrace/core/spec/language/(parsing|building)/
         pass_filenames: false
       - id: generated-docs
         name: generated docs
@@ -40,11 +40,11 @@ repos:
         name: generated syntax highlighting
         entry: python editors/grammar.py
         language: system
-        files: ^(checker/spectrace/spec/(language|typed/operators)/|editors/grammar.py)
+        files: ^(checker/spectrace/core/spec/(language|typed/operators)/|editors/grammar.py)
         pass_filenames: false
       - id: generated-kernels
         name: generated kernels
         entry: python tests/generate_kernels.py
         language: system
-        files: ^(checker/spectrace/engines/native/kernels|tests/support)/
+        files: ^(checker/spectrace/.*/kernels|tests/support)/
         pass_filenames: false

@@ -24,7 +24,7 @@ from measuring import measure
 from tools import export_tla, spectrace_command, tlc_command
 
 import spectrace
-from spectrace.base.spec_files import shipped_specs
+from spectrace.core.base.spec_files import shipped_specs
 
 MORE_IDENTITIES = 2
 DEPTH = 100  # of plain walks; it is TLC's default

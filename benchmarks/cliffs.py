@@ -27,9 +27,9 @@ from typing import NamedTuple
 from measuring import Measurement, measure
 from tools import SERIAL_GC, make_java_command, spectrace_command
 
-from spectrace.engines.native.tla.run import TlaExploration
-from spectrace.tla.language.load import load
-from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.core.engines.native.tla.run import TlaExploration
+from spectrace.core.tla.language.load import load
+from spectrace.core.tla.semantics.evaluator import Evaluator
 
 MAX_SECONDS = 600  # for one process
 MIN_TLC_SECONDS = 10  # shorter runs mostly measure start-up, and are left out of the summary

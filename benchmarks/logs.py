@@ -23,8 +23,8 @@ from typing import Any
 from measuring import Measurement, measure
 
 import spectrace
-from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.spec.typed.values import Id, Rec
+from spectrace.core.engines.python.compiled import CompiledInstance
+from spectrace.core.spec.typed.values import Id, Rec
 
 HANDOFF = Path(__file__).parent.parent / "tests/driving/handoff.spec"
 HANDOFF_BINDING = """

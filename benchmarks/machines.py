@@ -65,7 +65,7 @@ def start_cluster() -> Iterator[None]:
             run_ip(f"-n {node} link set lo up")
             role = f"--head --temp-dir {folder}" if number == 1 else f"--address {HEAD}"
             run_ip(
-                f"netns exec {node} {sys.executable} -m spectrace.checking.distributed start {role}"
+                f"netns exec {node} {sys.executable} -m spectrace.distributed start {role}"
                 f" --node-ip-address 10.77.0.{number} --num-cpus 1 --object-store-memory 300000000"
             )
         yield

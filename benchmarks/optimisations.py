@@ -18,10 +18,10 @@ from typing import Any
 from unittest.mock import patch
 
 import spectrace
-from spectrace.engines.native.run import Exploration
+from spectrace.core.engines.native.run import Exploration
 
 TURN_SECONDS = 0.1
-NATIVE = "spectrace.engines.native"
+NATIVE = "spectrace.core.engines.native"
 RAFT = {"spec": "raft", "instance": "four_terms"}
 CASES: dict[str, dict[str, Any]] = {
     "raft": RAFT | {"sizes": {"max_term": 7}, "max_states": 800_000},

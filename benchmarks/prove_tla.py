@@ -34,18 +34,18 @@ from random import Random
 from tla import read_manifests
 
 import spectrace
-from spectrace.base.errors import AuditError, Error, UnsupportedError
-from spectrace.base.thread_stack import with_deep_stack
-from spectrace.base.workers import NoResult, run_in_workers
-from spectrace.checking.auditing.budget import Budget
-from spectrace.models.loading.tla import OpenModel
-from spectrace.models.loading.tla_options import TlaOptions
-from spectrace.proving.options import ProveArguments
-from spectrace.proving.tla.api import Attempt, open_request, translate
-from spectrace.proving.tla.audit import audit_translation
-from spectrace.proving.tla.translation.forms import Untranslatable
-from spectrace.tla.semantics.errors import EvaluationError
-from spectrace.tla.semantics.terms import Kind, Level, walk
+from spectrace.core.base.errors import AuditError, Error, UnsupportedError
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.base.workers import NoResult, run_in_workers
+from spectrace.core.checking.auditing.budget import Budget
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.terms import Kind, Level, walk
+from spectrace.proofs.options import ProveArguments
+from spectrace.proofs.tla.api import Attempt, open_request, translate
+from spectrace.proofs.tla.audit import audit_translation
+from spectrace.proofs.tla.translation.forms import Untranslatable
 
 Row = tuple[str, str]  # an outcome, and details
 BUGS = ("FALSE PROOF", "ERROR")

@@ -24,7 +24,7 @@ from statistics import median
 from typing import Any
 
 import spectrace
-from spectrace.testing.process.loading import load_driver
+from spectrace.drivers.process.loading import load_driver
 
 ROOT = Path(__file__).parent.parent
 EXAMPLES = ROOT / "examples" / "threads"

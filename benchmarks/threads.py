@@ -48,8 +48,8 @@ def measure_serial_share(case: list[str]) -> None:
     The audit has fewer parts than there are cores, so its longest one counts as serial.
     """
     from spectrace import cli
-    from spectrace.base import workers
-    from spectrace.engines.native.searching.pool import POOL_KERNELS, Pool
+    from spectrace.core.base import workers
+    from spectrace.core.engines.native.searching.pool import POOL_KERNELS, Pool
 
     run_tasks = Pool.map
     call_kernels = Pool.call

@@ -10,11 +10,11 @@ import json
 from pathlib import Path
 from typing import Any
 
-from spectrace.spec.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.spec.language.parsing.lalr import parser
-from spectrace.spec.language.resolve import BUILT_IN, NETWORKS
-from spectrace.spec.language.syntax import DECLARATIONS, MEMBERS, MODALS, RESERVED
-from spectrace.spec.typed.operators import CALLS
+from spectrace.core.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.core.spec.language.parsing.lalr import parser
+from spectrace.core.spec.language.resolve import BUILT_IN, NETWORKS
+from spectrace.core.spec.language.syntax import DECLARATIONS, MEMBERS, MODALS, RESERVED
+from spectrace.core.spec.typed.operators import CALLS
 
 FILE = Path(__file__).parent / "vscode" / "syntaxes" / "spectrace.tmLanguage.json"
 CONSTANTS = {"true", "false", "none"}

@@ -84,7 +84,7 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Tests may recurse as deeply as the command line."""
-    from spectrace.base.thread_stack import with_deep_stack
+    from spectrace.core.base.thread_stack import with_deep_stack
 
     item.runtest = with_deep_stack(item.runtest)
 

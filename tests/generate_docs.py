@@ -23,8 +23,8 @@ import typer
 
 from spectrace import check
 from spectrace.cli import COMMANDS, app
-from spectrace.spec.typed.operators import TABLE
-from spectrace.tools.tlc.flags import FLAGS
+from spectrace.core.spec.typed.operators import TABLE
+from spectrace.tlc_cli.flags import FLAGS
 
 DOCS = Path(__file__).parent.parent / "docs"
 DIAGRAM = DOCS / "images" / "commit.svg"

@@ -10,9 +10,9 @@ import re
 from support.shipped_proofs import shipped_proofs
 
 from spectrace import load
-from spectrace.base.spec_files import shipped_specs
-from spectrace.spec.instantiate.local import find_obstacles
-from spectrace.spec.typed.model import Model
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.spec.typed.model import Model
+from spectrace_impl.local_instance import find_obstacles
 from spectrace_impl.runtime.protocol import protocol_of
 
 # A spec belongs to the first topic whose pattern matches its whole name, or else to "Others".

@@ -8,17 +8,17 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-from spectrace.engines.native.kernels.kernel_code import (
-    HERE,
+from spectrace.core.base.spec_files import PACKAGE
+from spectrace.core.engines.native.kernels.kernel_code import (
     MADE_FROM,
     compile_with_numba,
     generated_file,
     hash_sources,
     read_generated_ir,
 )
-from spectrace.engines.native.kernels.kernel_compiler import describe_versions
+from spectrace.core.engines.native.kernels.kernel_compiler import describe_versions
 
-SOURCES = sorted(path for path in HERE.rglob("*.py") if "\n@kernel(" in path.read_text())
+SOURCES = sorted(path for path in PACKAGE.rglob("*.py") if "\n@kernel(" in path.read_text())
 SOURCES.append(Path(__file__).parent / "support" / "systems.py")
 
 

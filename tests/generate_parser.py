@@ -8,9 +8,9 @@ from typing import Any
 
 from lark.grammar import Rule as LarkRule
 
-from spectrace.spec.language.building import Builder
-from spectrace.spec.language.parsing.lalr import START, build_parser, read_grammar
-from spectrace.spec.language.parsing.tables import TABLES, Rule
+from spectrace.core.spec.language.building import Builder
+from spectrace.core.spec.language.parsing.lalr import START, build_parser, read_grammar
+from spectrace.core.spec.language.parsing.tables import TABLES, Rule
 
 
 def hash_grammar() -> str:

@@ -11,13 +11,13 @@ import pytest
 import typer
 from code_blocks import read_blocks, read_prose
 
-from spectrace.base.exits import Exit
-from spectrace.base.source import Source
 from spectrace.cli import COMMANDS, app
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.tools.manual import read
-from spectrace.tools.tlc.flags import find_flag
+from spectrace.core.base.exits import Exit
+from spectrace.core.base.source import Source
+from spectrace.core.manual.pages import read
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.tlc_cli.flags import find_flag
 
 ROOT = Path(__file__).parent.parent
 DOCS = ROOT / "docs"
@@ -114,7 +114,7 @@ def test_links_lead_somewhere(page: Path) -> None:
 
 @pytest.mark.parametrize("page", PAGES, ids=lambda p: str(p.relative_to(ROOT)))
 def test_named_files_and_folders_exist(page: Path) -> None:
-    """Checks each repository path in backticks, such as `checker/spectrace/spec/`."""
+    """Checks each repository path in backticks, such as `checker/spectrace/core/spec/`."""
     folders = "|".join(p.name for p in ROOT.iterdir() if p.is_dir() and not p.name.startswith("."))
     for name in re.findall(rf"`((?:{folders})/[\w./-]*)`", page.read_text(encoding="utf-8")):
         assert (ROOT / name).exists(), name

@@ -20,7 +20,7 @@ import os
 import sys
 
 from spectrace import compat
-from spectrace.base.version import __version__ as __version__
+from spectrace.core.base.version import __version__ as __version__
 
 if "types" not in sys.modules:  # a `types.py` beside the user's program would hide it
     sys.path.insert(0, os.path.dirname(os.__file__))
@@ -31,57 +31,57 @@ compat.install()
 
 TYPE_CHECKING = False  # start.py reorders sys.path before any other module is imported
 if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _EXPORTS
-    from spectrace.base.command_result import CommandResult as CommandResult
-    from spectrace.base.errors import AssumptionFails as AssumptionFails
-    from spectrace.base.errors import AuditError as AuditError
-    from spectrace.base.errors import BindError as BindError
-    from spectrace.base.errors import Diagnostic as Diagnostic
-    from spectrace.base.errors import Error as Error
-    from spectrace.base.errors import NoReplyError as NoReplyError
-    from spectrace.base.errors import SpecErrors as SpecErrors
-    from spectrace.base.errors import UnsupportedError as UnsupportedError
-    from spectrace.base.errors import UsageError as UsageError
-    from spectrace.base.not_checked import NotChecked as NotChecked
-    from spectrace.checking.api import check as check
-    from spectrace.checking.api import explore as explore
-    from spectrace.checking.mutants.api import weaken as weaken
-    from spectrace.checking.scenario_api import scenario as scenario
-    from spectrace.checking.simulation import Simulation as Simulation
-    from spectrace.checking.simulation import simulate as simulate
-    from spectrace.checking.spec.unused import unused as unused
-    from spectrace.checking.state_space import graph as graph
-    from spectrace.checking.state_space import state_space as state_space
-    from spectrace.checking.test_results import test as test
-    from spectrace.conformance.api.extract import extract as extract
-    from spectrace.conformance.api.linearizable import linearizable as linearizable
-    from spectrace.conformance.api.mutate import mutate as mutate
-    from spectrace.conformance.api.validate import validate as validate
-    from spectrace.conformance.api.watch import watch as watch
-    from spectrace.conformance.logs.event_log import EventLog as EventLog
-    from spectrace.conformance.watching.rejection import Rejection as Rejection
-    from spectrace.conformance.watching.watcher import Watcher as Watcher
-    from spectrace.engines.results import Limits as Limits
-    from spectrace.engines.results import Progress as Progress
-    from spectrace.engines.results import Result as Result
-    from spectrace.engines.results import Step as Step
-    from spectrace.engines.results import Trace as Trace
-    from spectrace.engines.results import Verdict as Verdict
-    from spectrace.models.loading.api import bind as bind
-    from spectrace.models.loading.api import load as load
-    from spectrace.proving.api import prove as prove
-    from spectrace.spec.typed.instance import Instance as Instance
-    from spectrace.spec.typed.model import Model as Model
-    from spectrace.testing.api import drive as drive
-    from spectrace.tools.catalog import shipped as shipped
-    from spectrace.tools.explorer.api import explorer as explorer
-    from spectrace.tools.export import export as export
-    from spectrace.tools.formatting import fmt as fmt
-    from spectrace.tools.language_guide import guide as guide
-    from spectrace.tools.manual import docs as docs
-    from spectrace.tools.outline import show as show
-    from spectrace.tools.sweeps.api import sweep as sweep
-    from spectrace.tools.templates import new as new
-    from spectrace.tools.tlc.api import tlc as tlc
+    from spectrace.core.authoring.export import export as export
+    from spectrace.core.authoring.formatting import fmt as fmt
+    from spectrace.core.authoring.outline import show as show
+    from spectrace.core.authoring.templates import new as new
+    from spectrace.core.base.command_result import CommandResult as CommandResult
+    from spectrace.core.base.errors import AssumptionFails as AssumptionFails
+    from spectrace.core.base.errors import AuditError as AuditError
+    from spectrace.core.base.errors import BindError as BindError
+    from spectrace.core.base.errors import Diagnostic as Diagnostic
+    from spectrace.core.base.errors import Error as Error
+    from spectrace.core.base.errors import NoReplyError as NoReplyError
+    from spectrace.core.base.errors import SpecErrors as SpecErrors
+    from spectrace.core.base.errors import UnsupportedError as UnsupportedError
+    from spectrace.core.base.errors import UsageError as UsageError
+    from spectrace.core.base.not_checked import NotChecked as NotChecked
+    from spectrace.core.checking.api import check as check
+    from spectrace.core.checking.api import explore as explore
+    from spectrace.core.checking.scenario_api import scenario as scenario
+    from spectrace.core.checking.simulation import Simulation as Simulation
+    from spectrace.core.checking.simulation import simulate as simulate
+    from spectrace.core.checking.spec.unused import unused as unused
+    from spectrace.core.checking.state_space import graph as graph
+    from spectrace.core.checking.state_space import state_space as state_space
+    from spectrace.core.checking.test_results import test as test
+    from spectrace.core.engines.results import Limits as Limits
+    from spectrace.core.engines.results import Progress as Progress
+    from spectrace.core.engines.results import Result as Result
+    from spectrace.core.engines.results import Step as Step
+    from spectrace.core.engines.results import Trace as Trace
+    from spectrace.core.engines.results import Verdict as Verdict
+    from spectrace.core.explorer.api import explorer as explorer
+    from spectrace.core.manual.catalog import shipped as shipped
+    from spectrace.core.manual.guide import guide as guide
+    from spectrace.core.manual.pages import docs as docs
+    from spectrace.core.models.loading.api import bind as bind
+    from spectrace.core.models.loading.api import load as load
+    from spectrace.core.spec.typed.instance import Instance as Instance
+    from spectrace.core.spec.typed.model import Model as Model
+    from spectrace.drivers.api import drive as drive
+    from spectrace.experiments.mutants.api import weaken as weaken
+    from spectrace.experiments.sweeps.api import sweep as sweep
+    from spectrace.histories.api import linearizable as linearizable
+    from spectrace.logs.api.extract import extract as extract
+    from spectrace.logs.api.mutate import mutate as mutate
+    from spectrace.logs.api.validate import validate as validate
+    from spectrace.logs.api.watch import watch as watch
+    from spectrace.logs.files.event_log import EventLog as EventLog
+    from spectrace.logs.watching.rejection import Rejection as Rejection
+    from spectrace.logs.watching.watcher import Watcher as Watcher
+    from spectrace.proofs.api import prove as prove
+    from spectrace.tlc_cli.api import tlc as tlc
     from spectrace_impl.compare.api import compare as compare
     from spectrace_impl.runtime.simulation.api import run as run
     from spectrace_impl.runtime.store.api import client as client
@@ -92,8 +92,8 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     Unanswered = NoReplyError
 
 _EXPORTS = {  # the public names of each module, which is imported when one is first used
-    "spectrace.base.command_result": ["CommandResult"],
-    "spectrace.base.errors": [
+    "spectrace.core.base.command_result": ["CommandResult"],
+    "spectrace.core.base.errors": [
         "AssumptionFails",
         "AuditError",
         "BindError",
@@ -104,38 +104,38 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
         "UnsupportedError",
         "UsageError",
     ],
-    "spectrace.base.not_checked": ["NotChecked"],
-    "spectrace.checking.api": ["check", "explore"],
-    "spectrace.checking.mutants.api": ["weaken"],
-    "spectrace.checking.scenario_api": ["scenario"],
-    "spectrace.checking.simulation": ["Simulation", "simulate"],
-    "spectrace.checking.state_space": ["graph", "state_space"],
-    "spectrace.checking.test_results": ["test"],
-    "spectrace.checking.spec.unused": ["unused"],
-    "spectrace.conformance.api.extract": ["extract"],
-    "spectrace.conformance.api.linearizable": ["linearizable"],
-    "spectrace.conformance.api.mutate": ["mutate"],
-    "spectrace.conformance.api.validate": ["validate"],
-    "spectrace.conformance.api.watch": ["watch"],
-    "spectrace.conformance.logs.event_log": ["EventLog"],
-    "spectrace.conformance.watching.rejection": ["Rejection"],
-    "spectrace.conformance.watching.watcher": ["Watcher"],
-    "spectrace.spec.typed.instance": ["Instance"],
-    "spectrace.spec.typed.model": ["Model"],
-    "spectrace.engines.results": ["Limits", "Progress", "Result", "Step", "Trace", "Verdict"],
-    "spectrace.models.loading.api": ["bind", "load"],
-    "spectrace.proving.api": ["prove"],
-    "spectrace.testing.api": ["drive"],
-    "spectrace.tools.catalog": ["shipped"],
-    "spectrace.tools.explorer.api": ["explorer"],
-    "spectrace.tools.export": ["export"],
-    "spectrace.tools.formatting": ["fmt"],
-    "spectrace.tools.language_guide": ["guide"],
-    "spectrace.tools.manual": ["docs"],
-    "spectrace.tools.outline": ["show"],
-    "spectrace.tools.sweeps.api": ["sweep"],
-    "spectrace.tools.templates": ["new"],
-    "spectrace.tools.tlc.api": ["tlc"],
+    "spectrace.core.base.not_checked": ["NotChecked"],
+    "spectrace.core.checking.api": ["check", "explore"],
+    "spectrace.experiments.mutants.api": ["weaken"],
+    "spectrace.core.checking.scenario_api": ["scenario"],
+    "spectrace.core.checking.simulation": ["Simulation", "simulate"],
+    "spectrace.core.checking.state_space": ["graph", "state_space"],
+    "spectrace.core.checking.test_results": ["test"],
+    "spectrace.core.checking.spec.unused": ["unused"],
+    "spectrace.logs.api.extract": ["extract"],
+    "spectrace.histories.api": ["linearizable"],
+    "spectrace.logs.api.mutate": ["mutate"],
+    "spectrace.logs.api.validate": ["validate"],
+    "spectrace.logs.api.watch": ["watch"],
+    "spectrace.logs.files.event_log": ["EventLog"],
+    "spectrace.logs.watching.rejection": ["Rejection"],
+    "spectrace.logs.watching.watcher": ["Watcher"],
+    "spectrace.core.spec.typed.instance": ["Instance"],
+    "spectrace.core.spec.typed.model": ["Model"],
+    "spectrace.core.engines.results": ["Limits", "Progress", "Result", "Step", "Trace", "Verdict"],
+    "spectrace.core.models.loading.api": ["bind", "load"],
+    "spectrace.proofs.api": ["prove"],
+    "spectrace.drivers.api": ["drive"],
+    "spectrace.core.manual.catalog": ["shipped"],
+    "spectrace.core.explorer.api": ["explorer"],
+    "spectrace.core.authoring.export": ["export"],
+    "spectrace.core.authoring.formatting": ["fmt"],
+    "spectrace.core.manual.guide": ["guide"],
+    "spectrace.core.manual.pages": ["docs"],
+    "spectrace.core.authoring.outline": ["show"],
+    "spectrace.experiments.sweeps.api": ["sweep"],
+    "spectrace.core.authoring.templates": ["new"],
+    "spectrace.tlc_cli.api": ["tlc"],
     "spectrace_impl.compare.api": ["compare"],
     "spectrace_impl.runtime.simulation.api": ["run"],
     "spectrace_impl.runtime.store.api": ["client"],
@@ -159,10 +159,10 @@ if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every na
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
         import importlib
 
-        from spectrace.system import IS_WINDOWS, POSIX_COMMANDS
+        from spectrace.core.system import IS_WINDOWS, POSIX_COMMANDS
 
         if IS_WINDOWS and name in POSIX_COMMANDS:  # only the call fails, so `import *` works
-            from spectrace.base.exits import require_posix
+            from spectrace.core.base.exits import require_posix
 
             return lambda *_, **__: require_posix(f"spectrace.{name}")
         value = getattr(importlib.import_module(_HOME[name]), _RENAMED.get(name, name))

@@ -18,20 +18,20 @@ from typing import Annotated, Any, NoReturn, get_args, get_origin, get_type_hint
 import typer
 from typer.core import TyperGroup
 
-from spectrace.base.errors import UsageError
-from spectrace.base.exits import Exit, require_posix
-from spectrace.base.thread_stack import with_deep_stack
-from spectrace.base.version import __version__
-from spectrace.commands.help import GroupedCommand
-from spectrace.report.output import (
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit, require_posix
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.base.version import __version__
+from spectrace.core.commands.help import GroupedCommand
+from spectrace.core.report.output import (
     StdoutError,
     prepare_streams,
     run_and_flush,
     write_stdout,
 )
-from spectrace.system import POSIX_COMMANDS
-from spectrace.system.shell import read_arguments
-from spectrace.system.signals import release_interrupts
+from spectrace.core.system import POSIX_COMMANDS
+from spectrace.core.system.shell import read_arguments
+from spectrace.core.system.signals import release_interrupts
 
 GROUPS = {  # what a user wants: the commands for it, each with a summary
     "Write a spec": {
@@ -73,7 +73,17 @@ GROUPS = {  # what a user wants: the commands for it, each with a summary
     },
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
-CLUSTER_COMMANDS = ("run", "client", "compare")  # their files are in spectrace_impl
+PART_COMMANDS = {  # the packages that have the files of the commands that are not the core's
+    "spectrace.drivers": ("drive",),
+    "spectrace.editors": ("lsp", "mcp"),
+    "spectrace.experiments": ("sweep", "weaken"),
+    "spectrace.histories": ("linearizable",),
+    "spectrace.logs": ("extract", "mutate", "validate"),
+    "spectrace.proofs": ("prove",),
+    "spectrace.tlc_cli": ("tlc",),
+    "spectrace_impl": ("client", "compare", "run"),
+}
+PACKAGES = {name: package for package, names in PART_COMMANDS.items() for name in names}
 
 
 class Commands(TyperGroup):
@@ -94,7 +104,7 @@ class Commands(TyperGroup):
 
 @cache
 def _command(name: str) -> Any:
-    package = "spectrace_impl" if name in CLUSTER_COMMANDS else "spectrace"
+    package = PACKAGES.get(name, "spectrace.core")
     module = import_module(f"{package}.commands.{name}")
     # Evaluated once here, and not again each time that typer asks.
     module.command.__annotations__ = get_type_hints(module.command, include_extras=True)
@@ -205,14 +215,14 @@ def run(argv: list[str]) -> int:
     except BrokenPipeError as error:
         raise StdoutError(error) from None
     except BaseException as error:
-        from spectrace.report.failures import print_failure
+        from spectrace.core.report.failures import print_failure
 
         return print_failure(error, "--json" in argv, "--brief" in argv)
 
 
 def _complete(argv: list[str]) -> int:
     """Prints the completions of the last word, one a line."""
-    from spectrace.tools.completion import find_candidates
+    from spectrace.core.commands.candidates import find_candidates
 
     group: Any = typer.main.get_command(app)
     candidates = find_candidates(argv, COMMANDS, lambda name: group.get_command(None, name))

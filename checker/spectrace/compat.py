@@ -16,10 +16,10 @@ if TYPE_CHECKING:
 
 PACKAGE = os.path.dirname(os.path.abspath(__file__))
 
-# The longest matching prefix of an old name is replaced.
+# The longest matching prefix of an old name is replaced. MOVED and SPLIT give the name that a
+# module had in 0.5, and IN_PARTS leads from there to the present one.
 MOVED = {
     "checker": "spectrace",
-    "spectrace.pytest_plugin": "spectrace.tools.pytest_plugin",
     "spectrace.checker": "spectrace",
     "spectrace.checker.answer": "spectrace.base.command_result",
     "spectrace.checker.arguments": "spectrace.base.arguments",
@@ -37,7 +37,10 @@ MOVED = {
     "spectrace.conformance.monitor": "spectrace.models.compiled",
     "spectrace.conformance.records": "spectrace.conformance.spec.records",
     "spectrace.conformance.validation.history": "spectrace.conformance.spec.message_history",
-    "spectrace.core": "spectrace.spec",
+    "spectrace.core.instantiate": "spectrace.spec.instantiate",
+    "spectrace.core.lower": "spectrace.spec.lower",
+    "spectrace.core.semantics": "spectrace.spec.semantics",
+    "spectrace.core.typed": "spectrace.spec.typed",
     "spectrace.core.semantics.meter": "spectrace.base.meter",
     "spectrace.core.temporal": "spectrace.base.temporal",
     "spectrace.core.untyped": "spectrace.tla.semantics",
@@ -91,6 +94,87 @@ SPLIT = {
         "spec.language.parsing",
     ],
 }
+IN_PARTS = {
+    "spectrace.base": "spectrace.core.base",
+    "spectrace.checking": "spectrace.core.checking",
+    "spectrace.checking.distributed": "spectrace.distributed",
+    "spectrace.checking.mutants": "spectrace.experiments.mutants",
+    "spectrace.checking.spec.crosscheck": "spectrace.proofs.crosscheck",
+    "spectrace.checking.tla.transitions": "spectrace.tlc_cli.transitions",
+    "spectrace.checking.tla.violations": "spectrace.tlc_cli.violations",
+    "spectrace.commands": "spectrace.core.commands",
+    "spectrace.commands.drive": "spectrace.drivers.commands.drive",
+    "spectrace.commands.extract": "spectrace.logs.commands.extract",
+    "spectrace.commands.linearizable": "spectrace.histories.commands.linearizable",
+    "spectrace.commands.lsp": "spectrace.editors.commands.lsp",
+    "spectrace.commands.mcp": "spectrace.editors.commands.mcp",
+    "spectrace.commands.mutate": "spectrace.logs.commands.mutate",
+    "spectrace.commands.prove": "spectrace.proofs.commands.prove",
+    "spectrace.commands.sweep": "spectrace.experiments.commands.sweep",
+    "spectrace.commands.tlc": "spectrace.tlc_cli.commands.tlc",
+    "spectrace.commands.validate": "spectrace.logs.commands.validate",
+    "spectrace.commands.weaken": "spectrace.experiments.commands.weaken",
+    "spectrace.conformance": "spectrace.logs",
+    "spectrace.conformance.api.history_objects": "spectrace.histories.choice",
+    "spectrace.conformance.api.history_result": "spectrace.histories.result",
+    "spectrace.conformance.api.isolation": "spectrace.histories.isolation_result",
+    "spectrace.conformance.api.linearizable": "spectrace.histories.api",
+    "spectrace.conformance.isolation": "spectrace.histories.isolation",
+    "spectrace.conformance.logs": "spectrace.logs.files",
+    "spectrace.conformance.objects": "spectrace.histories.objects",
+    "spectrace.conformance.spec.history_instance": "spectrace.histories.spec.instance",
+    "spectrace.conformance.spec.objects": "spectrace.histories.spec.objects",
+    "spectrace.conformance.spec.records": "spectrace_impl.records",
+    "spectrace.conformance.spec.single_value": "spectrace.histories.spec.single_value",
+    "spectrace.conformance.tla.objects": "spectrace.histories.tla",
+    "spectrace.engines": "spectrace.core.engines",
+    "spectrace.engines.native.evaluator": "spectrace.proofs.native_evaluator",
+    "spectrace.engines.native.kernels.lemmas": "spectrace.proofs.kernels",
+    "spectrace.engines.native.schemata": "spectrace.experiments.mutants.native_schemata",
+    "spectrace.engines.native.tla.labelled": "spectrace.tlc_cli.labelled",
+    "spectrace.engines.native.variants": "spectrace.experiments.mutants.variants",
+    "spectrace.engines.python.node": "spectrace_impl.runtime.compiled",
+    "spectrace.engines.smt": "spectrace.proofs.smt",
+    "spectrace.models": "spectrace.core.models",
+    "spectrace.models.compiled": "spectrace.logs.compiled",
+    "spectrace.models.driving": "spectrace.drivers.models",
+    "spectrace.models.plain.look_alikes": "spectrace.logs.look_alikes",
+    "spectrace.proving": "spectrace.proofs",
+    "spectrace.report": "spectrace.core.report",
+    "spectrace.report.diagrams.histories": "spectrace.histories.timeline",
+    "spectrace.report.diagrams.records": "spectrace_impl.records.diagrams",
+    "spectrace.report.epr": "spectrace.proofs.epr_report",
+    "spectrace.report.smt2": "spectrace.proofs.smt2",
+    "spectrace.sizing": "spectrace.core.sizing",
+    "spectrace.sizing.trial": "spectrace.proofs.trial_sizes",
+    "spectrace.spec": "spectrace.core.spec",
+    "spectrace.spec.instantiate.local": "spectrace_impl.local_instance",
+    "spectrace.spec.typed.recent": "spectrace.logs.recent",
+    "spectrace.system": "spectrace.core.system",
+    "spectrace.testing": "spectrace.drivers",
+    "spectrace.testing.concurrent": "spectrace.races",
+    "spectrace.tla": "spectrace.core.tla",
+    "spectrace.tla.language.diagnose": "spectrace.tlc_cli.diagnose",
+    "spectrace.tools": "spectrace.core.authoring",
+    "spectrace.tools.catalog": "spectrace.core.manual.catalog",
+    "spectrace.tools.completion": "spectrace.core.commands.candidates",
+    "spectrace.tools.explorer": "spectrace.core.explorer",
+    "spectrace.tools.export": "spectrace.core.authoring.export",
+    "spectrace.tools.following": "spectrace.core.commands.following",
+    "spectrace.tools.formatting": "spectrace.core.authoring.formatting",
+    "spectrace.tools.language_guide": "spectrace.core.manual.guide",
+    "spectrace.tools.lsp": "spectrace.editors.lsp",
+    "spectrace.tools.manual": "spectrace.core.manual.pages",
+    "spectrace.tools.mcp_server": "spectrace.editors.mcp_server",
+    "spectrace.tools.mcp_strict": "spectrace.editors.mcp_strict",
+    "spectrace.tools.outline": "spectrace.core.authoring.outline",
+    "spectrace.tools.pytest_fixture": "spectrace.pytest_fixture",
+    "spectrace.tools.pytest_plugin": "spectrace.pytest_plugin",
+    "spectrace.tools.sweeps": "spectrace.experiments.sweeps",
+    "spectrace.tools.templates": "spectrace.core.authoring.templates",
+    "spectrace.tools.tlc": "spectrace.tlc_cli",
+}
+PUBLIC = ("spectrace.testing", "spectrace.testing.concurrent")  # only their submodules have moved
 
 
 class Finder:
@@ -142,12 +226,22 @@ class Finder:
 
 def translate(name: str) -> str | None:
     """The present name of a module; None if `name` is not an old one."""
-    prefix = name
-    while prefix and prefix not in MOVED:
-        prefix = prefix.rpartition(".")[0]
-    renamed = MOVED[prefix] + name[len(prefix) :] if prefix else name
-    present = _find_split_off(renamed) or renamed
+    renamed = _replace_prefix(name, MOVED)
+    if renamed.startswith("spectrace.") and renamed != name:  # it may have been moved twice
+        return translate(renamed) or renamed
+    present = _place_in_part(_find_split_off(renamed) or renamed)
     return None if present == name else present
+
+
+def _replace_prefix(name: str, replacements: dict[str, str]) -> str:
+    prefix = name
+    while prefix and prefix not in replacements:
+        prefix = prefix.rpartition(".")[0]
+    return replacements[prefix] + name[len(prefix) :] if prefix else name
+
+
+def _place_in_part(name: str) -> str:
+    return name if name in PUBLIC else _replace_prefix(name, IN_PARTS)
 
 
 def _find_split_off(name: str) -> str | None:
@@ -159,8 +253,16 @@ def _find_split_off(name: str) -> str | None:
 
 
 def _exists(package: str, module: str) -> bool:
-    path = os.path.join(PACKAGE, *package.split("."), module)
+    top, *parts = _place_in_part(f"spectrace.{package}.{module}").split(".")
+    path = os.path.join(_find_folder(top), *parts)
     return os.path.isfile(f"{path}.py") or os.path.isfile(os.path.join(path, "__init__.py"))
+
+
+def _find_folder(top: str) -> str:
+    """The folder of `spectrace` or of `spectrace_impl`, in an installation or a checkout."""
+    source_root = os.path.dirname(PACKAGE)
+    beside = os.path.join(source_root, top)
+    return beside if os.path.isdir(beside) else os.path.join(source_root, os.pardir, "impl", top)
 
 
 def get_exporter_name(name: str) -> object:
@@ -169,7 +271,7 @@ def get_exporter_name(name: str) -> object:
         raise AttributeError(f"module 'spectrace.report.tla' has no attribute {name!r}")
     from importlib import import_module
 
-    return getattr(import_module("spectrace.report.export"), name)
+    return getattr(import_module("spectrace.core.report.export"), name)
 
 
 def old_protocol_folders() -> list[str]:

@@ -16,7 +16,7 @@ import gc  # noqa: E402
 import threading  # noqa: E402
 from typing import NoReturn  # noqa: E402
 
-from spectrace.system.signals import hold_interrupts  # noqa: E402
+from spectrace.core.system.signals import hold_interrupts  # noqa: E402
 
 # NumPy starts threads for linear algebra, which nothing here uses
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
@@ -28,7 +28,7 @@ def main() -> NoReturn:
     """Runs the command line and exits."""
     hold_interrupts()  # until `spectrace.cli.run`
     from spectrace import cli
-    from spectrace.base.threads import STACK_BYTES
+    from spectrace.core.base.threads import STACK_BYTES
 
     threading.stack_size(STACK_BYTES)  # for the threads that the libraries of servers start
     cli.main()

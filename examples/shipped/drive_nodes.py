@@ -11,9 +11,9 @@ from dataclasses import replace
 from functools import cache
 
 import spectrace
-from spectrace.engines.python.node import LocalStep
-from spectrace.spec.typed.values import Bag, Id, Map, Rec
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec
 from spectrace.testing import Driver
+from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.plan import plan_for
 from spectrace_impl.runtime.protocol import Protocol
 from spectrace_impl.runtime.simulation.bugs import simulator_class

@@ -7,14 +7,14 @@ from collections.abc import Sequence
 from statistics import fmean, median, quantiles
 from typing import Any
 
-from spectrace.base.arguments import suggest_name
-from spectrace.base.deadline import enforce_limits, memory_limit
-from spectrace.base.errors import UsageError
-from spectrace.base.exits import Exit
-from spectrace.spec.typed.model import Model
-from spectrace.system.clocks import perf_counter
-from spectrace.tools.sweeps.costs import message_figures
-from spectrace.tools.sweeps.kind import (
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.deadline import enforce_limits, memory_limit
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.system.clocks import perf_counter
+from spectrace.experiments.sweeps.costs import message_figures
+from spectrace.experiments.sweeps.kind import (
     Figure,
     Row,
     RunKind,
@@ -27,7 +27,7 @@ from spectrace.tools.sweeps.kind import (
     read_seconds,
     read_text,
 )
-from spectrace.tools.sweeps.measured import sizes_of
+from spectrace.experiments.sweeps.measured import sizes_of
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.families import measure_protocol
 from spectrace_impl.compare.figures import FIGURES, SPEC

@@ -7,12 +7,12 @@ from pathlib import Path
 
 from called import REPO, Command
 
-from spectrace.base.command_result import BRIEF_LINES, fit_to_page
-from spectrace.report.document import TextDocument
-from spectrace.spec.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.spec.language.parsing.lalr import parser
-from spectrace.spec.language.resolve import NETWORKS
-from spectrace.spec.typed.operators import CALLS
+from spectrace.core.base.command_result import BRIEF_LINES, fit_to_page
+from spectrace.core.report.document import TextDocument
+from spectrace.core.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.core.spec.language.parsing.lalr import parser
+from spectrace.core.spec.language.resolve import NETWORKS
+from spectrace.core.spec.typed.operators import CALLS
 
 
 def test_a_brief_answer(cli: Command) -> None:

@@ -10,10 +10,10 @@ from xml.etree import ElementTree
 import pytest
 
 import spectrace
-from spectrace.engines.results import Result, Verdict
-from spectrace.report.expectations import find_mismatches
-from spectrace.report.named_values import strip_names
-from spectrace.spec.typed.model import Count, Expect
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.report.expectations import find_mismatches
+from spectrace.core.report.named_values import strip_names
+from spectrace.core.spec.typed.model import Count, Expect
 
 
 def rows(found):
@@ -176,7 +176,7 @@ def test_the_same_seed_gives_the_same_walks(cli):
 def test_walks_are_behaviours(cli):
     instance = spectrace.bind("shapes.spec")
     simulation = spectrace.simulate(instance, traces=3, depth=12, seed=1)
-    from spectrace.spec.semantics.interpreter import successors
+    from spectrace.core.spec.semantics.interpreter import successors
 
     for trace in map(strip_names, simulation.traces):
         before = trace.initial
@@ -305,7 +305,7 @@ def test_the_starter_spec_works(cli, tmp_path, monkeypatch):
 
 
 def test_the_hint_in_the_starter_spec_is_true(cli, tmp_path):
-    from spectrace.tools.templates import TEXT
+    from spectrace.core.authoring.templates import TEXT
 
     spec = tmp_path / "careless.spec"
     spec.write_text(

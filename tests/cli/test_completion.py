@@ -9,7 +9,7 @@ import pytest
 from called import environment
 
 import spectrace
-from spectrace.commands.completion import SCRIPTS
+from spectrace.core.commands.completion import SCRIPTS
 
 SPEC = """protocol lock
 sort A, B

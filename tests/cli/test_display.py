@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.engines.python.explore import state_key
-from spectrace.engines.replay import as_step
-from spectrace.report.display import Display, natural_sort_key
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import successors
-from spectrace.spec.typed.values import Bag, Id, Map, Rec
+from spectrace.core.engines.python.explore import state_key
+from spectrace.core.engines.replay import as_step
+from spectrace.core.report.display import Display, natural_sort_key
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import successors
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec
 
 
 @pytest.fixture

@@ -101,12 +101,12 @@ def test_test(cli):
 
 
 def test_a_bug_is_reported_without_a_traceback(cli, monkeypatch):
-    import spectrace.commands.check
+    import spectrace.core.commands.check
 
     def break_down(*_, **__):
         raise RuntimeError("out of cheese")
 
-    monkeypatch.setattr(spectrace.commands.check, "check", break_down)
+    monkeypatch.setattr(spectrace.core.commands.check, "check", break_down)
     outcome = cli("check", "lock.spec")
     assert outcome.code == 70
     assert (

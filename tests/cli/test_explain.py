@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.engines.results import Trace
-from spectrace.report.explanations.explain import Explainer
-from spectrace.report.explanations.stuck import StuckStateExplainer
-from spectrace.report.named_values import strip_names
+from spectrace.core.engines.results import Trace
+from spectrace.core.report.explanations.explain import Explainer
+from spectrace.core.report.explanations.stuck import StuckStateExplainer
+from spectrace.core.report.named_values import strip_names
 
 BUSY = (
     "busy(a)",
@@ -51,8 +51,8 @@ def why(cli):
     """The instance, and a trace of two steps."""
     instance = spectrace.bind("why.spec")
     trace = strip_names(spectrace.simulate(instance, traces=1, depth=0, deadlock=False).traces[0])
-    from spectrace.engines.replay import as_step
-    from spectrace.spec.semantics.interpreter import successors
+    from spectrace.core.engines.replay import as_step
+    from spectrace.core.spec.semantics.interpreter import successors
 
     turn = instance.actions[0]
     steps = []

@@ -6,7 +6,7 @@ import pytest
 from called import Command
 
 import spectrace
-from spectrace.models.loading.instances import with_faults
+from spectrace.core.models.loading.instances import with_faults
 
 PYTHON = ("--engine", "python")
 

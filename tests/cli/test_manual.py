@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from called import REPO, Command
 
-from spectrace.tools.manual import read
+from spectrace.core.manual.pages import read
 
 PROVE = (REPO / "docs" / "how-to" / "prove.md").read_text(encoding="utf-8")
 

@@ -49,11 +49,11 @@ def test_the_verdict_is_unknown_as_in_check(cli, spec, command):
     ("module", "flags"), [("induction", []), ("unbounded.induction", ["--unbounded"])]
 )
 def test_a_proof_goes_on_if_the_solver_cannot_tell(cli, spec, monkeypatch, module, flags):
-    from spectrace.engines.smt.timeouts import check
+    from spectrace.proofs.smt.timeouts import check
 
     first = [z3.unknown]  # the first call of the solver asks for an initial state
     monkeypatch.setattr(
-        f"spectrace.engines.smt.{module}.check",
+        f"spectrace.proofs.smt.{module}.check",
         lambda *a, **k: first.pop() if first else check(*a, **k),
     )
     spec.write_text(SPEC.replace("x > 3", "x > 0"))

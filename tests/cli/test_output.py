@@ -12,7 +12,7 @@ import pytest
 from called import HERE, Command, command, environment
 
 from spectrace.cli import run
-from spectrace.report import output
+from spectrace.core.report import output
 
 
 def test_letters_that_an_encoding_does_not_have(

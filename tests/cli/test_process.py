@@ -112,7 +112,7 @@ def test_interrupt_during_imports(begin: str):
 
 
 def test_interrupt_before_the_search_is_reported_like_a_limit():
-    late = EARLY.replace("spectrace.cli", "spectrace.engines.native.searching.search")
+    late = EARLY.replace("spectrace.cli", "spectrace.core.engines.native.searching.search")
     made = [
         sys.executable,
         "-c",
@@ -175,8 +175,8 @@ def test_help_imports_nothing_heavy():
     loaded = set(done.stderr.split())
     assert "typer" in loaded and "check" in done.stdout
     assert not loaded & {"numba", "numpy", "llvmlite", "z3", "lark"}
-    of_language = {name for name in loaded if name.startswith("spectrace.spec.language.")}
-    assert of_language <= {"spectrace.spec.language.settings"}  # it parses the values of flags
+    of_language = {name for name in loaded if name.startswith("spectrace.core.spec.language.")}
+    assert of_language <= {"spectrace.core.spec.language.settings"}  # it parses the values of flags
 
 
 def test_show_imports_no_engine():
@@ -195,7 +195,7 @@ def test_show_imports_no_engine():
         "numba",
         "llvmlite",
         "z3",
-        "spectrace.engines.native.run",
+        "spectrace.core.engines.native.run",
     }
 
 
@@ -219,9 +219,9 @@ def test_a_cached_check_imports_no_compiler():
         "lark",
         "pydantic",
         "rich.console",
-        "spectrace.spec.instantiate.binder",
-        "spectrace.spec.lower.lowering",
-        "spectrace.engines.native.codegen.compile",
+        "spectrace.core.spec.instantiate.binder",
+        "spectrace.core.spec.lower.lowering",
+        "spectrace.core.engines.native.codegen.compile",
     }
 
 
@@ -233,14 +233,14 @@ def test_a_search_needs_no_numba():
     """
     program = (
         "import sys, spectrace.cli as c; c.run(['check', 'peterson']); "
-        "import spectrace.engines.native.searching.external"
+        "import spectrace.core.engines.native.searching.external"
     )
     program += "; print(*sys.modules, file=sys.stderr)"
     done = subprocess.run(
         [sys.executable, "-c", program], capture_output=True, text=True, env=environment(), cwd=HERE
     )
     loaded = set(done.stderr.split())
-    assert "spectrace.engines.native.searching.external" in loaded and "holds" in done.stdout
+    assert "spectrace.core.engines.native.searching.external" in loaded and "holds" in done.stdout
     assert not loaded & {"numba", "z3"}
 
 
@@ -308,8 +308,8 @@ class Terminal(io.StringIO):
 
 
 def test_the_first_run_says_what_takes_time(monkeypatch, tmp_path):
-    from spectrace.base import cache
-    from spectrace.report.text import ProgressLine
+    from spectrace.core.base import cache
+    from spectrace.core.report.text import ProgressLine
 
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     monkeypatch.setenv("TMPDIR", str(tmp_path))
@@ -323,8 +323,8 @@ def test_the_first_run_says_what_takes_time(monkeypatch, tmp_path):
 
 
 def test_progress_is_for_terminals(monkeypatch):
-    from spectrace.engines.results import Progress
-    from spectrace.report.text import ProgressLine
+    from spectrace.core.engines.results import Progress
+    from spectrace.core.report.text import ProgressLine
 
     seen = Terminal()
     monkeypatch.setattr(sys, "stderr", seen)

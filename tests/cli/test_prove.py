@@ -8,10 +8,10 @@ import signal
 import pytest
 import z3
 
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, interruptible
-from spectrace.engines.results import Limits
-from spectrace.engines.smt.induction import Induction
-from spectrace.engines.smt.unbounded.induction import Unbounded
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, interruptible
+from spectrace.core.engines.results import Limits
+from spectrace.proofs.smt.induction import Induction
+from spectrace.proofs.smt.unbounded.induction import Unbounded
 
 
 @pytest.fixture
@@ -305,7 +305,7 @@ def test_a_search_that_stops_early_does_not_say_unreachable(prove):
 
 
 def test_a_limit_before_the_first_state_leaves_reachability_unknown(prove, monkeypatch):
-    monkeypatch.setattr("spectrace.proving.reachability._limits", lambda _: Limits(time_limit=1e-9))
+    monkeypatch.setattr("spectrace.proofs.reachability._limits", lambda _: Limits(time_limit=1e-9))
     result = prove("lock.spec")
     assert (
         result.code == 15 and "whether the first state is reachable was not checked" in result.out
@@ -353,7 +353,7 @@ def test_the_first_proof_is_shown_if_no_lemmas_are_found(prove, monkeypatch):
     def late(_):
         raise TimeLimitExceeded
 
-    monkeypatch.setattr("spectrace.proving.lemmas.find.Finder._search", late)
+    monkeypatch.setattr("spectrace.proofs.lemmas.find.Finder._search", late)
     result = prove("tokens.spec", "--find-lemmas")
     assert result.code == 15 and "not inductive: " in result.out
     assert "no proof found: time limit reached" in result.out and "tried: " in result.out
@@ -416,7 +416,7 @@ def test_an_interrupt_is_reported(cli, monkeypatch):
     def interrupted(*_, **__):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr("spectrace.commands.prove.prove", interrupted)
+    monkeypatch.setattr("spectrace.proofs.commands.prove.prove", interrupted)
     result = cli("prove", "two_phase_commit")
     assert (result.code, result.out, result.err) == (130, "", "error: interrupted\n")
 

@@ -8,9 +8,9 @@ import re
 
 import pytest
 
-from spectrace.base import spec_files
-from spectrace.base.errors import UsageError
-from spectrace.spec.language.settings import parse_duration, parse_memory
+from spectrace.core.base import spec_files
+from spectrace.core.base.errors import UsageError
+from spectrace.core.spec.language.settings import parse_duration, parse_memory
 
 
 @pytest.mark.parametrize(

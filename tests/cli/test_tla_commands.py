@@ -16,14 +16,14 @@ from code_blocks import read_blocks
 from fuzz import thresholds
 
 import spectrace
-from spectrace.base.meter import Meter
-from spectrace.checking.auditing.search import SearchAudit
-from spectrace.engines.native.tla.run import TlaExploration
-from spectrace.engines.native.tla.search import TlaMemorySearch
-from spectrace.models.loading.tla import OpenModel
-from spectrace.models.loading.tla_options import TlaOptions
-from spectrace.models.plain.scalars import ConversionError
-from spectrace.models.tla.plain import PlainReader
+from spectrace.core.base.meter import Meter
+from spectrace.core.checking.auditing.search import SearchAudit
+from spectrace.core.engines.native.tla.run import TlaExploration
+from spectrace.core.engines.native.tla.search import TlaMemorySearch
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.models.plain.scalars import ConversionError
+from spectrace.core.models.tla.plain import PlainReader
 from spectrace.testing import Driver, action
 
 ENGINES = ["python", "compiled"]
@@ -211,8 +211,8 @@ def test_all_violations(cli: Command) -> None:
 
 @pytest.mark.parametrize("engine", ["native", *ENGINES])
 def test_output_is_printed_once(cli: Command, engine: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_SECONDS", 1000)
-    monkeypatch.setattr("spectrace.checking.tla.search.CpuMeter", lambda *_: Meter(12))
+    monkeypatch.setattr("spectrace.core.checking.tla.search.TRIAL_SECONDS", 1000)
+    monkeypatch.setattr("spectrace.core.checking.tla.search.CpuMeter", lambda *_: Meter(12))
     module = write_counter("N == PrintT(x) /\\ x' = (x + 1) % 20", "INIT Init NEXT N")
     outcome = cli("check", module, "--engine", engine, "--json")
     assert outcome.json["engine"] == ("python" if engine == "python" else "native")
@@ -225,7 +225,7 @@ def test_a_filtered_set_is_printed_with_its_elements() -> None:
 
 
 def test_a_small_model_is_not_compiled(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_SECONDS", 1000)
+    monkeypatch.setattr("spectrace.core.checking.tla.search.TRIAL_SECONDS", 1000)
     assert spectrace.check("Lock.tla").engine == "python"
 
 
@@ -400,7 +400,7 @@ def test_walks_stay_within_the_constraint() -> None:
 
 
 def test_the_explorer() -> None:
-    from spectrace.tools.explorer.page import render_page, render_view
+    from spectrace.core.explorer.page import render_page, render_view
 
     run = spectrace.explorer("Lock.tla")
     assert run.next == ["Take(c1)", "Take(c2)"]
@@ -546,7 +546,7 @@ def test_a_trace_spec_accepts_only_a_possible_log(engine: str, test: str, code: 
 
 @pytest.mark.parametrize(("bound", "exit_code"), [(9, 0), (2, 75)])
 def test_a_set_that_only_machine_code_can_build_is_no_disagreement(monkeypatch, bound, exit_code):
-    monkeypatch.setattr("spectrace.tla.semantics.values.MAX_SET_SIZE", 20)
+    monkeypatch.setattr("spectrace.core.tla.semantics.values.MAX_SET_SIZE", 20)
     Path("Large.tla").write_text(
         "---- MODULE Large ----\nEXTENDS Naturals\nVARIABLES n, s\nInit == n = 4 /\\ s = {}\n"
         "Next == n' = 5 /\\ s' = SUBSET (1..n)\n"

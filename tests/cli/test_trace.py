@@ -8,9 +8,9 @@ import json
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
-from spectrace.report.trace import ItfCodec, itf_text, read_frames, states_from_itf, to_itf
-from spectrace.spec.typed.types import (
+from spectrace.core.base.errors import UsageError
+from spectrace.core.report.trace import ItfCodec, itf_text, read_frames, states_from_itf, to_itf
+from spectrace.core.spec.typed.types import (
     BagOf,
     Bool,
     Enum,

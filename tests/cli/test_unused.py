@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from called import Command
 
-from spectrace.checking.spec.unused import unused
+from spectrace.core.checking.spec.unused import unused
 
 SPEC = """protocol spare
 network set

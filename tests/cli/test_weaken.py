@@ -10,16 +10,16 @@ import pytest
 from shipped import load
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.checking.mutants.changes import KINDS, generate_mutants
-from spectrace.checking.mutants.trials import MutantRunner
-from spectrace.engines.python.explore import ReferenceSearch
-from spectrace.engines.results import Limits, Result
-from spectrace.sizing.widening import has_overflowed
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.instantiate.sizes import find_declaration
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.source import Source
+from spectrace.core.engines.python.explore import ReferenceSearch
+from spectrace.core.engines.results import Limits, Result
+from spectrace.core.sizing.widening import has_overflowed
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.instantiate.sizes import find_declaration
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.experiments.mutants.changes import KINDS, generate_mutants
+from spectrace.experiments.mutants.trials import MutantRunner
 
 ROOT = Path(__file__).parents[2]
 GATE = """protocol gate

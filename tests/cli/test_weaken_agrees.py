@@ -3,8 +3,8 @@
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
 
 PUMP = """protocol pump
 var level: 0..2 = 0

@@ -8,14 +8,14 @@ import pytest
 from tiers import long
 
 import spectrace
-from spectrace.base.errors import UsageError
-from spectrace.base.source import Source
-from spectrace.checking.mutants.changes import generate_mutants, survives_crash
-from spectrace.checking.spec.loader import make_test
-from spectrace.checking.testing import run_case
 from spectrace.cli import run
-from spectrace.engines.results import Limits
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.source import Source
+from spectrace.core.checking.spec.loader import make_test
+from spectrace.core.checking.testing import run_case
+from spectrace.core.engines.results import Limits
+from spectrace.core.spec.language.load import load_model
+from spectrace.experiments.mutants.changes import generate_mutants, survives_crash
 
 AUCTION = """protocol auction
 param bids: int

@@ -8,8 +8,8 @@ import pytest
 from written import write
 
 import spectrace
-from spectrace.report.explanations.explain import Explainer
-from spectrace.report.explanations.stuck import StuckStateExplainer
+from spectrace.core.report.explanations.explain import Explainer
+from spectrace.core.report.explanations.stuck import StuckStateExplainer
 
 SPEC = """
 var load: map 0..1 -> 0..3 = {{k: k + 1 for k in 0..1}}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.report.failures import wrap_for_terminal
+from spectrace.core.report.failures import wrap_for_terminal
 
 TEXT = """error[E103]: a line cannot begin with `Init` here, whatever stands behind it
  --> other.spec:7:1

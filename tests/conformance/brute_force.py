@@ -12,15 +12,15 @@ from dataclasses import dataclass, field
 from itertools import permutations
 from typing import Any, NamedTuple
 
-from spectrace.spec.semantics.interpreter import (
+from spectrace.core.spec.semantics.interpreter import (
     ActionOutcome,
     EvaluationScope,
     State,
     evaluate,
     messages_in_network,
 )
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.values import Rec
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.values import Rec
 
 from .drawn_logs import HANDLERS, Line, Setup, actor, as_json, identity, outcomes, start_states
 

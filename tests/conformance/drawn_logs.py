@@ -11,13 +11,13 @@ from dataclasses import dataclass, field
 from random import Random
 from typing import Any
 
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import ActionOutcome, State, successors
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.values import Id, Rec
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import ActionOutcome, State, successors
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.values import Id, Rec
 
 Line = dict[str, Any]
 ACTIONS = ["A", "B", "C", "D"]

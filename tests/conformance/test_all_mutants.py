@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.mutation.mutants import Mutant, Sampler
+from spectrace.logs.files.lines import LogLine
+from spectrace.logs.mutation.mutants import Mutant, Sampler
 
 EVENTS = [{"up": True, "n": 0, "seen": ["a", "a"]}, {"up": False, "n": 1, "seen": []}]
 

@@ -18,14 +18,14 @@ from typing import Any
 
 import pytest
 
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.spec.direct import DirectSteps
-from spectrace.spec.semantics.interpreter import (
+from spectrace.core.spec.semantics.interpreter import (
     EvaluationScope,
     deliverable_messages,
     messages_in_network,
 )
+from spectrace.logs.api.validate import validate
+from spectrace.logs.events.binding import parse_binding
+from spectrace.logs.spec.direct import DirectSteps
 
 from .brute_force import BruteForce, order_of
 from .drawn_logs import Line, Setup, draw_files, draw_setup, draw_spec, identity

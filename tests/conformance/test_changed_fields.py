@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
 from spectrace.cli import run
-from spectrace.conformance.events.expressions import MISSING, FieldCompiler
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.events.expressions import MISSING, FieldCompiler
 
 SPEC = """protocol shop
 sort Cart

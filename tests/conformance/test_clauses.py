@@ -12,14 +12,19 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.models.compiled.clauses import common_prefix_length, is_cheap, split_into_clauses
-from spectrace.models.compiled.properties import PropertyChecker
-from spectrace.models.compiled.valuations import Valuations
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.values import Id, Map
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+)
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.values import Id, Map
+from spectrace.logs.compiled.clauses import common_prefix_length, is_cheap, split_into_clauses
+from spectrace.logs.compiled.properties import PropertyChecker
+from spectrace.logs.compiled.valuations import Valuations
 
 SPEC = """
 protocol logs

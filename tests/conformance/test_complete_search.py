@@ -11,15 +11,15 @@ from typing import Any
 
 import pytest
 
-from spectrace.base.errors import UsageError
-from spectrace.base.source import Source
-from spectrace.conformance.api.mutate import mutate
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.events import order
-from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.logs import lines as log_lines
-from spectrace.conformance.spec.validation import SpecValidation
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
+from spectrace.logs.api.mutate import mutate
+from spectrace.logs.api.validate import validate
+from spectrace.logs.events import order
+from spectrace.logs.events.binding import parse_binding
+from spectrace.logs.files import lines as log_lines
+from spectrace.logs.spec.validation import SpecValidation
 
 SPEC = """protocol desks
 sort Desk

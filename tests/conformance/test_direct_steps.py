@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.events.causality import CausalOrder
-from spectrace.conformance.spec.direct import DirectSteps
+from spectrace.logs.events.binding import parse_binding
+from spectrace.logs.events.causality import CausalOrder
+from spectrace.logs.spec.direct import DirectSteps
 
 BENCHMARKS = Path(__file__).parents[2] / "benchmarks"
 VALUES = [

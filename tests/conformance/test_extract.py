@@ -11,11 +11,11 @@ from typing import Any
 
 import pytest
 
-from spectrace.base.errors import UsageError
 from spectrace.cli import run
-from spectrace.conformance.events import regex
-from spectrace.conformance.events.extract import extract_events
-from spectrace.conformance.events.extract_rules import read_rules
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.events import regex
+from spectrace.logs.events.extract import extract_events
+from spectrace.logs.events.extract_rules import read_rules
 
 ROOT = Path(__file__).parents[2]
 RULES = r"""

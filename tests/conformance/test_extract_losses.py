@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
 from spectrace.cli import run
+from spectrace.core.base.errors import UsageError
 
 RULES = r"""line = '^(?P<time>\d+) (?P<text>.*)$'
 [fields]

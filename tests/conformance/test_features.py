@@ -12,10 +12,10 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.command_result import CommandResult
-from spectrace.base.errors import UsageError
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.events.binding import parse_binding
+from spectrace.core.base.command_result import CommandResult
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.api.validate import validate
+from spectrace.logs.events.binding import parse_binding
 
 SPEC = """
 protocol counters
@@ -634,8 +634,8 @@ def test_a_crash_or_a_loss_is_guessed(run: Any) -> None:
 
 
 def test_in_flight_behaves_like_a_dict() -> None:
-    from spectrace.conformance.spec.in_flight import MessagesInFlight
-    from spectrace.spec.typed.values import Rec
+    from spectrace.core.spec.typed.values import Rec
+    from spectrace.logs.spec.in_flight import MessagesInFlight
 
     pairs = MessagesInFlight()
     plain = {}

@@ -15,9 +15,9 @@ import pytest
 
 import spectrace
 from spectrace.cli import run
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.events.binding import load_binding
-from spectrace.conformance.logs.following import FollowedLog
+from spectrace.logs.api.validate import validate
+from spectrace.logs.events.binding import load_binding
+from spectrace.logs.files.following import FollowedLog
 
 from .test_traces import TRACES
 

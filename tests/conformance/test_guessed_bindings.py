@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from spectrace.conformance.api.languages import choose_spec
-from spectrace.conformance.api.new_binding import guess_binding
+from spectrace.logs.api.languages import choose_spec
+from spectrace.logs.api.new_binding import guess_binding
 
 TICKETS = """\
 protocol tickets

@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
-from spectrace.base.errors import UsageError
 from spectrace.cli import run
-from spectrace.conformance.api.linearizable import linearizable
-from spectrace.conformance.logs.edn import NotEdn, parse_forms
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.objects.histories import read_history
+from spectrace.core.base.errors import UsageError
+from spectrace.histories.api import linearizable
+from spectrace.histories.objects.histories import read_history
+from spectrace.logs.files.edn import NotEdn, parse_forms
+from spectrace.logs.files.lines import Log
 
 
 @pytest.fixture

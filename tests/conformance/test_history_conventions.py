@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
-from spectrace.conformance.objects.linearize import Subhistory
+from spectrace.core.base.errors import UsageError
+from spectrace.histories.objects.linearize import Subhistory
 
 Row = dict[str, Any]
 Semantics = Callable[[Row, Row], tuple[Row, Any]]  # state, call → next state, result

@@ -16,8 +16,8 @@ import pytest
 from tiers import long
 
 import spectrace
-from spectrace.base.errors import UsageError
-from spectrace.conformance.objects import quick_search
+from spectrace.core.base.errors import UsageError
+from spectrace.histories.objects import quick_search
 
 DOMAINS: dict[str, list[Any]] = {
     "numbers": [0, 1, -1, 2.5, 10**20, 10**20 + 1],

@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
 from spectrace.cli import run
+from spectrace.core.base.errors import UsageError
 
 Rows = list[dict[str, Any]]
 PROFILE = """protocol profile

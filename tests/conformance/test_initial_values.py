@@ -9,8 +9,8 @@ from typing import Any
 import pytest
 
 from spectrace.cli import run
-from spectrace.commands.linearizable import parse_initial_values
-from spectrace.conformance.api.linearizable import linearizable
+from spectrace.histories.api import linearizable
+from spectrace.histories.commands.linearizable import parse_initial_values
 
 
 @pytest.fixture

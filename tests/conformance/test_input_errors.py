@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.events.binding import parse_binding
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.api.validate import validate
+from spectrace.logs.events.binding import parse_binding
 
 GOOD = """
 [sizes]

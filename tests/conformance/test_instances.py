@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.itf import ItfValidation
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.logs.files.lines import Log
+from spectrace.logs.spec.itf import ItfValidation
 
 LARGE_MESSAGE = """protocol large
 {network}

@@ -10,8 +10,8 @@ import pytest
 
 import spectrace
 from spectrace.cli import run
-from spectrace.conformance.isolation import check, orders, runs
-from spectrace.conformance.isolation.anomalies import LEVELS
+from spectrace.histories.isolation import check, orders, runs
+from spectrace.histories.isolation.anomalies import LEVELS
 
 from .isolation_histories import (
     draw_history,

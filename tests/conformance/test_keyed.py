@@ -6,16 +6,16 @@ import random
 import pytest
 
 import spectrace
-from spectrace.models.compiled import clauses, keyed
-from spectrace.models.compiled.properties import PropertyChecker
-from spectrace.models.compiled.valuations import Valuations
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import (
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     evaluate,
     successors,
 )
+from spectrace.logs.compiled import clauses, keyed
+from spectrace.logs.compiled.properties import PropertyChecker
+from spectrace.logs.compiled.valuations import Valuations
 
 SPEC = """\
 protocol orders

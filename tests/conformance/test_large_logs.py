@@ -8,12 +8,12 @@ import random
 from collections import deque
 from typing import Any
 
-from spectrace.conformance.events.causality import CausalOrder
-from spectrace.conformance.events.event import LogEvent
-from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.logs.lines import LogLine
-from spectrace.models.compiled.layered import MIN_LAYERED_KEYS, LayeredMap, layer_large_maps
-from spectrace.spec.typed.values import Map
+from spectrace.core.spec.typed.values import Map
+from spectrace.logs.compiled.layered import MIN_LAYERED_KEYS, LayeredMap, layer_large_maps
+from spectrace.logs.events.causality import CausalOrder
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.files.lines import LogLine
 
 
 def test_layered_maps_are_maps() -> None:

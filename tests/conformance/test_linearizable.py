@@ -19,15 +19,15 @@ from shipped import load
 from tried import tried
 
 from spectrace.cli import run
-from spectrace.conformance.api import history_objects
-from spectrace.conformance.api import linearizable as api
-from spectrace.conformance.api.linearizable import linearizable
-from spectrace.conformance.events.expressions import MISSING
-from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.objects.initial_values import InitialValues
-from spectrace.conformance.objects.linearize import LinearizationResult, Subhistory, steps
-from spectrace.conformance.objects.operations import NEVER, ClientOperation
-from spectrace.conformance.spec.objects import TypedObject
+from spectrace.histories import api as api
+from spectrace.histories import choice as history_objects
+from spectrace.histories.api import linearizable
+from spectrace.histories.objects.initial_values import InitialValues
+from spectrace.histories.objects.linearize import LinearizationResult, Subhistory, steps
+from spectrace.histories.objects.operations import NEVER, ClientOperation
+from spectrace.histories.spec.objects import TypedObject
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.files.lines import LogLine
 
 TRACES = Path(__file__).parents[2] / "traces" / "register"
 REGISTER = load("register")

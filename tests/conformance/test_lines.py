@@ -12,10 +12,10 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.events.binding import load_binding, parse_binding
-from spectrace.conformance.logs.lines import Log
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.api.validate import validate
+from spectrace.logs.events.binding import load_binding, parse_binding
+from spectrace.logs.files.lines import Log
 
 ROWS = [
     {"ev": "up", "n": 1, "ok": True},

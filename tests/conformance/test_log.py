@@ -15,10 +15,10 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.command_result import CommandResult
-from spectrace.conformance import EventLog
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.events.binding import load_binding
+from spectrace.core.base.command_result import CommandResult
+from spectrace.logs import EventLog
+from spectrace.logs.api.validate import validate
+from spectrace.logs.events.binding import load_binding
 
 ROOT = Path(__file__).parents[2]
 

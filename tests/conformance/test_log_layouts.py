@@ -11,10 +11,10 @@ from typing import Any
 
 import pytest
 
-from spectrace.base.errors import UsageError
-from spectrace.conformance.api.linearizable import linearizable
-from spectrace.conformance.events.extract import extract_events
-from spectrace.conformance.events.extract_rules import read_rules
+from spectrace.core.base.errors import UsageError
+from spectrace.histories.api import linearizable
+from spectrace.logs.events.extract import extract_events
+from spectrace.logs.events.extract_rules import read_rules
 
 EVENT = """
 [[event]]

@@ -7,8 +7,8 @@ import pytest
 from tiers import long
 
 import spectrace
-from spectrace.base.errors import UsageError
-from spectrace.conformance.objects import quick_search
+from spectrace.core.base.errors import UsageError
+from spectrace.histories.objects import quick_search
 
 DOMAINS = [[0, 1, 2], [1, "1", "01", None], ["a", "b", "ab", ""], [1, True, "error"], range(1000)]
 

@@ -12,14 +12,14 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
 from spectrace.cli import run
-from spectrace.conformance.api.mutate import mutate
-from spectrace.conformance.api.mutation_scores import Scores
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.logs.lines import Log, LogLine
-from spectrace.conformance.mutation.mutants import Sampler, format_path, mutable_fields
-from spectrace.conformance.mutation.mutate import Mutation
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.api.mutate import mutate
+from spectrace.logs.api.mutation_scores import Scores
+from spectrace.logs.api.validate import validate
+from spectrace.logs.files.lines import Log, LogLine
+from spectrace.logs.mutation.mutants import Sampler, format_path, mutable_fields
+from spectrace.logs.mutation.mutate import Mutation
 
 TRACES = Path(__file__).parents[2] / "traces"
 LOGS = {

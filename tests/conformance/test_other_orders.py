@@ -12,12 +12,12 @@ from typing import Any
 import pytest
 from tiers import long
 
-from spectrace.base.source import Source
-from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.validation import SpecValidation
-from spectrace.conformance.validation.search import LogSearch
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
+from spectrace.logs.events.binding import parse_binding
+from spectrace.logs.files.lines import Log
+from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.search import LogSearch
 
 SPEC = """protocol steps
 sort Node

@@ -15,7 +15,7 @@ import pytest
 from tiers import long
 
 import spectrace
-from spectrace.conformance.events.binding import parse_binding
+from spectrace.logs.events.binding import parse_binding
 from spectrace.testing import Driver, action
 
 SPEC = """protocol cell

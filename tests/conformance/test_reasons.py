@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.command_result import CommandResult
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.events.binding import parse_binding
+from spectrace.core.base.command_result import CommandResult
+from spectrace.logs.api.validate import validate
+from spectrace.logs.events.binding import parse_binding
 
 SPEC = """
 protocol votes

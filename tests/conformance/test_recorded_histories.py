@@ -15,9 +15,9 @@ from typing import Any
 
 import pytest
 
-from spectrace.base.errors import UsageError
 from spectrace.cli import run
-from spectrace.conformance.api.linearizable import linearizable
+from spectrace.core.base.errors import UsageError
+from spectrace.histories.api import linearizable
 
 Rows = list[dict[str, Any]]
 START = 1_798_014_700_000_000_000  # nanoseconds since 1970

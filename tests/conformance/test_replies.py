@@ -9,7 +9,7 @@ import pytest
 from tiers import long
 
 import spectrace
-from spectrace.conformance.isolation.anomalies import LEVELS
+from spectrace.histories.isolation.anomalies import LEVELS
 
 from .isolation_histories import draw_history, satisfies, write_history
 from .test_plain_values import write_calls

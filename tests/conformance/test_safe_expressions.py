@@ -13,12 +13,12 @@ from typing import Any
 
 import pytest
 
-from spectrace.base.errors import UsageError
 from spectrace.cli import run
-from spectrace.conformance.events import functions, regex
-from spectrace.conformance.events.compiler import FieldDefinitions, Formula, parse_expression
-from spectrace.conformance.events.expressions import MISSING, FieldCompiler, Round
-from spectrace.conformance.events.regex import limit_search_time
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.events import functions, regex
+from spectrace.logs.events.compiler import FieldDefinitions, Formula, parse_expression
+from spectrace.logs.events.expressions import MISSING, FieldCompiler, Round
+from spectrace.logs.events.regex import limit_search_time
 
 LINE: dict[str, Any] = {
     "ev": "go",

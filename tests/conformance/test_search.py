@@ -11,13 +11,13 @@ from hypothesis import strategies as st
 from tried import tried
 
 import spectrace
-from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.validation import SpecValidation
-from spectrace.report.trace import JsonEncoder
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import successors
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import successors
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.logs.events.binding import parse_binding
+from spectrace.logs.files.lines import Log
+from spectrace.logs.spec.validation import SpecValidation
 
 from .walks import Lines, walk, write
 
@@ -101,7 +101,7 @@ def naive(case: str, instance: Instance, lines: Lines) -> tuple[int, set[Any]]:
                     yield a.name, dict(outcome.choices), outcome.state
 
     def holds(state: Any) -> bool:
-        from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
+        from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate
 
         kinds = ("invariant", "lemma")
         return all(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.conformance.spec.records.sent_messages import SentMessage, SentMessages
+from spectrace_impl.records.sent_messages import SentMessage, SentMessages
 
 
 def sent() -> SentMessages:

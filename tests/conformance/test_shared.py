@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from spectrace.models.compiled.clauses import common_prefix_length
-from spectrace.models.compiled.shared import SharedSequence, new_root
-from spectrace.spec.typed.sequences import _common
+from spectrace.core.spec.typed.sequences import _common
+from spectrace.logs.compiled.clauses import common_prefix_length
+from spectrace.logs.compiled.shared import SharedSequence, new_root
 
 
 def grown(rng: random.Random, n: int) -> list[tuple[Any, tuple[Any, ...]]]:

@@ -7,12 +7,12 @@ import pytest
 
 import spectrace
 from spectrace.cli import run
-from spectrace.engines.python.branches import number_branches
-from spectrace.report.coverage import SpecCoverage
-from spectrace.spec.semantics import interpreter
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.typed import ir
-from spectrace.spec.typed.traversal import statements
+from spectrace.core.engines.python.branches import number_branches
+from spectrace.core.report.coverage import SpecCoverage
+from spectrace.core.spec.semantics import interpreter
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.traversal import statements
 
 SPEC = """\
 protocol shop

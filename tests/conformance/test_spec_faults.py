@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.conformance.events.binding import parse_binding
+from spectrace.logs.events.binding import parse_binding
 
 SPEC = """protocol p
 record R(v: int)

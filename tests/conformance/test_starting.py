@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.cli import run
-from spectrace.conformance import EventLog
-from spectrace.conformance.events.binding import parse_binding
+from spectrace.logs import EventLog
+from spectrace.logs.events.binding import parse_binding
 
 TRACES = Path(__file__).parents[2] / "traces"
 

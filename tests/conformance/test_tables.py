@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
-from spectrace.conformance.logs.lines import Log
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.files.lines import Log
 
 ROWS = [{"ev": "up", "n": 1, "ok": True}, {"ev": "a, b", "n": 2}]
 

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from spectrace.base.errors import UsageError
-from spectrace.conformance.logs.times import AnyTimeReader, TimeReader
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.files.times import AnyTimeReader, TimeReader
 
 AT = 1795613711.729
 

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
 from spectrace.cli import run
+from spectrace.core.base.errors import UsageError
 
 BANK = r"""---- MODULE Bank ----
 EXTENDS Integers

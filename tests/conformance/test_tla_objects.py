@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.errors import UsageError
+from spectrace.core.base.errors import UsageError
 
 REGISTERS = {
     "parameter": r"""

@@ -14,13 +14,13 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.command_result import CommandResult
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.api.validation_results import RecordAnswer
-from spectrace.conformance.events.binding import load_binding
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.record import is_record
-from spectrace.conformance.validation.validate import find_binding
+from spectrace.core.base.command_result import CommandResult
+from spectrace.logs.api.validate import validate
+from spectrace.logs.api.validation_results import RecordAnswer
+from spectrace.logs.events.binding import load_binding
+from spectrace.logs.files.lines import Log
+from spectrace.logs.validation.validate import find_binding
+from spectrace_impl.records.record import is_record
 
 TRACES = Path(__file__).parents[2] / "traces"
 INSTANCES = {"hasty": "hasty"}

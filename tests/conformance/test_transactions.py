@@ -15,13 +15,13 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from spectrace.base.errors import UsageError
-from spectrace.conformance.api.linearizable import linearizable
-from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.objects.linearize import Subhistory
-from spectrace.conformance.objects.operations import ClientOperation
-from spectrace.conformance.objects.store import StoreObject, components
-from spectrace.conformance.objects.transactions import execute
+from spectrace.core.base.errors import UsageError
+from spectrace.histories.api import linearizable
+from spectrace.histories.objects.linearize import Subhistory
+from spectrace.histories.objects.operations import ClientOperation
+from spectrace.histories.objects.store import StoreObject, components
+from spectrace.histories.objects.transactions import execute
+from spectrace.logs.files.lines import LogLine
 
 # ── comparison with brute force ──
 

@@ -15,11 +15,11 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.command_result import CommandResult
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.events.binding import load_binding
-from spectrace.conformance.events.extract import encode_events, extract_events
-from spectrace.conformance.events.extract_rules import read_rules
+from spectrace.core.base.command_result import CommandResult
+from spectrace.logs.api.validate import validate
+from spectrace.logs.events.binding import load_binding
+from spectrace.logs.events.extract import encode_events, extract_events
+from spectrace.logs.events.extract_rules import read_rules
 
 ROOT = Path(__file__).parents[2]
 FOLDER = ROOT / "traces/zookeeper"

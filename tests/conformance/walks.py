@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import Any
 
 import spectrace
-from spectrace.report.trace import JsonEncoder
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.spec.typed.instance import Instance
 
 Lines = list[dict[str, Any]]
 

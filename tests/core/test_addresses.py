@@ -8,7 +8,7 @@ import pytest
 from written import check_both, summarize, write
 
 import spectrace
-from spectrace.base.errors import SpecErrors
+from spectrace.core.base.errors import SpecErrors
 
 CROSSING = """
 {types}

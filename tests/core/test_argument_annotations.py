@@ -5,7 +5,7 @@ import inspect
 import pytest
 
 import spectrace
-from spectrace.base.arguments import evaluate_signature
+from spectrace.core.base.arguments import evaluate_signature
 
 
 @pytest.mark.parametrize("name", [name for name in spectrace.__all__ if name.islower()])

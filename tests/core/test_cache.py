@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.base import cache
+from spectrace.core.base import cache
 
 
 @pytest.fixture

@@ -7,13 +7,13 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.base.errors import BindError
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.instantiate.binder import Binder
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed import ir, types
-from spectrace.spec.typed.capacities import Capacity, has_capacities
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import Capacity, has_capacities
 
 
 def test_each_call_has_the_types_of_its_arguments() -> None:

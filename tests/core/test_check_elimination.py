@@ -9,16 +9,16 @@ from random import Random
 
 import pytest
 
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.lower.check_elimination import KnownFacts
-from spectrace.spec.lower.lowering import lower
-from spectrace.spec.semantics.interpreter import evaluate
-from spectrace.spec.typed.ir import Apply, Check, Const, Expr, If, Let, Local, Quant, SetOf
-from spectrace.spec.typed.operators.table import apply
-from spectrace.spec.typed.traversal import statements
-from spectrace.spec.typed.types import BOOL, Int, Set
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.lower.check_elimination import KnownFacts
+from spectrace.core.spec.lower.lowering import lower
+from spectrace.core.spec.semantics.interpreter import evaluate
+from spectrace.core.spec.typed.ir import Apply, Check, Const, Expr, If, Let, Local, Quant, SetOf
+from spectrace.core.spec.typed.operators.table import apply
+from spectrace.core.spec.typed.traversal import statements
+from spectrace.core.spec.typed.types import BOOL, Int, Set
 
 RANGES = {"a": Int(0, 3), "b": Int(-1, 2), "c": Int(2, 2), "d": Int(0, 2)}
 

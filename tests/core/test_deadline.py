@@ -14,8 +14,8 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.base import deadline
-from spectrace.base.deadline import (
+from spectrace.core.base import deadline
+from spectrace.core.base.deadline import (
     MemoryLimitExceeded,
     TimeLimitExceeded,
     cap_timeout,
@@ -23,8 +23,8 @@ from spectrace.base.deadline import (
     enforce_limits,
     suspend_limits,
 )
-from spectrace.spec.typed.types import Int, values
-from spectrace.system.memory import memory_in_use
+from spectrace.core.spec.typed.types import Int, values
+from spectrace.core.system.memory import memory_in_use
 
 
 def expire_in(seconds: float) -> None:
@@ -215,7 +215,7 @@ def test_the_timer_of_the_caller_is_restored() -> None:
 
 EXPIRING_MODULE = """
 import signal
-from spectrace.base import deadline
+from spectrace.core.base import deadline
 
 deadline.ACTIVE_LIMITS[-1].end = 0.0
 signal.raise_signal(signal.SIGALRM)
@@ -223,7 +223,7 @@ complete = True
 """
 LIMITED_MODULE = """
 import time
-from spectrace.base.deadline import enforce_deadline
+from spectrace.core.base.deadline import enforce_deadline
 
 with enforce_deadline(time.perf_counter() + 0.01):
     while True:

@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 from native_search import explore as native
 
-from spectrace.base.source import Source
-from spectrace.engines.python.explore import ReferenceSearch
-from spectrace.engines.results import Limits
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.interpreter import render
+from spectrace.core.base.source import Source
+from spectrace.core.engines.python.explore import ReferenceSearch
+from spectrace.core.engines.results import Limits
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.interpreter import render
 
 SPEC = """
 protocol terms

@@ -10,21 +10,21 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.errors import BindError
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind, bind_expression
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import (
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind, bind_expression
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     State,
     evaluate,
     successors,
 )
-from spectrace.spec.typed import ir
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.types import BOOL
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.types import BOOL
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import Dice, Impossible, write

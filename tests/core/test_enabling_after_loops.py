@@ -8,7 +8,7 @@ import pytest
 from written import write
 
 import spectrace
-from spectrace.base.errors import BindError
+from spectrace.core.base.errors import BindError
 
 SPEC = """
 record Cell(full: bool)

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.base.files import open_replacement, replace
+from spectrace.core.base.files import open_replacement, replace
 
 
 def test_replaces_and_keeps_mode_and_link(tmp_path):
@@ -47,7 +47,7 @@ def test_a_full_disk_leaves_the_old_file(tmp_path):
     file = tmp_path / "a"
     file.write_text("old")
     program = (
-        "import sys, pathlib; from spectrace.base.files import replace as r; "
+        "import sys, pathlib; from spectrace.core.base.files import replace as r; "
         "r(pathlib.Path(sys.argv[1]), b'x' * 100_000)"
     )
 
@@ -79,7 +79,7 @@ def test_a_file_in_a_read_only_folder_is_overwritten(tmp_path, monkeypatch):
     def refuse(*_):
         raise PermissionError(13, "Permission denied")
 
-    monkeypatch.setattr("spectrace.base.files._create_beside", refuse)
+    monkeypatch.setattr("spectrace.core.base.files._create_beside", refuse)
     replace(file, "new")
     assert file.read_text() == "new"
     with pytest.raises(PermissionError):
@@ -89,7 +89,7 @@ def test_a_file_in_a_read_only_folder_is_overwritten(tmp_path, monkeypatch):
 def test_dash_is_standard_output(tmp_path, capfdbinary, monkeypatch):
     monkeypatch.chdir(tmp_path)
     program = (
-        "import pathlib; from spectrace.base.files import replace; print('a'); "
+        "import pathlib; from spectrace.core.base.files import replace; print('a'); "
         "replace(pathlib.Path('-'), 'b')"
     )
     done = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)

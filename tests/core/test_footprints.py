@@ -11,16 +11,16 @@ from tiers import long
 from worlds import formulas, integer_formulas, lower_formula, states
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.lower.footprints import footprint, split_disjunction
-from spectrace.spec.lower.lowering import lower
-from spectrace.spec.lower.packing import state_layout
-from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
-from spectrace.spec.typed.ir import Let
-from spectrace.spec.typed.miniscope import miniscope
-from spectrace.spec.typed.traversal import reads, rewrite, subst
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.lower.footprints import footprint, split_disjunction
+from spectrace.core.spec.lower.lowering import lower
+from spectrace.core.spec.lower.packing import state_layout
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.core.spec.typed.ir import Let
+from spectrace.core.spec.typed.miniscope import miniscope
+from spectrace.core.spec.typed.traversal import reads, rewrite, subst
 
 
 @pytest.mark.slow

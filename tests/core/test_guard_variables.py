@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.traversal import guard_variables
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.traversal import guard_variables
 
 SPEC = """
 protocol flags

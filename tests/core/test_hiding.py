@@ -3,9 +3,9 @@
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.engines.native.run import Exploration
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.spec.language.load import load_model
 
 SPEC = """protocol turns
 sort Node

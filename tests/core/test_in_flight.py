@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 from native_search import explore as native
 
-from spectrace.base.source import Source
-from spectrace.engines.python.explore import explore as oracle
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.engines.python.explore import explore as oracle
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
 
 SPEC = """
 protocol chatter
@@ -46,7 +46,7 @@ def test_the_bound_counts_messages(network: str, most: int) -> None:
 
 
 def test_a_process_cannot_read_in_flight() -> None:
-    from spectrace.base.errors import SpecErrors
+    from spectrace.core.base.errors import SpecErrors
 
     text = SPEC.format(network="set", most=2).replace("require to != self", "require in_flight < 2")
     with pytest.raises(SpecErrors, match="in flight"):

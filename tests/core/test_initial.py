@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.initial import initial_states
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.initial import initial_states
 
 MANY_INITIAL_STATES = (
     "protocol many\n"

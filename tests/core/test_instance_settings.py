@@ -10,7 +10,7 @@ from written import check_both, summarize, write
 
 import spectrace
 from spectrace import cli
-from spectrace.base.errors import SpecErrors
+from spectrace.core.base.errors import SpecErrors
 
 VOTES = """
 sort Voter

@@ -15,15 +15,15 @@ from tiers import chunks
 from written import check_both, write
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.spec.instantiate import quorums
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.lower.lowering import lower
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate, successors
-from spectrace.spec.typed import ir
+from spectrace.core.base.source import Source
+from spectrace.core.engines.python.compiled import CompiledInstance
+from spectrace.core.spec.instantiate import quorums
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.lower.lowering import lower
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate, successors
+from spectrace.core.spec.typed import ir
 
 DECLARATIONS = """
 var x: 0..1 in {0, 1}
@@ -184,7 +184,7 @@ instance i: N = 3
 
 
 def test_a_long_literal_is_one_constant(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.spec.instantiate.folding.FOLD_LIMIT", 2)
+    monkeypatch.setattr("spectrace.core.spec.instantiate.folding.FOLD_LIMIT", 2)
     text = "protocol p\nvar x: 0..9 = 0\ninvariant I: x in {0, 3, 6, 9}\n"
     (invariant,) = bind(load_model(Source("p.spec", text))).properties
     assert invariant.expr.args[1].value == {0, 3, 6, 9}

@@ -9,11 +9,11 @@ from random import Random
 
 import pytest
 
-from spectrace.base.errors import BindError, SpecErrors
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.values import MIN_TRACKED_KEYS, Id, Map
+from spectrace.core.base.errors import BindError, SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.values import MIN_TRACKED_KEYS, Id, Map
 
 
 def test_new_items_agree_with_a_full_comparison() -> None:
@@ -48,7 +48,7 @@ def test_identities_are_found_by_their_printed_names() -> None:
 
 
 def test_identities_in_pairs_by_their_names() -> None:
-    from spectrace.spec.typed.values import Id
+    from spectrace.core.spec.typed.values import Id
 
     one = Id("Node", 0)
     two = Id("Node", 1)

@@ -7,12 +7,12 @@ from hypothesis import given, settings
 from tiers import long
 from worlds import formulas, lower_formula, states
 
-from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
-from spectrace.spec.typed import ir, types
-from spectrace.spec.typed.ir import Expr, Quant
-from spectrace.spec.typed.miniscope import miniscope
-from spectrace.spec.typed.operators.table import apply
-from spectrace.spec.typed.traversal import parts
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.ir import Expr, Quant
+from spectrace.core.spec.typed.miniscope import miniscope
+from spectrace.core.spec.typed.operators.table import apply
+from spectrace.core.spec.typed.traversal import parts
 
 
 @pytest.mark.slow

@@ -15,14 +15,14 @@ import pytest
 from shipped import NAMES
 
 import spectrace
-from spectrace.base.source import unpack_source
-from spectrace.base.spec_files import read
-from spectrace.engines.native import compilation, run
-from spectrace.engines.native.codegen import compile
-from spectrace.spec.language import model_cache
-from spectrace.spec.typed import cache_keys, ir
-from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.recent import RecentCache
+from spectrace.core.base.source import unpack_source
+from spectrace.core.base.spec_files import read
+from spectrace.core.engines.native import compilation, run
+from spectrace.core.engines.native.codegen import compile
+from spectrace.core.spec.language import model_cache
+from spectrace.core.spec.typed import cache_keys, ir
+from spectrace.core.spec.typed.model import Model
+from spectrace.logs.recent import RecentCache
 
 SPEC = "protocol p\nvar n: 0..{most} = 0\naction Add\n    n := n + 1\ninstance one:\n"
 
@@ -47,7 +47,7 @@ def test_a_cached_model_equals_a_fresh_one(monkeypatch: pytest.MonkeyPatch) -> N
     def again(*_: Any) -> Any:
         raise AssertionError("read again")
 
-    monkeypatch.setattr("spectrace.spec.language.load.load_model", again)
+    monkeypatch.setattr("spectrace.core.spec.language.load.load_model", again)
     for name, model in zip(specs, first, strict=True):
         kept = load(name)
         assert kept == model and repr(kept.actions) == repr(model.actions)
@@ -191,7 +191,7 @@ def test_a_stored_text_is_read_once_for_each_text_of_its_modules(
         (tmp_path / "top.spec").write_text(f"type Top = 0..{most}\n")
         stored.append(unpack_source("p.spec", load(tmp_path / "p.spec").source.packed))
     first = [model_cache.model_of(source, refined=False) for source in stored]
-    monkeypatch.delattr("spectrace.spec.language.load.load_model")
+    monkeypatch.delattr("spectrace.core.spec.language.load.load_model")
     assert [model_cache.model_of(source, refined=False) for source in stored] == first
     assert [
         f"hi={most}" in repr(model.vars["n"].type)
@@ -212,7 +212,7 @@ def test_fresh_names_differ_from_those_of_a_cached_instance(tmp_path, monkeypatc
 
     A repeated name could capture a binder of the cached instance.
     """
-    from spectrace.spec.typed.operators import table
+    from spectrace.core.spec.typed.operators import table
 
     monkeypatch.setenv("SPECTRACE_CACHE_DIR", str(tmp_path))
     spectrace.bind("raft")

@@ -7,14 +7,14 @@ from itertools import islice
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.engines.python.node import CompiledProcesses, LocalStep
-from spectrace.spec.instantiate import quorums
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.instantiate.local import bind_local
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed import types
-from spectrace.spec.typed.traversal import parts
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate import quorums
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.traversal import parts
+from spectrace_impl.local_instance import bind_local
+from spectrace_impl.runtime.compiled import CompiledProcesses, LocalStep
 
 JURY = """
 protocol jury

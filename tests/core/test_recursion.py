@@ -12,17 +12,17 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import BindError
-from spectrace.base.source import Source
-from spectrace.sizing import trial
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
-from spectrace.spec.typed import types
-from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.spec.typed.depth import limit_call_depth
-from spectrace.spec.typed.values import Id
-from spectrace.tools import export
+from spectrace.core.authoring import export
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.spec.typed.depth import limit_call_depth
+from spectrace.core.spec.typed.values import Id
+from spectrace.proofs import trial_sizes as trial
 
 SPEC = """protocol t
 sort Node

@@ -8,9 +8,9 @@ import pytest
 from written import check_both, write
 
 import spectrace
-from spectrace.spec.instantiate.local import bind_local
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import successors
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import successors
+from spectrace_impl.local_instance import bind_local
 
 NODES = """
 sort Node

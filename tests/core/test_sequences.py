@@ -6,8 +6,8 @@ from __future__ import annotations
 
 from random import Random
 
-from spectrace.spec.typed import sequences, types
-from spectrace.spec.typed.sequences import common_prefix_length, record_prefix
+from spectrace.core.spec.typed import sequences, types
+from spectrace.core.spec.typed.sequences import common_prefix_length, record_prefix
 
 
 def common_by_comparison(a: tuple[int, ...], b: tuple[int, ...]) -> int:

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.recursion import find_calls
-from spectrace.spec.instantiate.sharing import share_calls
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.recursion import find_calls
+from spectrace.core.spec.instantiate.sharing import share_calls
+from spectrace.core.spec.language.load import load_model
 
 SPEC = """var q: seq[0..2] = []
 action Put(x: 0..2)

@@ -17,18 +17,18 @@ from hypothesis import strategies as st
 from shipped import load
 
 from spectrace import bind
-from spectrace.conformance.spec.records.values import JsonDecoder, NotAValue
-from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.report.display import Display
-from spectrace.report.trace import ItfCodec, JsonEncoder
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import evaluate, successors
-from spectrace.spec.typed import types
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import Const, Local
-from spectrace.spec.typed.ir import Mapping as IrMapping
-from spectrace.spec.typed.types import Int, MapOf, Option, is_member
-from spectrace.spec.typed.values import Map, Rec, Sparse, Value
+from spectrace.core.engines.python.compiled import CompiledInstance
+from spectrace.core.report.display import Display
+from spectrace.core.report.trace import ItfCodec, JsonEncoder
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import evaluate, successors
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Const, Local
+from spectrace.core.spec.typed.ir import Mapping as IrMapping
+from spectrace.core.spec.typed.types import Int, MapOf, Option, is_member
+from spectrace.core.spec.typed.values import Map, Rec, Sparse, Value
+from spectrace_impl.records.values import JsonDecoder, NotAValue
 from spectrace_impl.runtime.node.disk import Disk, WriteBatch
 from spectrace_impl.runtime.records.encode import Encode, Encoders
 from spectrace_impl.runtime.wire import pack, unpack

@@ -8,7 +8,7 @@ import pytest
 from written import write
 
 import spectrace
-from spectrace.base.errors import SpecErrors
+from spectrace.core.base.errors import SpecErrors
 
 OWN_QUEUE = "sort Item\nparam room: int\nvar mine: bool = true\n"
 IMPORT = "sort Item\nparam room: int = 1\nimport queue\n"

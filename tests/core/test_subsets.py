@@ -7,10 +7,10 @@ from math import comb
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.ir import Apply, Choose, Const
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.ir import Apply, Choose, Const
 
 PAIRS = """protocol pairs
 type K = 0..39

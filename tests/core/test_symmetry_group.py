@@ -3,10 +3,10 @@
 from itertools import product
 
 import spectrace
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.typed import symmetry
-from spectrace.spec.typed.renaming import rename_identities
-from spectrace.spec.typed.values import Id
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.typed import symmetry
+from spectrace.core.spec.typed.renaming import rename_identities
+from spectrace.core.spec.typed.values import Id
 
 SPEC = """protocol chain
 sort Server, Client

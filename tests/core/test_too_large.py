@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.base.errors import BindError, SpecErrors
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import BindError, SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
 
 
 def test_a_huge_sort_or_literal() -> None:

@@ -8,10 +8,10 @@ import copy
 import pickle
 from dataclasses import replace
 
-from spectrace.spec.typed import ir, types
-from spectrace.spec.typed.capacities import Capacity, has_capacities
-from spectrace.spec.typed.operators.table import apply, number
-from spectrace.spec.typed.traversal import free_names
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import Capacity, has_capacities
+from spectrace.core.spec.typed.operators.table import apply, number
+from spectrace.core.spec.typed.traversal import free_names
 
 X = ir.Local(types.BOOL, "x")
 Y = ir.Local(types.BOOL, "y")

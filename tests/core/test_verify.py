@@ -8,14 +8,24 @@ from typing import Any
 import pytest
 from verify import Malformed, verify
 
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.lower.lowering import lower
-from spectrace.spec.lower.program import Program, ProgramAction
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import Apply, Assign, Const, Expr, Local, Param, Read, Require, Send
-from spectrace.spec.typed.types import BOOL, Int, Set
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.lower.lowering import lower
+from spectrace.core.spec.lower.program import Program, ProgramAction
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import (
+    Apply,
+    Assign,
+    Const,
+    Expr,
+    Local,
+    Param,
+    Read,
+    Require,
+    Send,
+)
+from spectrace.core.spec.typed.types import BOOL, Int, Set
 
 SPEC = """
 protocol counters

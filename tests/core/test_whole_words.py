@@ -2,10 +2,10 @@
 
 import pytest
 
-from spectrace.spec.lower.layout import layout
-from spectrace.spec.lower.whole_words import round_capacities
-from spectrace.spec.typed import types
-from spectrace.spec.typed.capacities import Capacity, enlarge_capacities
+from spectrace.core.spec.lower.layout import layout
+from spectrace.core.spec.lower.whole_words import round_capacities
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.capacities import Capacity, enlarge_capacities
 
 
 def list_type(bits, capacity):

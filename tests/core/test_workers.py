@@ -9,9 +9,9 @@ from unittest.mock import patch
 import pytest
 
 import spectrace
-from spectrace.base import workers
-from spectrace.base.threads import start_thread
-from spectrace.base.workers import run_forked
+from spectrace.core.base import workers
+from spectrace.core.base.threads import start_thread
+from spectrace.core.base.workers import run_forked
 
 pytestmark = pytest.mark.usefixtures("may_fork")
 

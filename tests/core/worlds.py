@@ -6,14 +6,14 @@ from random import Random
 
 from hypothesis import strategies as st
 
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.lower.lowering import lower
-from spectrace.spec.semantics.interpreter import State
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import Expr
-from spectrace.spec.typed.types import values
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.lower.lowering import lower
+from spectrace.core.spec.semantics.interpreter import State
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Expr
+from spectrace.core.spec.typed.types import values
 
 WORLD = """protocol world
 sort A

@@ -15,8 +15,8 @@ from itertools import product
 import pytest
 
 import spectrace
+from spectrace.races.round_trips import find_round_trips
 from spectrace.testing import Driver, action
-from spectrace.testing.concurrent.round_trips import find_round_trips
 
 pytestmark = pytest.mark.slow
 
@@ -814,7 +814,7 @@ def test_a_connection_of_aiosqlite_outlives_schedules_and_runs(drive) -> None:
 
 PATCHING = """
 import sys
-from spectrace.testing.concurrent.clients import CLIENTS
+from spectrace.races.clients import CLIENTS
 
 finders = list(sys.meta_path)
 with CLIENTS:

@@ -12,7 +12,7 @@ import pytest
 from called import REPO
 
 import spectrace
-from spectrace.testing.process.loading import load_driver
+from spectrace.drivers.process.loading import load_driver
 
 pytestmark = pytest.mark.slow
 
@@ -83,7 +83,7 @@ def run_driver(file: str, schedules: int, *first_on_path: str) -> subprocess.Com
 
 DRIVE = """
 import sys, spectrace
-from spectrace.testing.process.loading import load_driver
+from spectrace.drivers.process.loading import load_driver
 
 with load_driver(sys.argv[1]) as driver:
     result = spectrace.drive(driver, threads=2, schedules=SCHEDULES, shrink=False, saved=False)

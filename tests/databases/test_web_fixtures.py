@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 import spectrace
+from spectrace.races.clients import CLIENTS
 from spectrace.testing import Driver, DriverError, action
 from spectrace.testing.concurrent import switch
-from spectrace.testing.concurrent.clients import CLIENTS
 
 pytestmark = pytest.mark.slow
 

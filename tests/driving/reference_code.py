@@ -9,14 +9,14 @@ import threading
 from collections import Counter, deque
 from concurrent.futures import ThreadPoolExecutor
 
-from spectrace.engines.replay import as_step, outcomes
-from spectrace.models.driving.spec import list_signatures
-from spectrace.report.display import Display
-from spectrace.sizing.widening import with_unlimited_capacities
-from spectrace.spec.semantics.bounds import is_within_bound
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.typed.ir import base_name
-from spectrace.spec.typed.values import Bag, Id, Map, Rec, Sparse
+from spectrace.core.engines.replay import as_step, outcomes
+from spectrace.core.report.display import Display
+from spectrace.core.sizing.widening import with_unlimited_capacities
+from spectrace.core.spec.semantics.bounds import is_within_bound
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.typed.ir import base_name
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse
+from spectrace.drivers.models.spec import list_signatures
 from spectrace.testing import Driver
 
 

@@ -12,7 +12,7 @@ from multiprocessing.pool import ThreadPool
 
 import pytest
 
-from spectrace.testing.aio import background
+from spectrace.drivers.aio import background
 
 pytestmark = pytest.mark.filterwarnings("error")  # so nothing may reach the hooks of pytest
 

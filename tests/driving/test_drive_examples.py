@@ -10,7 +10,7 @@ import pytest
 from called import REPO
 
 import spectrace
-from spectrace.testing.process.loading import load_driver
+from spectrace.drivers.process.loading import load_driver
 from spectrace_impl.runtime.core import SpecFault
 from spectrace_impl.runtime.simulation.bugs import BUGS
 

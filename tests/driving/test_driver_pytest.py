@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.models.driving.spec import DrivenSpec
-from spectrace.testing.methods import DriverMethods
+from spectrace.drivers.methods import DriverMethods
+from spectrace.drivers.models.spec import DrivenSpec
 
 GUIDE = Path(__file__).parents[2] / "docs" / "how-to" / "drive.md"
 

@@ -9,11 +9,11 @@ from dataclasses import dataclass
 import pytest
 
 import spectrace
-from spectrace.models.driving.spec_shapes import TypedShape
-from spectrace.models.plain.scalars import ConversionError
-from spectrace.report.display import Display
-from spectrace.spec.typed import types
-from spectrace.testing.values import snapshot, to_json
+from spectrace.core.models.plain.scalars import ConversionError
+from spectrace.core.report.display import Display
+from spectrace.core.spec.typed import types
+from spectrace.drivers.models.spec_shapes import TypedShape
+from spectrace.drivers.values import snapshot, to_json
 
 SPEC = """protocol shapes
 sort Node

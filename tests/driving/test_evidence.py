@@ -10,8 +10,8 @@ from dataclasses import dataclass
 import pytest
 
 import spectrace
+from spectrace.pytest_fixture import Checker
 from spectrace.testing import Driver, DriverError, DriveWarning, action
-from spectrace.tools.pytest_fixture import Checker
 
 LANGUAGES = pytest.mark.parametrize("language", ["spec", "tla"])
 

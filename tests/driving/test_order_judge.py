@@ -6,12 +6,12 @@ from itertools import permutations
 
 import pytest
 
-from spectrace.models.driving.opening import open_driven
+from spectrace.drivers.graph import InputGraph
+from spectrace.drivers.methods import DriverMethods
+from spectrace.drivers.models.opening import open_driven
+from spectrace.drivers.observing import Observer
+from spectrace.races.judge import Call, OrderJudge
 from spectrace.testing import Driver, Mismatch
-from spectrace.testing.concurrent.judge import Call, OrderJudge
-from spectrace.testing.graph import InputGraph
-from spectrace.testing.methods import DriverMethods
-from spectrace.testing.observing import Observer
 
 # `Take` removes any element, so the spec is not deterministic.
 SPEC = """protocol box

@@ -27,8 +27,8 @@ from http.server import BaseHTTPRequestHandler
 import pytest
 
 import spectrace
+from spectrace.drivers.aio.watchdog import Interrupted, Watchdog, deferring_interrupt
 from spectrace.testing import Driver, DriverError, action
-from spectrace.testing.aio.watchdog import Interrupted, Watchdog, deferring_interrupt
 from spectrace.testing.concurrent import Stop, on_exit, switch, switch_at
 
 SPEC = "protocol counter\nvar n: 0..7 = 0\naction Add\n    n := (n + 1) % 8\n"

@@ -16,9 +16,9 @@ from time import sleep
 import pytest
 
 import spectrace
+from spectrace.races.statements import describe
 from spectrace.testing import Driver, DriverError, action
 from spectrace.testing.concurrent import switch, switch_at
-from spectrace.testing.concurrent.statements import describe
 
 SPECS = {
     "tickets.spec": """protocol tickets

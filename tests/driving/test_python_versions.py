@@ -12,10 +12,11 @@ from random import Random
 import pytest
 
 import spectrace
+from spectrace.races import lines
+from spectrace.races.primitives import BOUND_BY_CONDITION, PRIMITIVES
+from spectrace.races.sqlite import SQLITE
 from spectrace.testing import Driver, DriverError, action
-from spectrace.testing.concurrent import lines, switch
-from spectrace.testing.concurrent.primitives import BOUND_BY_CONDITION, PRIMITIVES
-from spectrace.testing.concurrent.sqlite import SQLITE
+from spectrace.testing.concurrent import switch
 
 # The public members that need no switch: they neither wait for another thread nor affect one.
 UNPATCHED = {

@@ -13,10 +13,10 @@ from reference_code import BACKGROUND_FAULTS, Reference, freeze, make_blind_driv
 from tiers import chunks
 
 import spectrace
-from spectrace.models.opening import make_table
-from spectrace.models.spec.presenter import present_instance
-from spectrace.spec.semantics.initial import NoInitialValue
-from spectrace.spec.semantics.interpreter import EvaluationError
+from spectrace.core.models.opening import make_table
+from spectrace.core.models.spec.presenter import present_instance
+from spectrace.core.spec.semantics.initial import NoInitialValue
+from spectrace.core.spec.semantics.interpreter import EvaluationError
 from spectrace.testing import DriverError
 
 MAX_TRANSITIONS = 600

@@ -4,8 +4,9 @@ import pytest
 from random_programs import Access, Program, draw_program, judge_program
 from tiers import chunks
 
-from spectrace.testing.concurrent import loops, primitives, wrapping
-from spectrace.testing.concurrent.tasks import Task
+from spectrace.races import loops, primitives
+from spectrace.races.tasks import Task
+from spectrace.testing.concurrent import wrapping
 
 pytestmark = pytest.mark.slow
 

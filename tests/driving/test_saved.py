@@ -9,9 +9,9 @@ from contextvars import copy_context
 
 import pytest
 
-from spectrace.base import files
-from spectrace.base.stops import REPORTS_INTERRUPT
-from spectrace.testing import saved
+from spectrace.core.base import files
+from spectrace.core.base.stops import REPORTS_INTERRUPT
+from spectrace.drivers import saved
 
 
 @pytest.fixture

@@ -14,10 +14,10 @@ from contextlib import suppress
 
 import pytest
 
-from spectrace.testing.aio import runtime as runtime_module
-from spectrace.testing.aio.controls import AsyncControls
-from spectrace.testing.aio.runtime import Runtime
-from spectrace.testing.errors import DriverError, Mismatch
+from spectrace.drivers.aio import runtime as runtime_module
+from spectrace.drivers.aio.controls import AsyncControls
+from spectrace.drivers.aio.runtime import Runtime
+from spectrace.drivers.errors import DriverError, Mismatch
 
 
 @pytest.fixture

@@ -9,12 +9,12 @@ import re
 from hypothesis import strategies as st
 from tried import tried
 
-from spectrace.base.errors import UsageError
-from spectrace.base.spec_files import shipped_specs
-from spectrace.tools.lsp.completion import complete, signature
-from spectrace.tools.lsp.hover import hover
-from spectrace.tools.lsp.renaming import rename
-from spectrace.tools.lsp.specs import Specs
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.editors.lsp.completion import complete, signature
+from spectrace.editors.lsp.hover import hover
+from spectrace.editors.lsp.renaming import rename
+from spectrace.editors.lsp.specs import Specs
 
 SPECS = [
     shipped_specs()[name].read_text(encoding="utf-8")

@@ -9,17 +9,17 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.base import spec_files
-from spectrace.base.errors import UsageError
-from spectrace.base.source import Source
-from spectrace.spec.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.spec.language.load import load_model
-from spectrace.spec.language.parsing.lalr import parser
-from spectrace.spec.language.parsing.recover import code
-from spectrace.spec.language.resolve import BUILT_IN, NETWORKS
-from spectrace.tools.lsp.document import Document
-from spectrace.tools.lsp.renaming import apply_edits, rename
-from spectrace.tools.lsp.specs import Specs
+from spectrace.core.base import spec_files
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.language.parsing.lalr import parser
+from spectrace.core.spec.language.parsing.recover import code
+from spectrace.core.spec.language.resolve import BUILT_IN, NETWORKS
+from spectrace.editors.lsp.document import Document
+from spectrace.editors.lsp.renaming import apply_edits, rename
+from spectrace.editors.lsp.specs import Specs
 
 WORDS = {t.pattern.value for t in parser().terminals} | {
     "always",

@@ -8,9 +8,9 @@ import pytest
 from hypothesis import strategies as st
 from tried import tried
 
-from spectrace.base.source import Source
-from spectrace.spec.language.parsing.pasted import normalize, without_tabs
-from spectrace.tools.lsp.positions import Place, PositionConverter
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.parsing.pasted import normalize, without_tabs
+from spectrace.editors.lsp.positions import Place, PositionConverter
 
 TEXT = 'var x\u00a0: int\t= 1 # 🦀\r\n"🦀" y\u200bz ≤ “é”\rrest\u2028more\n'
 

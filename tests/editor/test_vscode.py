@@ -13,10 +13,10 @@ from typing import Any
 import pytest
 from called import REPO, command, environment
 
-from spectrace.base.spec_files import shipped_specs
-from spectrace.spec.language.instances import COUNTS, FAULTS, VERDICTS
-from spectrace.spec.language.parsing.lalr import parser
-from spectrace.spec.language.resolve import NETWORKS
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.core.spec.language.parsing.lalr import parser
+from spectrace.core.spec.language.resolve import NETWORKS
 
 FOLDER = REPO / "editors" / "vscode"
 # names to the parser, but highlighted as keywords by context

@@ -12,22 +12,22 @@ from dataclasses import dataclass
 from itertools import permutations, product
 from typing import Any
 
-from spectrace.base.source import Source
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.python.explore import ReferenceSearch, state_key
-from spectrace.engines.results import Finding, Limits, Result, Trace, Verdict
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import (
+from spectrace.core.base.source import Source
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.python.explore import ReferenceSearch, state_key
+from spectrace.core.engines.results import Finding, Limits, Result, Trace, Verdict
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import (
     ActionOutcome,
     EvaluationScope,
     State,
     evaluate,
     successors,
 )
-from spectrace.spec.typed.instance import Instance, Transition
-from spectrace.spec.typed.values import Bag, Id, Map, Rec
+from spectrace.core.spec.typed.instance import Instance, Transition
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec
 
 MAX_STATES = 300
 # Of 800 random specs, all but two take at most 15,000 steps; one of those takes millions.

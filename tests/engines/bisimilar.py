@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
-from spectrace.engines.replay import is_deadlock, outcomes
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, State, evaluate
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.reduction import Reduction
+from spectrace.core.engines.replay import is_deadlock, outcomes
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    State,
+    evaluate,
+)
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.reduction import Reduction
 
 MAX_STATES = 400
 MAX_STEPS = 4000

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING
 
 from phrases import Impossible, Phrases, Place, differ_in_capacity, literal, parts
 
-from spectrace.spec.typed.subtyping import union_shapes
-from spectrace.spec.typed.types import BagOf, Int, MapOf, Option, Record, Seq, Set, Type
+from spectrace.core.spec.typed.subtyping import union_shapes
+from spectrace.core.spec.typed.types import BagOf, Int, MapOf, Option, Record, Seq, Set, Type
 
 if TYPE_CHECKING:
     from models import Message, Process, Writer

@@ -15,36 +15,36 @@ from itertools import islice
 
 import z3
 
-from spectrace.base.errors import BindError
-from spectrace.engines.python.explore import state_key
-from spectrace.engines.smt.plan import FAULT, Query
-from spectrace.engines.smt.unbounded.concrete import Concrete
-from spectrace.engines.smt.unbounded.induction import Unbounded
-from spectrace.engines.smt.unbounded.solving.grounding import is_unsatisfiable
-from spectrace.engines.smt.unbounded.solving.hints import SHALLOW, Attempt
-from spectrace.engines.smt.unbounded.terms.formula import (
-    TRUE,
-    Formula,
-    lift,
-    negation,
-    skolem,
-)
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.semantics.bounds import BEYOND
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import (
+from spectrace.core.base.errors import BindError
+from spectrace.core.engines.python.explore import state_key
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.semantics.bounds import BEYOND
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     State,
     evaluate,
     successors,
 )
-from spectrace.spec.typed.instance import Instance, Transition
-from spectrace.spec.typed.ir import ErrorKind, Expr
-from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.subtyping import TypeMismatch
-from spectrace.spec.typed.types import (
+from spectrace.core.spec.typed.instance import Instance, Transition
+from spectrace.core.spec.typed.ir import ErrorKind, Expr
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.types import (
     Infinite,
+)
+from spectrace.proofs.smt.plan import FAULT, Query
+from spectrace.proofs.smt.unbounded.concrete import Concrete
+from spectrace.proofs.smt.unbounded.induction import Unbounded
+from spectrace.proofs.smt.unbounded.solving.grounding import is_unsatisfiable
+from spectrace.proofs.smt.unbounded.solving.hints import SHALLOW, Attempt
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    TRUE,
+    Formula,
+    lift,
+    negation,
+    skolem,
 )
 
 # most states and steps that are visited in an instance

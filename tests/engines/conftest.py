@@ -9,8 +9,8 @@ from __future__ import annotations
 import llvmlite.binding as llvm
 import pytest
 
-from spectrace.engines.native.codegen import lanes
-from spectrace.engines.native.jit import compiled, machine
+from spectrace.core.engines.native.codegen import lanes
+from spectrace.core.engines.native.jit import compiled, machine
 
 OPTIMISED = {"test_constructs", "test_limits", "test_random_models"}
 # drafts even in slow tests: most shipped specs take less time to explore than to optimise

@@ -12,25 +12,25 @@ from unittest.mock import patch
 
 import z3
 
-from spectrace.engines.smt import always
-from spectrace.engines.smt.cells import Row
-from spectrace.engines.smt.unbounded import encoding, paths
-from spectrace.engines.smt.unbounded.expr import UnboundedExpressions
-from spectrace.engines.smt.unbounded.footprints import Footprints
-from spectrace.engines.smt.unbounded.paths import list_steps
-from spectrace.engines.smt.unbounded.solving import clauses, grounding
-from spectrace.engines.smt.unbounded.steps import SymbolicExecutor
-from spectrace.engines.smt.unbounded.terms import arithmetic, comparisons, names, values
-from spectrace.engines.smt.unbounded.terms.formula import TRUE, both, lift
-from spectrace.engines.smt.unbounded.terms.shapes import Term
-from spectrace.engines.smt.unbounded.terms.values import ValueOperations
-from spectrace.engines.smt.unbounded.theories.counting import CountedSets
-from spectrace.engines.smt.unbounded.theories.quorums import Quorums
-from spectrace.engines.smt.unbounded.theories.sums import Sums
-from spectrace.engines.smt.unbounded.theories.theory import Theory
-from spectrace.spec.typed.ir import Sent
-from spectrace.spec.typed.model import InstanceDecl
-from spectrace.spec.typed.types import Int, Type
+from spectrace.core.spec.typed.ir import Sent
+from spectrace.core.spec.typed.model import InstanceDecl
+from spectrace.core.spec.typed.types import Int, Type
+from spectrace.proofs.smt import always
+from spectrace.proofs.smt.cells import Row
+from spectrace.proofs.smt.unbounded import encoding, paths
+from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
+from spectrace.proofs.smt.unbounded.footprints import Footprints
+from spectrace.proofs.smt.unbounded.paths import list_steps
+from spectrace.proofs.smt.unbounded.solving import clauses, grounding
+from spectrace.proofs.smt.unbounded.steps import SymbolicExecutor
+from spectrace.proofs.smt.unbounded.terms import arithmetic, comparisons, names, values
+from spectrace.proofs.smt.unbounded.terms.formula import TRUE, both, lift
+from spectrace.proofs.smt.unbounded.terms.shapes import Term
+from spectrace.proofs.smt.unbounded.terms.values import ValueOperations
+from spectrace.proofs.smt.unbounded.theories.counting import CountedSets
+from spectrace.proofs.smt.unbounded.theories.quorums import Quorums
+from spectrace.proofs.smt.unbounded.theories.sums import Sums
+from spectrace.proofs.smt.unbounded.theories.theory import Theory
 
 
 @dataclass(frozen=True)

@@ -20,7 +20,7 @@ from hypothesis import reject
 from hypothesis import strategies as st
 from phrases import BOUNDARIES, Dice, Impossible, Phrases, Place, Types, World
 
-from spectrace.spec.typed.types import (
+from spectrace.core.spec.typed.types import (
     BOOL,
     BagOf,
     Enum,

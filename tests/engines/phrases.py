@@ -13,8 +13,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.spec.typed.subtyping import is_ordered
-from spectrace.spec.typed.types import (
+from spectrace.core.spec.typed.subtyping import is_ordered
+from spectrace.core.spec.typed.types import (
     BOOL,
     BagOf,
     Bool,

@@ -11,17 +11,17 @@ import pytest
 from fuzz import thresholds
 
 import spectrace
-from spectrace.base.deadline import TimeLimitExceeded
-from spectrace.checking.auditing.budget import Budget, parse_budget
-from spectrace.checking.auditing.search import SearchAudit
-from spectrace.checking.spec import audit as spec_audit
 from spectrace.cli import run as run_command
-from spectrace.engines.native import compilation
-from spectrace.engines.native.codegen import compile as compiler
-from spectrace.engines.native.liveness import abstract_fairness, properties
-from spectrace.engines.native.searching.sampling import sample_rows
-from spectrace.engines.native.searching.states import StateStore
-from spectrace.engines.reduction import effects, graph
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.core.checking.auditing.budget import Budget, parse_budget
+from spectrace.core.checking.auditing.search import SearchAudit
+from spectrace.core.checking.spec import audit as spec_audit
+from spectrace.core.engines.native import compilation
+from spectrace.core.engines.native.codegen import compile as compiler
+from spectrace.core.engines.native.liveness import abstract_fairness, properties
+from spectrace.core.engines.native.searching.sampling import sample_rows
+from spectrace.core.engines.native.searching.states import StateStore
+from spectrace.core.engines.reduction import effects, graph
 
 
 @pytest.fixture
@@ -94,7 +94,7 @@ def test_a_large_instance_is_audited_in_every_way():
 
 @pytest.mark.slow(drafts=True)
 def test_the_audit_is_the_same_for_threads_and_disk(monkeypatch, tmp_path):
-    monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.core.engines.native.searching.search.PARALLEL_LEVEL", 6)
     request = {"spec": "two_phase_commit", "sizes": {"RM": 6}, "symmetry": False}
     expected = spectrace.check(**request).audit
     assert spectrace.check(**request, threads=3).audit == expected
@@ -475,7 +475,7 @@ def test_a_refinement_that_is_not_checked(write, monkeypatch):
     )
     spec = home_only(write, "refines tour")
     monkeypatch.setattr(
-        "spectrace.engines.native.refinement.check_refinements",
+        "spectrace.core.engines.native.refinement.check_refinements",
         lambda _exploration, result, *_, **__: result,
     )
     assert_stopped(spec, "tour does not allow the last step")

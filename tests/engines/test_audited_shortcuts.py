@@ -3,10 +3,10 @@
 import pytest
 
 import spectrace
-from spectrace.engines.native import compilation
-from spectrace.engines.native.codegen import compile as compiler
-from spectrace.engines.native.codegen import counting, expressions, repeats
-from spectrace.engines.native.codegen.canonical import moves
+from spectrace.core.engines.native import compilation
+from spectrace.core.engines.native.codegen import compile as compiler
+from spectrace.core.engines.native.codegen import counting, expressions, repeats
+from spectrace.core.engines.native.codegen.canonical import moves
 
 SPEC = """
 sort Node

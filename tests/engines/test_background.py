@@ -6,12 +6,12 @@ import pytest
 from agreement import numbers
 
 import spectrace
-from spectrace.engines.native.jit import background, child_process
-from spectrace.engines.native.jit.background import BackgroundOptimiser
-from spectrace.engines.native.jit.machine import Effort, compile_with
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.native.searching import search
-from spectrace.system import cores
+from spectrace.core.engines.native.jit import background, child_process
+from spectrace.core.engines.native.jit.background import BackgroundOptimiser
+from spectrace.core.engines.native.jit.machine import Effort, compile_with
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.native.searching import search
+from spectrace.core.system import cores
 
 LONG = 1e6  # seconds
 NEVER_ENDS = "import time; time.sleep(600)"
@@ -20,7 +20,9 @@ NEVER_ENDS = "import time; time.sleep(600)"
 @pytest.fixture
 def explore_again(tmp_path, monkeypatch):
     """Makes explorations of one instance, with an empty cache for their optimised code."""
-    monkeypatch.setattr("spectrace.engines.native.jit.objects.code_version", lambda: str(tmp_path))
+    monkeypatch.setattr(
+        "spectrace.core.engines.native.jit.objects.code_version", lambda: str(tmp_path)
+    )
     monkeypatch.setattr(background, "IN_PLACE_SECONDS", 0.0)
     instance = spectrace.bind("die_hard")
     return lambda: Exploration(instance)

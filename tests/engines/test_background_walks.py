@@ -12,13 +12,13 @@ import pytest
 from deep_bugs import write_lock
 
 import spectrace
-from spectrace.base.limits import Progress
-from spectrace.checking import background_walks
-from spectrace.checking.options import SearchOptions
-from spectrace.checking.reach import estimate_seconds_to_depth, estimate_seconds_to_end
 from spectrace.cli import run
-from spectrace.engines.native.searching import running
-from spectrace.engines.native.searching.halt import HaltFlag
+from spectrace.core.base.limits import Progress
+from spectrace.core.checking import background_walks
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.reach import estimate_seconds_to_depth, estimate_seconds_to_end
+from spectrace.core.engines.native.searching import running
+from spectrace.core.engines.native.searching.halt import HaltFlag
 
 SLOW = pytest.mark.slow(drafts=True)
 LANGUAGES = pytest.mark.parametrize("language", ["spec", pytest.param("tla", marks=SLOW)])
@@ -223,7 +223,7 @@ def test_estimates_of_the_time_to_a_depth() -> None:
 def test_they_give_way_when_memory_is_short(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(background_walks, "CHILD_SCRIPT", "sys.stdin.buffer.read()")
     available = Mock()
-    monkeypatch.setattr("spectrace.system.memory.available_memory", available)
+    monkeypatch.setattr("spectrace.core.system.memory.available_memory", available)
     exits = []
     with background_walks.BackgroundWalks(Mock(pack=int), SearchOptions(), None) as walks:
         for megabytes in (300, 1000, 300, 100):

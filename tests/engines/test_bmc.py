@@ -12,15 +12,15 @@ from models import specs
 from tiers import chunks
 
 import spectrace
-from spectrace.base.errors import BindError
-from spectrace.engines.python.explore import ReferenceSearch
-from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.engines.smt.bmc import check
-from spectrace.engines.smt.order import count_in_use
-from spectrace.engines.smt.terms import TooLarge
-from spectrace.sizing.trial import with_trial_capacities
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.values import Id
+from spectrace.core.base.errors import BindError
+from spectrace.core.engines.python.explore import ReferenceSearch
+from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.values import Id
+from spectrace.proofs.smt.bmc import check
+from spectrace.proofs.smt.order import count_in_use
+from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.trial_sizes import with_trial_capacities
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 DEPTH = 3

@@ -10,15 +10,15 @@ from typing import Any
 import pytest
 from agreement import instance_of
 
-from spectrace.base.errors import BindError
-from spectrace.engines.python.explore import explore
-from spectrace.engines.replay import as_step
-from spectrace.engines.results import Step
-from spectrace.report.display import Display
-from spectrace.report.explanations.stuck import StuckStateExplainer
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import successors
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.errors import BindError
+from spectrace.core.engines.python.explore import explore
+from spectrace.core.engines.replay import as_step
+from spectrace.core.engines.results import Step
+from spectrace.core.report.display import Display
+from spectrace.core.report.explanations.stuck import StuckStateExplainer
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import successors
+from spectrace.core.spec.typed.instance import Instance
 
 SPEC = """
 protocol gossip

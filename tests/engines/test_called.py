@@ -6,14 +6,14 @@ from dataclasses import replace
 
 import pytest
 
-from spectrace.base.source import Source
-from spectrace.engines.python import recursion
-from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics import functions
-from spectrace.spec.semantics.interpreter import successors
-from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.base.source import Source
+from spectrace.core.engines.python import recursion
+from spectrace.core.engines.python.compiled import CompiledInstance
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics import functions
+from spectrace.core.spec.semantics.interpreter import successors
+from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
 
 SPEC = """
 sort Node

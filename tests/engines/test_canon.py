@@ -14,8 +14,8 @@ import pytest
 from machine import System
 from system_fields import PERMUTED, REFINED, ROW_BITS, SORT_STARTS
 
-from spectrace.engines.native.searching.plan import CanonicalPlan
-from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch
+from spectrace.core.engines.native.searching.plan import CanonicalPlan
+from spectrace.core.engines.native.searching.search import Kernel, Limits, MemorySearch
 
 SYSTEM = System()
 

@@ -12,13 +12,13 @@ import pytest
 from tiers import long
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.engines.native import carry
-from spectrace.engines.native.searching import checkpoint, converted, finished, search
-from spectrace.engines.native.searching.external import DiskSearch
-from spectrace.engines.results import Limits, Result
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.engines.native import carry
+from spectrace.core.engines.native.searching import checkpoint, converted, finished, search
+from spectrace.core.engines.native.searching.external import DiskSearch
+from spectrace.core.engines.results import Limits, Result
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
 
 
 @pytest.fixture
@@ -27,8 +27,8 @@ def carried(monkeypatch: pytest.MonkeyPatch) -> list[int]:
 
     Makes the first capacities tiny, and small searches act like large ones.
     """
-    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_ELEMENTS", 1)
-    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_MAGNITUDE", 2)
+    monkeypatch.setattr("spectrace.core.spec.typed.capacities.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.core.spec.typed.capacities.FIRST_MAGNITUDE", 2)
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 8)
     monkeypatch.setattr(finished, "PIECE_BYTES", 400)

@@ -14,17 +14,17 @@ from sized_specs import write_sized
 from tiers import chunks
 
 import spectrace
-from spectrace.base.errors import SpecErrors
-from spectrace.base.source import Source
-from spectrace.base.spec_files import shipped_specs
-from spectrace.engines.smt import plan
-from spectrace.engines.smt.unbounded.induction import encode
-from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
-from spectrace.models.loading.api import load_for_proof
-from spectrace.proving.any_size import prepare
-from spectrace.proving.proof import Settings
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.models.loading.api import load_for_proof
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.proofs.any_size import prepare
+from spectrace.proofs.proof import Settings
+from spectrace.proofs.smt import plan
+from spectrace.proofs.smt.unbounded.induction import encode
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 SPEC = """protocol stream
 sort Node
@@ -192,7 +192,7 @@ def test_the_encoding_allows_the_receptions_of_random_specs(monkeypatch, chunk):
 
 @pytest.mark.slow
 def test_an_order_that_is_wrongly_assumed_is_noticed(monkeypatch):
-    monkeypatch.setattr("spectrace.engines.smt.unbounded.steps.keeps_order", lambda *_: True)
+    monkeypatch.setattr("spectrace.proofs.smt.unbounded.steps.keeps_order", lambda *_: True)
     instance = spectrace.bind(replace(load(), capacities=UNLIMITED_CAPACITIES), "unordered")
     _, encoded = prepare(instance, Settings())
     assert any(excluded(encoded, event) for event in events(instance))

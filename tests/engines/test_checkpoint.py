@@ -14,8 +14,8 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checking.distributed import copies
-from spectrace.engines.native.searching import checkpoint, levels, search
+from spectrace.core.engines.native.searching import checkpoint, levels, search
+from spectrace.distributed import copies
 
 FIELDS = (
     "verdict",
@@ -284,7 +284,7 @@ def test_a_trace_that_was_found_on_disk(tmp_path: Path, whole: spectrace.Result)
 
 
 def test_only_one_search_can_use_a_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.engines.native.searching.running.PROGRESS_SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.core.engines.native.searching.running.PROGRESS_SECONDS", 0.0)
     seen = []
 
     def progress(_: object) -> None:
@@ -304,7 +304,7 @@ def test_reduction_on_disk(
 
     A stopped search leaves no files.
     """
-    monkeypatch.setattr("spectrace.engines.reduction.explore.memory_limit", lambda _: None)
+    monkeypatch.setattr("spectrace.core.engines.reduction.explore.memory_limit", lambda _: None)
     given = {**LARGE, "reduce": True}
     spectrace.check(**given, max_depth=1)  # compiling takes more memory than the limit below
     given |= {"max_memory": LITTLE_MEMORY, "disk": tmp_path / "levels"}

@@ -6,10 +6,10 @@ import math
 
 import pytest
 
-from spectrace.base.source import Source
-from spectrace.engines.native.run import Exploration
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
 
 WIDE = """protocol wide
 sort Node

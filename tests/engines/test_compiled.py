@@ -17,22 +17,13 @@ from shipped import load
 from tiers import chunks
 
 from spectrace import bind
-from spectrace.base.errors import BindError
-from spectrace.base.source import Source
-from spectrace.base.spec_files import shipped_specs
-from spectrace.conformance.spec.records.follower import MessageLog
-from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.engines.python.node import (
-    BlockedStep,
-    CompiledProcesses,
-    LocalAction,
-    LocalStep,
-    SentMessage,
-)
-from spectrace.engines.results import Limits
-from spectrace.spec.instantiate.local import NotRunnable, bind_local, find_obstacles
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.interpreter import (
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.engines.python.compiled import CompiledInstance
+from spectrace.core.engines.results import Limits
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.interpreter import (
     ActionOutcome,
     EvaluationError,
     EvaluationScope,
@@ -40,11 +31,20 @@ from spectrace.spec.semantics.interpreter import (
     evaluate,
     successors,
 )
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import Assign, base_name
-from spectrace.spec.typed.traversal import statements
-from spectrace.spec.typed.types import values
-from spectrace.spec.typed.values import Map, Rec
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Assign, base_name
+from spectrace.core.spec.typed.traversal import statements
+from spectrace.core.spec.typed.types import values
+from spectrace.core.spec.typed.values import Map, Rec
+from spectrace_impl.local_instance import NotRunnable, bind_local, find_obstacles
+from spectrace_impl.records.follower import MessageLog
+from spectrace_impl.runtime.compiled import (
+    BlockedStep,
+    CompiledProcesses,
+    LocalAction,
+    LocalStep,
+    SentMessage,
+)
 
 STEPS = 2_000  # most steps in a random spec
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
@@ -409,7 +409,7 @@ def test_properties_over_an_indexed_message_log(name: str, monkeypatch: pytest.M
     """Properties over a message log visit only the messages that matter, with the same results for
     arbitrary messages.
     """
-    monkeypatch.setattr("spectrace.engines.python.loops.MAX_TRIED", 0)
+    monkeypatch.setattr("spectrace.core.engines.python.loops.MAX_TRIED", 0)
     instance = bind(load(name))
     rng = Random(1)
     compiled = CompiledInstance(instance, log=True)

@@ -8,11 +8,11 @@ from dataclasses import replace
 import pytest
 
 import spectrace
-from spectrace.engines.native import compilation, refinement
-from spectrace.engines.native.liveness import abstract_fairness, properties
-from spectrace.engines.native.tla.machine import Machine
-from spectrace.models.loading.tla import OpenModel
-from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.core.engines.native import compilation, refinement
+from spectrace.core.engines.native.liveness import abstract_fairness, properties
+from spectrace.core.engines.native.tla.machine import Machine
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import TlaOptions
 
 GRID = """protocol grid
 var x: 0..40 = 0
@@ -46,7 +46,7 @@ TLA_CONFIG = "INIT Init NEXT Next INVARIANT Near PROPERTY Rises CONSTRAINT Low"
 
 
 def check_with_threads(path, monkeypatch, **options):
-    monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 4)
+    monkeypatch.setattr("spectrace.core.engines.native.searching.search.PARALLEL_LEVEL", 4)
     return spectrace.check(path, threads=3, **options)
 
 
@@ -57,7 +57,7 @@ def check_resumed(path, _, **options):
 
 
 def check_on_disk(path, monkeypatch, **options):
-    search = "spectrace.engines.native.searching.search.MemorySearch"
+    search = "spectrace.core.engines.native.searching.search.MemorySearch"
     monkeypatch.setattr(f"{search}._halt_reason", lambda self: "memory" if self._ends else None)
     monkeypatch.setattr(f"{search}._last_level", 0)
     return spectrace.check(path, disk=path.parent / "disk", **options)

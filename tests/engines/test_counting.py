@@ -7,8 +7,8 @@ from agreement import agree, instance_of
 from native_search import explore
 from tiers import chunks
 
-from spectrace.engines.native.codegen import counting, expressions
-from spectrace.engines.results import Limits
+from spectrace.core.engines.native.codegen import counting, expressions
+from spectrace.core.engines.results import Limits
 
 SPEC = """# deadlock: off
 type Node = 1..4

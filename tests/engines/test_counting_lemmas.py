@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.proving.lemmas.gaps import describe_gaps
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
+from spectrace.proofs.lemmas.gaps import describe_gaps
 
 FOLDER = Path(__file__).parent / "counting"
 SLOW = pytest.mark.slow(drafts=True)

@@ -17,12 +17,12 @@ from tiers import long
 from typer.testing import CliRunner
 
 import spectrace
-from spectrace.base.deadline import TimeLimitExceeded
-from spectrace.base.errors import BindError
-from spectrace.checking.spec.crosscheck import crosscheck
 from spectrace.cli import app
-from spectrace.engines.smt.bits import negation
-from spectrace.engines.smt.template import Template
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.core.base.errors import BindError
+from spectrace.proofs.crosscheck import crosscheck
+from spectrace.proofs.smt.bits import negation
+from spectrace.proofs.smt.template import Template
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 
@@ -99,7 +99,7 @@ def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     )
     monkeypatch.setattr(Template, "_rules_and_faults", rules)
     monkeypatch.setattr(
-        "spectrace.engines.smt.timeouts.cap_timeout",
+        "spectrace.proofs.smt.timeouts.cap_timeout",
         lambda end, _: 1.0 if next(asked) < 20 else late(end),
     )
     asked = count()
@@ -107,7 +107,7 @@ def test_skipped_parts_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     assert (result.states, result.chosen) == (20, 80) and "in 20 of 80 reachable states" in str(
         result.lines(instance)[0]
     )
-    monkeypatch.setattr("spectrace.checking.spec.crosscheck.SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.proofs.crosscheck.SECONDS", 0.0)
     assert "not cross-checked: " in str(crosscheck(instance).lines(instance)[0])
 
 
@@ -117,7 +117,7 @@ def test_no_time_for_machine_code(monkeypatch: pytest.MonkeyPatch) -> None:
     def late(*_: Any, **__: Any) -> Any:
         raise TimeLimitExceeded
 
-    monkeypatch.setattr("spectrace.engines.native.codegen.compile.generate_ir", late)
+    monkeypatch.setattr("spectrace.core.engines.native.codegen.compile.generate_ir", late)
     instance = replace(spectrace.bind("two_phase_commit", "three"))  # a copy has nothing cached
     result = crosscheck(instance)
     assert (result.states, result.chosen) == (0, 0)

@@ -9,7 +9,7 @@ import pytest
 
 import spectrace
 from spectrace import Result
-from spectrace.spec.semantics.bounds import describes_overflow
+from spectrace.core.spec.semantics.bounds import describes_overflow
 
 
 def write(folder: Path, text: str, name: str = "cut") -> Path:

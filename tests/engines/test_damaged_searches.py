@@ -7,9 +7,9 @@ import numpy as np
 import pytest
 
 import spectrace
-from spectrace.engines.native.searching.blockfile import BlockFile
-from spectrace.engines.native.searching.checksums import CheckpointError
-from spectrace.engines.native.searching.external import DiskSearch
+from spectrace.core.engines.native.searching.blockfile import BlockFile
+from spectrace.core.engines.native.searching.checksums import CheckpointError
+from spectrace.core.engines.native.searching.external import DiskSearch
 
 REQUEST = {"spec": "two_phase_commit", "sizes": {"RM": 6}, "symmetry": False}
 SAVES = {

@@ -13,26 +13,26 @@ from partial_specs import DEPTH, write_partial
 from tiers import long
 
 import spectrace
-from spectrace.base.errors import AuditError
-from spectrace.base.source import Source
-from spectrace.engines.smt.induction import Induction
-from spectrace.engines.smt.plan import PRESERVED, Query
-from spectrace.engines.smt.unbounded import consistency, recursion
-from spectrace.engines.smt.unbounded.consistency import Excluded
-from spectrace.engines.smt.unbounded.terms.formula import fresh_const
-from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable, Parts, Term
-from spectrace.engines.smt.unbounded.terms.sorts import Sorts
-from spectrace.engines.smt.unbounded.terms.state import Symbols
-from spectrace.engines.smt.unbounded.theories import arranging
-from spectrace.proving.any_size import prepare
-from spectrace.proving.encoding_audit import EncodingAuditor
-from spectrace.proving.proof import Settings
-from spectrace.sizing.trial import with_trial_capacities
-from spectrace.sizing.widening import with_unlimited_capacities
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate, successors
+from spectrace.core.base.errors import AuditError
+from spectrace.core.base.source import Source
+from spectrace.core.sizing.widening import with_unlimited_capacities
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate, successors
+from spectrace.proofs.any_size import prepare
+from spectrace.proofs.encoding_audit import EncodingAuditor
+from spectrace.proofs.proof import Settings
+from spectrace.proofs.smt.induction import Induction
+from spectrace.proofs.smt.plan import PRESERVED, Query
+from spectrace.proofs.smt.unbounded import consistency, recursion
+from spectrace.proofs.smt.unbounded.consistency import Excluded
+from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable, Parts, Term
+from spectrace.proofs.smt.unbounded.terms.sorts import Sorts
+from spectrace.proofs.smt.unbounded.terms.state import Symbols
+from spectrace.proofs.smt.unbounded.theories import arranging
+from spectrace.proofs.trial_sizes import with_trial_capacities
 
 Patches = tuple[tuple[Any, str, Any], ...]
 

@@ -6,11 +6,11 @@ import pytest
 from agreement import instance_of
 
 import spectrace
-from spectrace.engines.smt.unbounded.epr import find_cycles
-from spectrace.proving.any_size import prepare
-from spectrace.proving.induction import Settings
-from spectrace.report.epr import EprReport, build_epr_report
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.proofs.any_size import prepare
+from spectrace.proofs.epr_report import EprReport, build_epr_report
+from spectrace.proofs.induction import Settings
+from spectrace.proofs.smt.unbounded.epr import find_cycles
 
 
 def graph(instance: Instance) -> EprReport:

@@ -15,12 +15,17 @@ import numpy as np
 import pytest
 from test_search import LATTICE, lattice, successors, summary, two_phase, two_phase_kernel
 
-from spectrace.engines.native.searching import blockfile, external, partition, worker
-from spectrace.engines.native.searching.checkpoint import SearchFolder
-from spectrace.engines.native.searching.external import DiskSearch, SearchClock
-from spectrace.engines.native.searching.levels import DiskLevels
-from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
-from spectrace.engines.native.searching.temporary import make_temporary_folder
+from spectrace.core.engines.native.searching import blockfile, external, partition, worker
+from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+from spectrace.core.engines.native.searching.external import DiskSearch, SearchClock
+from spectrace.core.engines.native.searching.levels import DiskLevels
+from spectrace.core.engines.native.searching.search import (
+    Kernel,
+    Limits,
+    MemorySearch,
+    SearchOutcome,
+)
+from spectrace.core.engines.native.searching.temporary import make_temporary_folder
 
 
 @pytest.fixture(params=[1, 3])
@@ -34,7 +39,7 @@ def threads(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr(external, "CHUNK", 64)
     monkeypatch.setattr(external, "MERGE_STATES", 100)
     monkeypatch.setattr(external, "PARALLEL_LEVEL", 2)
-    monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.core.engines.native.searching.search.PARALLEL_LEVEL", 6)
     monkeypatch.setattr(worker, "FIRST_CAP", 64)
     return int(request.param)
 

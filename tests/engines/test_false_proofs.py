@@ -18,25 +18,25 @@ from rich_specs import write_rich
 from sized_specs import TOPICS, write_sized
 from tiers import chunks, long
 
-from spectrace.base.errors import BindError, SpecErrors, UnsupportedError
-from spectrace.base.source import Source
-from spectrace.checking.api import explore
-from spectrace.engines.python.explore import ReferenceSearch
-from spectrace.engines.replay import Disagreement
-from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.engines.smt.bmc import check as bmc
-from spectrace.engines.smt.terms import TooLarge
-from spectrace.engines.smt.unbounded.induction import encode
-from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
-from spectrace.engines.smt.unbounded.theories.defaults import assume_default_thresholds
-from spectrace.proving.induction import Attempt, Settings
-from spectrace.sizing.widening import with_unlimited_capacities
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import ErrorKind
-from spectrace.spec.typed.model import Model
+from spectrace.core.base.errors import BindError, SpecErrors, UnsupportedError
+from spectrace.core.base.source import Source
+from spectrace.core.checking.api import explore
+from spectrace.core.engines.python.explore import ReferenceSearch
+from spectrace.core.engines.replay import Disagreement
+from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.sizing.widening import with_unlimited_capacities
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import ErrorKind
+from spectrace.core.spec.typed.model import Model
+from spectrace.proofs.induction import Attempt, Settings
+from spectrace.proofs.smt.bmc import check as bmc
+from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.unbounded.induction import encode
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
+from spectrace.proofs.smt.unbounded.theories.defaults import assume_default_thresholds
 
 MAX_EVENTS = 3  # events that are checked in an instance
 MAX_STATES = 60  # most states that are searched for a violation

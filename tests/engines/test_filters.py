@@ -17,8 +17,8 @@ from hypothesis import strategies as st
 from machine import compile_search
 from tiers import long
 
-from spectrace.engines.native.codegen.filters import find_redundant_filters, is_filter
-from spectrace.spec.lower.lowering import lower
+from spectrace.core.engines.native.codegen.filters import find_redundant_filters, is_filter
+from spectrace.core.spec.lower.lowering import lower
 
 COMMON = settings(
     deadline=None,

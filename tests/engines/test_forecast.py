@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.report.forecast import forecast
+from spectrace.core.report.forecast import forecast
 
 
 def test_no_forecast_from_small_or_few_levels() -> None:
@@ -62,7 +62,7 @@ def test_a_search_that_was_stopped_near_its_end() -> None:
 
 @pytest.mark.parametrize("threads", [1, 2])
 def test_progress_reports_the_last_levels(threads: int, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.engines.native.searching.running.PROGRESS_SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.core.engines.native.searching.running.PROGRESS_SECONDS", 0.0)
     seen = []
     spectrace.check(
         "two_phase_commit", sizes={"RM": 7}, symmetry=False, threads=threads, progress=seen.append

@@ -7,8 +7,8 @@ import random
 import pytest
 import z3
 
-from spectrace.engines.smt.unbounded.solving.grounding import is_unsatisfiable
-from spectrace.engines.smt.unbounded.terms.formula import fresh_const
+from spectrace.proofs.smt.unbounded.solving.grounding import is_unsatisfiable
+from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
 
 NODE = z3.DeclareSort("grounding node")
 COLOUR, COLOURS = z3.EnumSort("grounding colour", ["red", "green"])

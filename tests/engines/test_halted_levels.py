@@ -7,8 +7,8 @@ import time
 import pytest
 
 import spectrace
-from spectrace.engines.native.searching import parallel, search
-from spectrace.engines.native.searching.halt import HaltFlag
+from spectrace.core.engines.native.searching import parallel, search
+from spectrace.core.engines.native.searching.halt import HaltFlag
 
 SPEC = """\
 protocol counters

@@ -5,8 +5,8 @@ engine.
 import pytest
 
 import spectrace
-from spectrace.engines.native import traces
-from spectrace.spec.semantics.initial import initial_states
+from spectrace.core.engines.native import traces
+from spectrace.core.spec.semantics.initial import initial_states
 
 RELAY = """protocol relay
 sort Host

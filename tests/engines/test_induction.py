@@ -19,23 +19,23 @@ from models import specs
 from tiers import chunks
 
 import spectrace
-from spectrace.base.errors import BindError
-from spectrace.engines.replay import evaluate_property
-from spectrace.engines.results import Verdict
-from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.cti import find_cti
-from spectrace.engines.smt.direct import variable
-from spectrace.engines.smt.induction import Induction
-from spectrace.engines.smt.plan import Answered, Query, name_actions
-from spectrace.engines.smt.solve import answer_all
-from spectrace.engines.smt.terms import TooLarge
-from spectrace.proving.induction import Proof, Settings, ask_all, prove
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate, successors
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import Assign, Send
-from spectrace.spec.typed.traversal import statements
-from spectrace.spec.typed.types import card, values
+from spectrace.core.base.errors import BindError
+from spectrace.core.engines.replay import evaluate_property
+from spectrace.core.engines.results import Verdict
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate, successors
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Assign, Send
+from spectrace.core.spec.typed.traversal import statements
+from spectrace.core.spec.typed.types import card, values
+from spectrace.proofs.induction import Proof, Settings, ask_all, prove
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.cti import find_cti
+from spectrace.proofs.smt.direct import variable
+from spectrace.proofs.smt.induction import Induction
+from spectrace.proofs.smt.plan import Answered, Query, name_actions
+from spectrace.proofs.smt.solve import answer_all
+from spectrace.proofs.smt.terms import TooLarge
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 MAX_STATES = 1200  # most states of a tiny model
@@ -397,8 +397,8 @@ def test_the_base_case_widens_an_inferred_capacity(
     least: int, verdict: str, tmp_path: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """In a large instance, the search that infers capacities may stop before they suffice."""
-    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_ELEMENTS", 1)
-    monkeypatch.setattr("spectrace.proving.api.with_trial_capacities", lambda x: (x, False))
+    monkeypatch.setattr("spectrace.core.spec.typed.capacities.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.proofs.api.with_trial_capacities", lambda x: (x, False))
     path = tmp_path / "two_sends.spec"
     path.write_text(TWO_SENDS.format(least=least))
     assert spectrace.prove(path, method="k-induction", k=3, jobs=1).verdict == verdict

@@ -9,12 +9,12 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.checking import testing
-from spectrace.engines.native.searching.temporary import (
+from spectrace.core.checking import testing
+from spectrace.core.engines.native.searching.temporary import (
     make_temporary_folder,
     removing_at_termination,
 )
-from spectrace.system.signals import handle_signal
+from spectrace.core.system.signals import handle_signal
 
 COUNTER = """
 param top: int = 3
@@ -111,10 +111,10 @@ def test_a_reduced_counterexample_that_overflows_the_network(write):
 
 
 def test_walks_do_not_refute_a_reduced_search_by_a_full_network(write):
-    from spectrace.checking.options import SearchOptions
-    from spectrace.checking.spec.model import SpecModel
-    from spectrace.checking.walk_options import WalkOptions
-    from spectrace.engines.native.swarm.crew import Pace
+    from spectrace.core.checking.options import SearchOptions
+    from spectrace.core.checking.spec.model import SpecModel
+    from spectrace.core.checking.walk_options import WalkOptions
+    from spectrace.core.engines.native.swarm.crew import Pace
 
     model = SpecModel(spectrace.bind(write("letters", LETTERS)))
     failure = model.run_swarm(WalkOptions(0, traces=20), Pace(), lambda _: None)
@@ -143,7 +143,7 @@ def test_a_crash_after_the_search(write, monkeypatch, target, deadlock, missing)
 
 @pytest.mark.parametrize(("cause", "code"), [(crash, 70), (interrupt, 130)])
 def test_a_test_that_is_not_audited_does_not_pass(write, monkeypatch, cause, code):
-    monkeypatch.setattr("spectrace.checking.auditing.search.SearchAudit.run", cause)
+    monkeypatch.setattr("spectrace.core.checking.auditing.search.SearchAudit.run", cause)
     tests = spectrace.test(write("tally", COUNTER + "terminal: true\ninstance i: top = 3\n"))
     assert (tests.exit, tests.cases[0].states) == (code, 4)
 
@@ -200,15 +200,15 @@ def test_a_proof_lists_its_implicit_assumptions(write):
     ],
 )
 def test_a_proof_outlasts_a_crash_or_ctrl_c(write, monkeypatch, target, cause, verdict, code, text):
-    monkeypatch.setattr(f"spectrace.proving.{target}", cause)
+    monkeypatch.setattr(f"spectrace.proofs.{target}", cause)
     proof = spectrace.prove(write("pair", PAIR + "lemma Same: a == b\n"), jobs=1)
     assert (proof.verdict, proof.exit) == (verdict, code) and text in str(proof)
 
 
 @pytest.mark.slow
 def test_ctrl_c_keeps_the_lemmas_found_so_far(write, monkeypatch):
-    monkeypatch.setattr("spectrace.proving.lemmas.find.Finder._prove", interrupt)
-    monkeypatch.setattr("spectrace.proving.lemmas.find.INTERRUPTED_SECONDS", 100)
+    monkeypatch.setattr("spectrace.proofs.lemmas.find.Finder._prove", interrupt)
+    monkeypatch.setattr("spectrace.proofs.lemmas.find.INTERRUPTED_SECONDS", 100)
     proof = spectrace.prove(write("pair", PAIR), find_lemmas=True, jobs=1)
     assert proof.exit == 130 and proof.lemma_search.lemmas
 
@@ -216,7 +216,7 @@ def test_ctrl_c_keeps_the_lemmas_found_so_far(write, monkeypatch):
 def test_ctrl_c_is_not_taken_for_a_time_out_of_the_solver():
     import z3
 
-    from spectrace.engines.smt import interrupts, timeouts
+    from spectrace.proofs.smt import interrupts, timeouts
 
     solver = z3.SimpleSolver()
     x, y = z3.BitVecs("x y", 128)
@@ -237,7 +237,7 @@ def test_a_crash_in_the_audit_of_tla(tmp_path, monkeypatch):
         "Spec == x = TRUE /\\ [][x' = ~x]_x /\\ WF_x(x' = ~x)\n====\n"
     )
     module.with_suffix(".cfg").write_text("SPECIFICATION Spec\nPROPERTY Live\n")
-    monkeypatch.setattr("spectrace.checking.tla.temporal.confirm_temporal", crash)
+    monkeypatch.setattr("spectrace.core.checking.tla.temporal.confirm_temporal", crash)
     for engine in ("python", "compiled"):
         result = spectrace.check(module, engine=engine)
         assert (result.verdict, result.exit) == ("holds", 70) and "not audited" in str(result)

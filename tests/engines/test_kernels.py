@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.engines.native.kernels import kernel_code
-from spectrace.engines.native.kernels.kernel_code import (
+from spectrace.core.engines.native.kernels import kernel_code
+from spectrace.core.engines.native.kernels.kernel_code import (
     generated_file,
     hash_sources,
     read_generated_ir,

@@ -9,10 +9,10 @@ import pytest
 from endless import is_counterexample
 
 from spectrace import Verdict, explore
-from spectrace.base.source import Source
-from spectrace.base.spec_files import read
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import read
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
 
 LOCK = """protocol lock
 sort Client

@@ -17,13 +17,13 @@ from hypothesis import strategies as st
 from machine import compile_search
 from tiers import long
 
-from spectrace.engines.native.codegen import expressions
-from spectrace.engines.native.evaluator import NativeEvaluator
-from spectrace.engines.native.run import Exploration
-from spectrace.spec.lower.packing import unrank
-from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
-from spectrace.spec.typed.types import MapOf, Set, Type, card
-from spectrace.spec.typed.values import Map, Value
+from spectrace.core.engines.native.codegen import expressions
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.spec.lower.packing import unrank
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.core.spec.typed.types import MapOf, Set, Type, card
+from spectrace.core.spec.typed.values import Map, Value
+from spectrace.proofs.native_evaluator import NativeEvaluator
 
 COMMON = settings(
     deadline=None,

@@ -5,13 +5,13 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from spectrace.base.source import Source
-from spectrace.engines.native.kernels.liveness import graph_fields as g
-from spectrace.engines.native.liveness.edges import LivenessGraph
-from spectrace.engines.native.liveness.lassos import LassoFinder
-from spectrace.engines.native.run import Exploration
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.engines.native.kernels.liveness import graph_fields as g
+from spectrace.core.engines.native.liveness.edges import LivenessGraph
+from spectrace.core.engines.native.liveness.lassos import LassoFinder
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
 
 CLOCK = """protocol clock
 var hour: 0..3 = 0

@@ -13,24 +13,24 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from spectrace.base.source import Source
-from spectrace.base.spec_files import read
-from spectrace.engines.replay import evaluate_property
-from spectrace.engines.smt.induction import Induction
-from spectrace.proving.lemmas import derived
-from spectrace.proving.lemmas.atoms import load_with_lines
-from spectrace.proving.lemmas.backward import Statistics
-from spectrace.proving.lemmas.clauses import Clause
-from spectrace.proving.lemmas.integers import can_be_written
-from spectrace.proving.lemmas.pool import ClausePool, Language, StateSets
-from spectrace.proving.lemmas.search import ClauseSearch
-from spectrace.proving.lemmas.sizes import SizeChooser
-from spectrace.proving.lemmas.vocabulary import Vocabulary
-from spectrace.proving.lemmas.writing import write_clause
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import successors
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import read
+from spectrace.core.engines.replay import evaluate_property
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import successors
+from spectrace.proofs.lemmas import derived
+from spectrace.proofs.lemmas.atoms import load_with_lines
+from spectrace.proofs.lemmas.backward import Statistics
+from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.integers import can_be_written
+from spectrace.proofs.lemmas.pool import ClausePool, Language, StateSets
+from spectrace.proofs.lemmas.search import ClauseSearch
+from spectrace.proofs.lemmas.sizes import SizeChooser
+from spectrace.proofs.lemmas.vocabulary import Vocabulary
+from spectrace.proofs.lemmas.writing import write_clause
+from spectrace.proofs.smt.induction import Induction
 
 VOTING = """
 protocol voting

@@ -8,18 +8,18 @@ import pytest
 from tiers import long
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.base.spec_files import read
-from spectrace.engines.results import Verdict
-from spectrace.proving.any_size import prove_any
-from spectrace.proving.induction import Settings, prove
-from spectrace.proving.lemmas.families import find_thresholds
-from spectrace.proving.lemmas.find import Finder, FoundLemmas
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.language.parsing.parse import parse
-from spectrace.spec.language.syntax import PropertyDecl
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import read
+from spectrace.core.engines.results import Verdict
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.language.parsing.parse import parse
+from spectrace.core.spec.language.syntax import PropertyDecl
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.proofs.any_size import prove_any
+from spectrace.proofs.induction import Settings, prove
+from spectrace.proofs.lemmas.families import find_thresholds
+from spectrace.proofs.lemmas.find import Finder, FoundLemmas
 
 
 def without_lemmas(spec: str) -> Source:

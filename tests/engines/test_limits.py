@@ -12,11 +12,11 @@ from machine import compile_search
 
 import spectrace
 from spectrace import simulate
-from spectrace.engines.native.jit import child_process
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.spec.lower.layout import TooWide
-from spectrace.spec.semantics.initial import initial_states
+from spectrace.core.engines.native.jit import child_process
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.spec.lower.layout import TooWide
+from spectrace.core.spec.semantics.initial import initial_states
 
 MANY_STARTS = "".join(f"var x{i}: 0..9 in Digit\n" for i in range(20))
 MANY_STARTS = f"type Digit = 0..9\n{MANY_STARTS}action Go\n    x0 := 0\ninstance main:\n"

@@ -18,24 +18,24 @@ from phrases import Dice, Impossible
 from tiers import chunks
 
 from spectrace import Limits, Verdict
-from spectrace.base.errors import BindError
-from spectrace.base.source import Source
-from spectrace.checking.options import SearchOptions
-from spectrace.checking.spec.model import SpecModel
-from spectrace.engines.native.liveness import edge_collector, edges, lassos, properties
-from spectrace.engines.native.liveness.properties import LivenessChecker
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.native.searching import search
-from spectrace.engines.python.explore import ReferenceSearch
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.liveness import (
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.source import Source
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.spec.model import SpecModel
+from spectrace.core.engines.native.liveness import edge_collector, edges, lassos, properties
+from spectrace.core.engines.native.liveness.properties import LivenessChecker
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.native.searching import search
+from spectrace.core.engines.python.explore import ReferenceSearch
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.liveness import (
     build_graph,
     find_unrecoverable_states,
     find_violation,
     quantifier_cases,
 )
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.spec.typed.instance import Instance
 
 
 @pytest.fixture(autouse=True)
@@ -50,8 +50,8 @@ def strict_kernels(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in (properties, lassos):
         monkeypatch.setattr(module, "CYCLE_KERNELS", TypedKernels("liveness/cycles"))
     monkeypatch.setattr(search, "PARALLEL_LEVEL", 2)  # so that threads share small levels, too
-    monkeypatch.setattr("spectrace.engines.native.liveness.chunks.MIN_CHUNK", 2)
-    monkeypatch.setattr("spectrace.engines.native.liveness.chunks.ROUND_BYTES", 300)
+    monkeypatch.setattr("spectrace.core.engines.native.liveness.chunks.MIN_CHUNK", 2)
+    monkeypatch.setattr("spectrace.core.engines.native.liveness.chunks.ROUND_BYTES", 300)
 
 
 FAIR = ["", "", "fair ", "fair ", "strongly fair ", "jointly fair ", "jointly strongly fair "]

@@ -11,9 +11,9 @@ import pytest
 from endless import is_counterexample
 
 from spectrace import Limits, Result, Verdict, bind, explore
-from spectrace.base.source import Source
-from spectrace.engines.native.liveness import chunks, lassos
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.engines.native.liveness import chunks, lassos
+from spectrace.core.spec.language.load import load_model
 
 CLIMB = (
     "var x: 0..9 = 0\n{}action Up\n    require x < 9\n    x += 1\nliveness L: eventually x == 9\n"

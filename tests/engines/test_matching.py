@@ -10,14 +10,14 @@ import z3
 from tiers import chunks
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.engines.smt import plan
-from spectrace.engines.smt.unbounded.solving.clauses import clauses_of, with_triggers
-from spectrace.engines.smt.unbounded.solving.hints import Hints
-from spectrace.engines.smt.unbounded.terms.formula import fresh_const
-from spectrace.proving.any_size import prepare
-from spectrace.proving.proof import Settings
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
+from spectrace.proofs.any_size import prepare
+from spectrace.proofs.proof import Settings
+from spectrace.proofs.smt import plan
+from spectrace.proofs.smt.unbounded.solving.clauses import clauses_of, with_triggers
+from spectrace.proofs.smt.unbounded.solving.hints import Hints
+from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
 
 RANGE = range(3)
 TABLE = z3.Function("table", z3.IntSort(), z3.IntSort())

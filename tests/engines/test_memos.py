@@ -16,12 +16,12 @@ from models import Dice, Impossible, write
 from test_filters import COMMON, discards, in_a_row, specs
 from tiers import chunks, long
 
-from spectrace.base.errors import BindError
-from spectrace.engines.native.codegen import actions, compile, memos
-from spectrace.engines.native.jit import objects
-from spectrace.engines.native.jit.machine import Effort
-from spectrace.engines.native.run import Exploration
-from spectrace.spec.instantiate.bind import bind
+from spectrace.core.base.errors import BindError
+from spectrace.core.engines.native.codegen import actions, compile, memos
+from spectrace.core.engines.native.jit import objects
+from spectrace.core.engines.native.jit.machine import Effort
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.spec.instantiate.bind import bind
 
 EAGER = {
     "MIN_COST": 0,

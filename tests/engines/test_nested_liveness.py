@@ -13,21 +13,21 @@ from support.machine import TypedKernels
 from test_liveness import circling_text, passing_text, small
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.engines.liveness import report_liveness_violation
-from spectrace.engines.native.liveness import product
-from spectrace.engines.native.liveness.edges import TooManyPermutations
-from spectrace.engines.native.liveness.properties import LivenessChecker
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.python.graph_checks import check_liveness
-from spectrace.engines.replay import Disagreement
-from spectrace.engines.results import Result, Verdict
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.format import format_text
-from spectrace.spec.language.load import load_model
-from spectrace.spec.language.parsing.parse import parse, parse_all
-from spectrace.spec.semantics.formulas import written_formula
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.source import Source
+from spectrace.core.engines.liveness import report_liveness_violation
+from spectrace.core.engines.native.liveness import product
+from spectrace.core.engines.native.liveness.edges import TooManyPermutations
+from spectrace.core.engines.native.liveness.properties import LivenessChecker
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.python.graph_checks import check_liveness
+from spectrace.core.engines.replay import Disagreement
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.format import format_text
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.language.parsing.parse import parse, parse_all
+from spectrace.core.spec.semantics.formulas import written_formula
+from spectrace.core.spec.typed.instance import Instance
 
 LOCK = """protocol lock
 sort Client

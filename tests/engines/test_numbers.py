@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from agreement import agree, instance_of
 
-from spectrace.engines.native.run import Exploration
-from spectrace.spec.lower.layout import TooWide
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.spec.lower.layout import TooWide
 
 # name: (spec, verdict, distinct states)
 CASES: dict[str, tuple[str, str, int]] = {

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.sizing import widening
+from spectrace.core.sizing import widening
 
 LAMP = """protocol lamp
 var lit: bool = false

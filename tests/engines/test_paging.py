@@ -14,9 +14,9 @@ import pytest
 from fuzz.thresholds import DIVIDED_AUDIT, PAGED, THREADS, lowered, memory_full_after
 
 import spectrace
-from spectrace.engines.native.searching import paging
-from spectrace.engines.native.searching.memory import Region, is_paging
-from spectrace.engines.native.searching.paging import Pager
+from spectrace.core.engines.native.searching import paging
+from spectrace.core.engines.native.searching.memory import Region, is_paging
+from spectrace.core.engines.native.searching.paging import Pager
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="only Linux pages a search")
 
@@ -158,7 +158,7 @@ def test_a_view_gives_the_result_of_ample_memory(tmp_path: Path, bound: int) -> 
 def test_the_audit_of_a_paged_search_does_not_fork(tmp_path: Path) -> None:
     with (
         lowered(DIVIDED_AUDIT),
-        patch("spectrace.base.workers.can_fork", return_value=True),
+        patch("spectrace.core.base.workers.can_fork", return_value=True),
         patch("os.fork", side_effect=OSError) as fork,
     ):
         with memory_full_after(1):

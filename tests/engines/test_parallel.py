@@ -15,11 +15,11 @@ from tiers import chunks
 from tla_text import evaluator_for, module_text
 
 import spectrace
-from spectrace.base.limits import Limits
-from spectrace.engines.native.searching import arena, blockfile
-from spectrace.engines.native.searching.checkpoint import SearchFolder
-from spectrace.engines.native.searching.pool import Pool
-from spectrace.engines.native.tla.run import TlaExploration
+from spectrace.core.base.limits import Limits
+from spectrace.core.engines.native.searching import arena, blockfile
+from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+from spectrace.core.engines.native.searching.pool import Pool
+from spectrace.core.engines.native.tla.run import TlaExploration
 
 MODULE = r"""
 CONSTANT Nodes

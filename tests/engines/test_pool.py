@@ -10,8 +10,8 @@ from contextlib import suppress
 import numpy as np
 import pytest
 
-from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.engines.native.searching.pool import UNARY, Pool, _address_of_function
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.core.engines.native.searching.pool import UNARY, Pool, _address_of_function
 
 
 @pytest.mark.parametrize("threads", [1, 2, 9])

@@ -9,9 +9,9 @@ import sys
 import pytest
 
 import spectrace
-from spectrace.engines.native.codegen import compile
-from spectrace.engines.native.kernels import kernel_code
-from spectrace.spec.lower.lowering import lower
+from spectrace.core.engines.native.codegen import compile
+from spectrace.core.engines.native.kernels import kernel_code
+from spectrace.core.spec.lower.lowering import lower
 
 pytestmark = pytest.mark.slow
 

@@ -7,9 +7,9 @@ import pytest
 from agreement import instance_of
 
 import spectrace
-from spectrace.engines.native.searching import projections
-from spectrace.engines.python.explore import ReferenceSearch
-from spectrace.engines.results import Limits
+from spectrace.core.engines.native.searching import projections
+from spectrace.core.engines.python.explore import ReferenceSearch
+from spectrace.core.engines.results import Limits
 
 SPEC = """
 sort Node

@@ -11,15 +11,15 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import AuditError, BindError, UsageError
-from spectrace.base.source import Source
-from spectrace.engines.smt import bmc, initial, order
-from spectrace.engines.smt.template import Template
-from spectrace.engines.smt.unbounded import encoding, steps
-from spectrace.engines.smt.unbounded.terms.formula import TRUE, all_of
-from spectrace.engines.smt.unbounded.writing import Writer
-from spectrace.proving.lemmas import find
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import AuditError, BindError, UsageError
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
+from spectrace.proofs.lemmas import find
+from spectrace.proofs.smt import bmc, initial, order
+from spectrace.proofs.smt.template import Template
+from spectrace.proofs.smt.unbounded import encoding, steps
+from spectrace.proofs.smt.unbounded.terms.formula import TRUE, all_of
+from spectrace.proofs.smt.unbounded.writing import Writer
 
 Patch = Callable[[pytest.MonkeyPatch], None]
 

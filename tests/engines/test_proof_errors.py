@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import BindError
+from spectrace.core.base.errors import BindError
 
 METHODS: dict[str, dict[str, Any]] = {
     "induction": {},
@@ -277,8 +277,8 @@ def test_a_false_candidate_is_no_violation_of_the_spec(tmp_path, monkeypatch):
         finder.names = {"Found1": None}
         finder.result.lemmas = ["lemma Found1: x < 2"]
 
-    monkeypatch.setattr("spectrace.proving.lemmas.find.Finder._search", lambda _: "it gave up")
-    monkeypatch.setattr("spectrace.proving.lemmas.find.Finder._salvage", keep_false_lemma)
+    monkeypatch.setattr("spectrace.proofs.lemmas.find.Finder._search", lambda _: "it gave up")
+    monkeypatch.setattr("spectrace.proofs.lemmas.find.Finder._salvage", keep_false_lemma)
     spec = tmp_path / "even.spec"
     spec.write_text(
         "protocol even\nvar x: 0..7 = 0\naction Add\n    x := (x + 2) % 8\n"

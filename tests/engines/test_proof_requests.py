@@ -9,10 +9,10 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.deadline import TimeLimitExceeded
-from spectrace.base.errors import BindError, UnsupportedError
-from spectrace.proving import induction, reachability
-from spectrace.proving.any_size import UnboundedAttempt
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.core.base.errors import BindError, UnsupportedError
+from spectrace.proofs import induction, reachability
+from spectrace.proofs.any_size import UnboundedAttempt
 
 
 def write(folder: Path, text: str) -> Path:

@@ -16,8 +16,8 @@ from random_tla import RandomTla
 from small_protocols import protocol
 
 import spectrace
-from spectrace.base.errors import BindError
-from spectrace.checking.auditing.search import SearchAudit
+from spectrace.core.base.errors import BindError
+from spectrace.core.checking.auditing.search import SearchAudit
 
 SEEDS = range(*map(int, os.environ.get("SPECTRACE_AUDIT_SEEDS", "0:10").split(":")))
 # With `every`, the search is repeated without the false properties, until the others hold.

@@ -17,8 +17,8 @@ from machine import compile_search
 from models import shrinking_specs, specs
 from tiers import chunks
 
-from spectrace.base.errors import BindError
-from spectrace.engines.native.jit import compiled
+from spectrace.core.base.errors import BindError
+from spectrace.core.engines.native.jit import compiled
 
 COMMON = settings(deadline=None, database=None, suppress_health_check=list(HealthCheck))
 

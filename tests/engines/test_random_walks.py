@@ -16,14 +16,14 @@ from models import specs
 from tiers import long
 
 import spectrace
-from spectrace.base.errors import BindError
-from spectrace.engines.native.jit import compiled
-from spectrace.engines.python.explore import ReferenceSearch, state_key
-from spectrace.engines.results import Limits, Verdict
-from spectrace.models import presenter
-from spectrace.report.named_values import strip_names
-from spectrace.spec.semantics.interpreter import successors
-from spectrace.spec.typed.ir import ErrorKind
+from spectrace.core.base.errors import BindError
+from spectrace.core.engines.native.jit import compiled
+from spectrace.core.engines.python.explore import ReferenceSearch, state_key
+from spectrace.core.engines.results import Limits, Verdict
+from spectrace.core.models import presenter
+from spectrace.core.report.named_values import strip_names
+from spectrace.core.spec.semantics.interpreter import successors
+from spectrace.core.spec.typed.ir import ErrorKind
 
 COMMON = settings(
     deadline=None, database=None, suppress_health_check=list(HealthCheck), phases=[Phase.generate]

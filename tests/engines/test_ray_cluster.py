@@ -11,12 +11,12 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.checking.distributed import exploration
-from spectrace.checking.distributed.cluster import connect
-from spectrace.checking.distributed.search import DistributedSearch
-from spectrace.checking.distributed.worker import Workers
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.results import Limits
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.results import Limits
+from spectrace.distributed import exploration
+from spectrace.distributed.cluster import connect
+from spectrace.distributed.search import DistributedSearch
+from spectrace.distributed.worker import Workers
 
 KILL_LEVEL = 5  # level in which a worker is killed
 COUNTERS = r"""---- MODULE Counters ----
@@ -40,7 +40,7 @@ CONFIG = "CONSTANT Nodes = {a, b, c, d} SPECIFICATION Spec SYMMETRY Swaps VIEW V
 def test_one_process_and_several_agree(monkeypatch: pytest.MonkeyPatch, tmp_path: Any) -> None:
     ray: Any = pytest.importorskip("ray")
     monkeypatch.setattr(exploration, "LOCAL_STATES", 300)
-    monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.core.engines.native.searching.search.PARALLEL_LEVEL", 6)
     steps = list[str]()
     step = Workers.all
 

@@ -18,21 +18,21 @@ from small_protocols import protocol
 from tiers import chunks, long
 
 import spectrace
-from spectrace.base.errors import BindError, SpecErrors
-from spectrace.base.source import Source
-from spectrace.checking.spec.loader import make_test
-from spectrace.checking.testing import run_case
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.reduction.build import build_reduction
-from spectrace.engines.reduction.explore import explore_reduced
-from spectrace.engines.reduction.renaming import exchange
-from spectrace.engines.results import Limits
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.reduction import Reduction
-from spectrace.spec.typed.types import Set
-from spectrace.spec.typed.values import Id, Sparse
+from spectrace.core.base.errors import BindError, SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.checking.spec.loader import make_test
+from spectrace.core.checking.testing import run_case
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.reduction.build import build_reduction
+from spectrace.core.engines.reduction.explore import explore_reduced
+from spectrace.core.engines.reduction.renaming import exchange
+from spectrace.core.engines.results import Limits
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.reduction import Reduction
+from spectrace.core.spec.typed.types import Set
+from spectrace.core.spec.typed.values import Id, Sparse
 
 SEED = int(os.environ.get("SPECTRACE_SEED", "0")) * 1_000_000
 SPECS = int(os.environ.get("SPECTRACE_SPECS", "8"))  # random specs in each chunk of the slow run
@@ -285,7 +285,7 @@ def test_obstacles_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
         "ClientTick changes variables of Client",
     ]
     assert "  not reduced further: ServiceTick changes variables of Service" in result.lines()
-    monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_STEPS", 100)
+    monkeypatch.setattr("spectrace.core.engines.reduction.graph.MAX_STEPS", 100)
     result = spectrace.check(load("paxos"), "small", reduce=True)
     assert result.verdict == "holds" and "Proposer has more than 100 steps" in result.obstacles
 
@@ -310,9 +310,9 @@ terminal: true
 def test_a_list_that_only_others_keep_short_is_given_up_early(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_STEPS", 3000)
+    monkeypatch.setattr("spectrace.core.engines.reduction.graph.MAX_STEPS", 3000)
     # reached first if all steps counted alike
-    monkeypatch.setattr("spectrace.engines.reduction.graph.MAX_LOCAL", 1000)
+    monkeypatch.setattr("spectrace.core.engines.reduction.graph.MAX_LOCAL", 1000)
     _, obstacles = build_reduction(instance_of(GROWING))
     assert obstacles == [
         "`jobs` can grow too large if Worker receives messages repeatedly and in any order"
@@ -330,9 +330,9 @@ def test_liveness_disables_the_reduction() -> None:
 
 @pytest.mark.slow(drafts=True)
 def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.checking.spec.search.ADVICE_AFTER_SECONDS", 0.0)
-    monkeypatch.setattr("spectrace.engines.reduction.explore.ADVICE_SECONDS", 300.0)
-    monkeypatch.setattr("spectrace.engines.reduction.explore.ADVICE_SHARE", 1e9)
+    monkeypatch.setattr("spectrace.core.checking.spec.search.ADVICE_AFTER_SECONDS", 0.0)
+    monkeypatch.setattr("spectrace.core.engines.reduction.explore.ADVICE_SECONDS", 300.0)
+    monkeypatch.setattr("spectrace.core.engines.reduction.explore.ADVICE_SHARE", 1e9)
     assert (
         "--reduce would explore 4 times fewer states"
         in spectrace.check(load("paxos"), "four_acceptors").advice
@@ -344,7 +344,7 @@ def test_a_long_search_says_what_merging_would_save(monkeypatch: pytest.MonkeyPa
 def test_large_instances_are_merged_only_for_an_expected_counterexample(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("spectrace.checking.testing.MIN_STATES_TO_REDUCE", 100)
+    monkeypatch.setattr("spectrace.core.checking.testing.MIN_STATES_TO_REDUCE", 100)
     model = load("paxos")
     found = run_case(make_test(model, replace(model.instances["small"], expect=None)))
     assert (found.status, found.orbits) == ("ok", 1582)

@@ -12,11 +12,11 @@ import pytest
 from agreement import instance_of
 from bisimilar import check
 
-from spectrace.engines.reduction import build, local
-from spectrace.engines.reduction.build import build_reduction
-from spectrace.engines.reduction.classes import BisimulationClasses
-from spectrace.spec.typed import ir
-from spectrace.spec.typed.operators.table import TRUE
+from spectrace.core.engines.reduction import build, local
+from spectrace.core.engines.reduction.build import build_reduction
+from spectrace.core.engines.reduction.classes import BisimulationClasses
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.operators.table import TRUE
 
 HEAD = "protocol one\nnetwork set\n"
 END = "terminal: true\ninstance one:"

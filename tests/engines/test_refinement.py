@@ -14,18 +14,18 @@ from shipped import load as shipped
 from tiers import long
 
 from spectrace import Verdict, explore
-from spectrace.base.source import Source
-from spectrace.report.named_values import strip_names
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.refinement import (
+from spectrace.core.base.source import Source
+from spectrace.core.report.named_values import strip_names
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.refinement import (
     find_broken_fairness,
     find_fairness_violation,
     find_violation,
     is_abstract_step,
     map_state,
 )
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.spec.typed.instance import Instance
 
 VARIABLES = {
     "x": "0..2 = 0",

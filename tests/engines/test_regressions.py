@@ -7,7 +7,7 @@ from __future__ import annotations
 import pytest
 from agreement import agree, instance_of
 
-from spectrace.base.errors import BindError
+from spectrace.core.base.errors import BindError
 
 # name: (spec, verdict, distinct states)
 CASES: dict[str, tuple[str, str, int]] = {

@@ -6,9 +6,9 @@ import pytest
 from agreement import agree, instance_of
 from native_search import explore
 
-from spectrace.engines.native.codegen import expressions, repeats
-from spectrace.engines.results import Limits
-from spectrace.spec.lower.lowering import lower
+from spectrace.core.engines.native.codegen import expressions, repeats
+from spectrace.core.engines.results import Limits
+from spectrace.core.spec.lower.lowering import lower
 
 GRAPH = """# deadlock: off
 type Node = 1..3

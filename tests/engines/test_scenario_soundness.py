@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.models.spec import scenarios
+from spectrace.core.models.spec import scenarios
 
 
 def write(folder: Path, text: str) -> Path:

@@ -10,15 +10,15 @@ from functools import cache
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.engines.python.explore import state_key
-from spectrace.engines.replay import as_step, outcomes
-from spectrace.engines.results import State
-from spectrace.models.spec import scenarios
-from spectrace.report.display import Display
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.source import Source
+from spectrace.core.engines.python.explore import state_key
+from spectrace.core.engines.replay import as_step, outcomes
+from spectrace.core.engines.results import State
+from spectrace.core.models.spec import scenarios
+from spectrace.core.report.display import Display
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.typed.instance import Instance
 
 SPEC = """
 protocol t

@@ -20,10 +20,15 @@ import pytest
 from machine import System
 from system_fields import ABORTED, LATTICE_SETTINGS, MANAGERS
 
-from spectrace.engines.native.searching import parallel, partition, running, worker
-from spectrace.engines.native.searching import search as native
-from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
+from spectrace.core.engines.native.searching import parallel, partition, running, worker
+from spectrace.core.engines.native.searching import search as native
+from spectrace.core.engines.native.searching.memory import address_of
+from spectrace.core.engines.native.searching.search import (
+    Kernel,
+    Limits,
+    MemorySearch,
+    SearchOutcome,
+)
 
 # two-phase commit
 
@@ -194,7 +199,7 @@ def test_tables_grow_from_almost_nothing(monkeypatch: pytest.MonkeyPatch, thread
 def test_without_reserved_memory_arrays_are_copied(
     monkeypatch: pytest.MonkeyPatch, threads: int
 ) -> None:
-    monkeypatch.setattr("spectrace.system.pages.reserve", lambda size: None)
+    monkeypatch.setattr("spectrace.core.system.pages.reserve", lambda size: None)
     search = MemorySearch(two_phase_kernel(6), Limits(), threads)
     assert search.run().distinct == 50816
     assert search.find(np.zeros(1, np.uint64)) is not None

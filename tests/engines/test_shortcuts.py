@@ -12,13 +12,13 @@ from agreement import instance_of, numbers
 from models import Dice, Impossible, write
 from tiers import chunks
 
-from spectrace.base.errors import BindError
-from spectrace.engines.native.codegen.compile import ProgramCompiler
-from spectrace.engines.native.codegen.llvm.shortcuts import ALL, Shortcuts
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.results import Limits
-from spectrace.spec.lower.lowering import lower
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.errors import BindError
+from spectrace.core.engines.native.codegen.compile import ProgramCompiler
+from spectrace.core.engines.native.codegen.llvm.shortcuts import ALL, Shortcuts
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.results import Limits
+from spectrace.core.spec.lower.lowering import lower
+from spectrace.core.spec.typed.instance import Instance
 
 WITHOUT = {f.name: replace(ALL, **{f.name: False}) for f in fields(Shortcuts)}
 NONE = Shortcuts(*(False for _ in fields(Shortcuts)))

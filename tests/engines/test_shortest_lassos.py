@@ -11,10 +11,10 @@ from test_liveness import circling_text, passing_text, small
 from tiers import long
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.liveness import build_graph
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.liveness import build_graph
 
 CLAIMS = [
     "eventually {p}",

@@ -10,11 +10,11 @@ import pytest
 from agreement import instance_of, renamed, renamings
 
 import spectrace
-from spectrace.engines.native.codegen.compile import compile_program
-from spectrace.engines.native.searching.plan import CanonicalPlan
-from spectrace.spec.lower.lowering import lower
-from spectrace.spec.typed import types
-from spectrace.spec.typed.values import Bag, Id, Map, Rec
+from spectrace.core.engines.native.codegen.compile import compile_program
+from spectrace.core.engines.native.searching.plan import CanonicalPlan
+from spectrace.core.spec.lower.lowering import lower
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec
 
 SPEC = """
 sort A, B, One
@@ -149,6 +149,6 @@ def test_permute_renames_every_identity(shapes, extracts):
 def test_a_search_that_was_saved_with_other_forms_is_not_resumed(tmp_path, monkeypatch):
     assert spectrace.check("raft", max_depth=3, save=tmp_path).verdict == "unknown"
     assert spectrace.check("raft", max_depth=4, resume=tmp_path).depth == 4
-    monkeypatch.setattr("spectrace.engines.native.compilation.CANONICAL_VERSION", 0)
+    monkeypatch.setattr("spectrace.core.engines.native.compilation.CANONICAL_VERSION", 0)
     with pytest.raises(spectrace.Error, match="has changed since"):
         spectrace.check("raft", resume=tmp_path)

@@ -16,16 +16,21 @@ import numpy as np
 import pytest
 from test_search import lattice, successors, two_phase_kernel
 
-from spectrace.checking.distributed import search as distributed
-from spectrace.checking.distributed.copies import ShareCopy, repartition
-from spectrace.checking.distributed.search import DistributedSearch, ShareLost
-from spectrace.checking.distributed.share import Share, reopen_levels, split_by_owner
-from spectrace.engines.native.searching import blockfile, external, worker
-from spectrace.engines.native.searching.checkpoint import SearchFolder
-from spectrace.engines.native.searching.external import SearchClock
-from spectrace.engines.native.searching.findings import SearchCounters
-from spectrace.engines.native.searching.levels import DiskLevels
-from spectrace.engines.native.searching.search import Kernel, Limits, MemorySearch, SearchOutcome
+from spectrace.core.engines.native.searching import blockfile, external, worker
+from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+from spectrace.core.engines.native.searching.external import SearchClock
+from spectrace.core.engines.native.searching.findings import SearchCounters
+from spectrace.core.engines.native.searching.levels import DiskLevels
+from spectrace.core.engines.native.searching.search import (
+    Kernel,
+    Limits,
+    MemorySearch,
+    SearchOutcome,
+)
+from spectrace.distributed import search as distributed
+from spectrace.distributed.copies import ShareCopy, repartition
+from spectrace.distributed.search import DistributedSearch, ShareLost
+from spectrace.distributed.share import Share, reopen_levels, split_by_owner
 
 MEMORY = 16 << 20
 exchange = Share.exchange
@@ -33,7 +38,7 @@ exchange = Share.exchange
 
 @pytest.fixture(autouse=True)
 def few_narrow_levels(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("spectrace.engines.native.searching.search.PARALLEL_LEVEL", 6)
+    monkeypatch.setattr("spectrace.core.engines.native.searching.search.PARALLEL_LEVEL", 6)
 
 
 class LocalShares:

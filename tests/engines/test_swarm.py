@@ -13,11 +13,11 @@ from models import specs
 from tiers import long
 
 import spectrace
-from spectrace.base.errors import BindError, UsageError
 from spectrace.cli import run
-from spectrace.engines.native.swarm import hunt, walker
-from spectrace.engines.python.explore import ReferenceSearch
-from spectrace.engines.results import Limits, Verdict
+from spectrace.core.base.errors import BindError, UsageError
+from spectrace.core.engines.native.swarm import hunt, walker
+from spectrace.core.engines.python.explore import ReferenceSearch
+from spectrace.core.engines.results import Limits, Verdict
 
 COMMON = settings(
     deadline=None, database=None, suppress_health_check=list(HealthCheck), phases=[Phase.generate]

@@ -10,12 +10,12 @@ import numpy as np
 import pytest
 
 from spectrace import Verdict, explore
-from spectrace.base.source import Source
-from spectrace.engines.native.liveness.properties import LivenessChecker
-from spectrace.engines.native.run import Exploration
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.source import Source
+from spectrace.core.engines.native.liveness.properties import LivenessChecker
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.instance import Instance
 
 # The holder of the token can stop, but may pass it on instead: no process has Stop enabled all the
 # time.

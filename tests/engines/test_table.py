@@ -7,10 +7,10 @@ import numpy as np
 import pytest
 from machine import compile_search
 
-from spectrace.engines.native.kernels import fields
-from spectrace.engines.native.searching.memory import address_of
-from spectrace.engines.native.searching.partition import KERNELS, Partition
-from spectrace.engines.native.searching.worker import Kernel
+from spectrace.core.engines.native.kernels import fields
+from spectrace.core.engines.native.searching.memory import address_of
+from spectrace.core.engines.native.searching.partition import KERNELS, Partition
+from spectrace.core.engines.native.searching.worker import Kernel
 
 
 def partition_with(rows):

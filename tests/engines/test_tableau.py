@@ -8,9 +8,9 @@ from random import Random
 import numpy as np
 import pytest
 
-from spectrace.base.meter import Meter
-from spectrace.base.temporal.evaluation import holds_on_lasso
-from spectrace.base.temporal.formulas import (
+from spectrace.core.base.meter import Meter
+from spectrace.core.base.temporal.evaluation import holds_on_lasso
+from spectrace.core.base.temporal.formulas import (
     FALSE,
     TRUE,
     Always,
@@ -23,9 +23,9 @@ from spectrace.base.temporal.formulas import (
     implies,
     leads_to,
 )
-from spectrace.base.temporal.tableau import FormulaTooLarge
-from spectrace.checking.tla.audit_temporal import BehaviourSearch
-from spectrace.engines.native.liveness.formula_search import FormulaSearch
+from spectrace.core.base.temporal.tableau import FormulaTooLarge
+from spectrace.core.checking.tla.audit_temporal import BehaviourSearch
+from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 
 ATOMS = 3  # of each kind
 MAX_POSITIONS = 5  # of the lassos that are enumerated
@@ -180,7 +180,7 @@ def test_strong_fairness_leaves_a_part_of_a_component():
 
 
 def test_a_huge_tableau_is_refused(monkeypatch):
-    monkeypatch.setattr("spectrace.base.temporal.tableau.MAX_ALTERNATIVES", 500)
+    monkeypatch.setattr("spectrace.core.base.temporal.tableau.MAX_ALTERNATIVES", 500)
     graph = Graph([[]], [0], [set()] * 60)
     choices = [Or((Always(Atom(2 * n)), Always(Atom(2 * n + 1)))) for n in range(30)]
     choices = [Eventually(Always(choice)) for choice in choices]

@@ -7,11 +7,11 @@ from itertools import product
 import pytest
 from agreement import instance_of
 
-from spectrace.engines.native.codegen.unaffected import is_unaffected
-from spectrace.spec.lower.lowering import lower
-from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
-from spectrace.spec.typed.traversal import assigned_variables
-from spectrace.spec.typed.types import values
+from spectrace.core.engines.native.codegen.unaffected import is_unaffected
+from spectrace.core.spec.lower.lowering import lower
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.core.spec.typed.traversal import assigned_variables
+from spectrace.core.spec.typed.types import values
 
 SPEC = """
 sort Node

@@ -15,20 +15,20 @@ from models import specs
 from tiers import long
 
 import spectrace
-from spectrace.base.errors import BindError
-from spectrace.base.source import Source
-from spectrace.engines.results import Verdict
-from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.induction import Induction
-from spectrace.engines.smt.terms import TooLarge
-from spectrace.engines.smt.unbounded.induction import Unbounded, encode
-from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
-from spectrace.proving.any_size import prove_any
-from spectrace.proving.api import Inductive, ProveArguments
-from spectrace.proving.induction import Proof, Settings
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.source import Source
+from spectrace.core.engines.results import Verdict
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.proofs.any_size import prove_any
+from spectrace.proofs.api import Inductive, ProveArguments
+from spectrace.proofs.induction import Proof, Settings
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.induction import Induction
+from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.unbounded.induction import Unbounded, encode
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 
 
 def encode_instance(instance: Instance) -> Unbounded:

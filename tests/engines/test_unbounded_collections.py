@@ -11,16 +11,16 @@ from dataclasses import replace
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.engines.results import Verdict
-from spectrace.engines.smt import plan as p
-from spectrace.engines.smt.induction import Induction
-from spectrace.engines.smt.unbounded.induction import Unbounded, encode
-from spectrace.proving.any_size import prove_any
-from spectrace.proving.induction import Proof, Settings
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.source import Source
+from spectrace.core.engines.results import Verdict
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.proofs.any_size import prove_any
+from spectrace.proofs.induction import Proof, Settings
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.induction import Induction
+from spectrace.proofs.smt.unbounded.induction import Unbounded, encode
 
 
 def model_of(text: str) -> Instance:

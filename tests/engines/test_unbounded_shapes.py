@@ -10,7 +10,7 @@ from test_unbounded_collections import disagreements, model_of
 from tiers import chunks
 
 import spectrace
-from spectrace.base.errors import SpecErrors
+from spectrace.core.base.errors import SpecErrors
 
 RECORDS = """record Req(n: Node)
 record Nak(n: Node)

@@ -13,16 +13,16 @@ from typing import NamedTuple
 import pytest
 from tiers import chunks
 
-from spectrace.base.source import Source
-from spectrace.engines.python.explore import ReferenceSearch
-from spectrace.engines.results import Limits
-from spectrace.engines.smt import plan
-from spectrace.models.loading.api import load_with_lemmas
-from spectrace.proving.any_size import prepare
-from spectrace.proving.proof import Settings
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.source import Source
+from spectrace.core.engines.python.explore import ReferenceSearch
+from spectrace.core.engines.results import Limits
+from spectrace.core.models.loading.api import load_with_lemmas
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.proofs.any_size import prepare
+from spectrace.proofs.proof import Settings
+from spectrace.proofs.smt import plan
 
 TIMEOUT = 20  # seconds of CPU for an attempt at one query
 

@@ -7,10 +7,10 @@ from __future__ import annotations
 import pytest
 
 import spectrace
-from spectrace.base.errors import BindError
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
 
 
 def instance(text: str, **sizes: int) -> spectrace.Instance:

@@ -13,15 +13,15 @@ from rich_specs import write_rich
 from tiers import long
 
 import spectrace
-from spectrace.base.errors import BindError, SpecErrors, UsageError
-from spectrace.base.source import Source
-from spectrace.engines.native import carry, viewed
-from spectrace.engines.native.jit import compiled
-from spectrace.engines.replay import outcomes
-from spectrace.engines.results import Limits, Result
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed import ir
+from spectrace.core.base.errors import BindError, SpecErrors, UsageError
+from spectrace.core.base.source import Source
+from spectrace.core.engines.native import carry, viewed
+from spectrace.core.engines.native.jit import compiled
+from spectrace.core.engines.replay import outcomes
+from spectrace.core.engines.results import Limits, Result
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed import ir
 
 CLOCKS = (Path(__file__).parents[1] / "exports" / "features" / "view.spec").read_text(
     encoding="utf-8"
@@ -53,7 +53,7 @@ def test_the_same_with_optimised_code_and_levels_that_are_carried_over(
     monkeypatch.setattr(compiled, "SECONDS_PER_LINE", 0.0)
     monkeypatch.setattr(viewed, "IMPROVED_AFTER", 0.0)
     monkeypatch.setattr(carry, "MIN_TRANSITIONS", 0)
-    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_MAGNITUDE", 2)
+    monkeypatch.setattr("spectrace.core.spec.typed.capacities.FIRST_MAGNITUDE", 2)
     text = (
         "sort N\nvar c: map N -> int = {n: 0 for n in N}\nvar all: int = 0\naction Up(n: N)\n"
         "    all += 1\n    c[n] += 1\n"
@@ -187,7 +187,7 @@ def test_a_view_of_everything_changes_nothing(seeds: range) -> None:
 
 
 def test_calls_are_exported_as_deep_as_the_view_needs() -> None:
-    from spectrace.tools.export import _find_depths
+    from spectrace.core.authoring.export import _find_depths
 
     text = COUNTED + (
         "def f(n: int): int = 0 if n == 0 else 1 + f(n - 1)\n"

@@ -11,15 +11,16 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.errors import BindError, SpecErrors
-from spectrace.base.source import Source
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.results import Limits, Result
-from spectrace.sizing import trial, widening
-from spectrace.sizing.exploring import explore_with
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.errors import BindError, SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.results import Limits, Result
+from spectrace.core.sizing import widening
+from spectrace.core.sizing.exploring import explore_with
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.proofs import trial_sizes as trial
 
 OPEN = """
 protocol everything
@@ -70,8 +71,8 @@ def with_sizes(text: str) -> str:
 @pytest.fixture
 def narrow(monkeypatch: pytest.MonkeyPatch) -> None:
     """Begins with such small capacities that every size has to grow."""
-    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_ELEMENTS", 1)
-    monkeypatch.setattr("spectrace.spec.typed.capacities.FIRST_MAGNITUDE", 1)
+    monkeypatch.setattr("spectrace.core.spec.typed.capacities.FIRST_ELEMENTS", 1)
+    monkeypatch.setattr("spectrace.core.spec.typed.capacities.FIRST_MAGNITUDE", 1)
 
 
 def counts(r: Result) -> tuple[object, ...]:

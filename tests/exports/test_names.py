@@ -13,14 +13,21 @@ from roles import ROLES, assign_roles, spec
 from test_tla import agree, native_result, run_tlc, top_level_names
 from tlc import jar
 
-from spectrace.base.source import Source
-from spectrace.report.export import export, identifier
-from spectrace.report.export.helpers import NAMES
-from spectrace.report.export.names import module_name
-from spectrace.report.export.words import BUILT_IN, CONFIGURATION, MODULES, OPERATORS, OWN, SANY
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.source import Source
+from spectrace.core.report.export import export, identifier
+from spectrace.core.report.export.helpers import NAMES
+from spectrace.core.report.export.names import module_name
+from spectrace.core.report.export.words import (
+    BUILT_IN,
+    CONFIGURATION,
+    MODULES,
+    OPERATORS,
+    OWN,
+    SANY,
+)
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.instance import Instance
 
 SIMILAR = """
     WF SF WF_ SF_ WF_x SF_vars xWF_x W S a_1 b_ x_1 _1 _1x __ _a STATE_ State TLC Bags Sequences

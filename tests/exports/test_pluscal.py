@@ -10,9 +10,9 @@ import pytest
 from tlc import JAVA, SHORT, jar, printed
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
 
 PETERSON = (
     """

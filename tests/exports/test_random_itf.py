@@ -17,11 +17,11 @@ from hypothesis.errors import UnsatisfiedAssumption
 from tiers import chunks
 
 import spectrace
-from spectrace.base.errors import BindError
-from spectrace.base.source import Source
-from spectrace.report.trace import read_frames, states_from_itf, to_itf
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.source import Source
+from spectrace.core.report.trace import read_frames, states_from_itf, to_itf
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import attempted

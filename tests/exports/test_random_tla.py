@@ -17,14 +17,14 @@ from test_tla import agree, is_in_same_level, read_back, run_tlc
 from tiers import chunks
 from tlc import jar
 
-from spectrace.base.errors import BindError
-from spectrace.base.source import Source
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.results import Limits, Result
-from spectrace.report.export import Exporter, ExportError
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.source import Source
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.results import Limits, Result
+from spectrace.core.report.export import Exporter, ExportError
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.instance import Instance
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import attempted

@@ -8,11 +8,11 @@ import pytest
 import z3
 from other_solver import cvc5_confirms
 
-from spectrace.base.deadline import TimeLimitExceeded
-from spectrace.base.errors import UnsupportedError, UsageError
-from spectrace.commands.export import command
-from spectrace.proving.api import prove
-from spectrace.tools.export import export_smt2
+from spectrace.core.authoring.export import export_smt2
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.core.base.errors import UnsupportedError, UsageError
+from spectrace.core.commands.export import command
+from spectrace.proofs.api import prove
 
 
 def z3_answer(text: str) -> str:
@@ -62,9 +62,9 @@ def test_unanswered_queries_are_written_as_unknown(
     def time_out(*_: object, **__: object) -> None:
         raise TimeLimitExceeded
 
-    monkeypatch.setattr("spectrace.proving.export.ask_all", time_out)
-    monkeypatch.setattr("spectrace.engines.smt.unbounded.induction.Unbounded._check", time_out)
-    monkeypatch.setattr("spectrace.engines.smt.unbounded.induction.Unbounded._match", time_out)
+    monkeypatch.setattr("spectrace.proofs.export.ask_all", time_out)
+    monkeypatch.setattr("spectrace.proofs.smt.unbounded.induction.Unbounded._check", time_out)
+    monkeypatch.setattr("spectrace.proofs.smt.unbounded.induction.Unbounded._match", time_out)
     files = export_smt2("mutex", unbounded=unbounded)
     assert any("preserved" in n for n in files)
     assert {status(t) for t in files.values()} == {"unknown"}

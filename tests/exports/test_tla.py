@@ -29,17 +29,17 @@ from tiers import long
 from tlc import TIMEOUT_SECONDS, jar, printed, skip_if_out_of_resources
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.base.spec_files import shipped_specs
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.itf import ItfValidation
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.results import Limits, Result, Verdict
-from spectrace.report.export import Exporter, export
-from spectrace.sizing.exploring import explore_with
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.report.export import Exporter, export
+from spectrace.core.sizing.exploring import explore_with
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.logs.files.lines import Log
+from spectrace.logs.spec.itf import ItfValidation
 
 HERE = Path(__file__).parent
 # the most states or orbits that TLC counts

@@ -17,14 +17,14 @@ from test_tla import agree, compare, run_tlc
 from tlc import jar
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.report.export import export
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language import syntax as s
-from spectrace.spec.language.load import load_model
-from spectrace.spec.language.parsing.parse import parse
-from spectrace.spec.typed import ir
-from spectrace.spec.typed.operators import TABLE
+from spectrace.core.base.source import Source
+from spectrace.core.report.export import export
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.language.parsing.parse import parse
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.operators import TABLE
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_constructs import SPECS

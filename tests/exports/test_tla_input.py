@@ -21,12 +21,12 @@ from tla_actions import CASES
 from tla_text import evaluator_for, file_name
 
 import spectrace
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tla.language.load import load
-from spectrace.tla.language.modules import WRITTEN_FOLDER
-from spectrace.tla.semantics.errors import EvaluationError
-from spectrace.tla.semantics.evaluator import Evaluator
-from spectrace.tla.semantics.printing import show
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.tla.language.load import load
+from spectrace.core.tla.language.modules import WRITTEN_FOLDER
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.printing import show
 
 CURRENT_JAR = os.environ.get("SPECTRACE_TLC_JAR")
 CLAIMS = Path(__file__).parent.parent / "tla" / "claims"

@@ -17,10 +17,10 @@ from test_tla import run_tlc
 from tiers import chunks
 from tlc import jar
 
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.operators.table import apply
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.operators.table import apply
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_liveness import agree, circling_text, passing_text, small

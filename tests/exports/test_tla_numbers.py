@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.base.source import Source
-from spectrace.report.export import Exporter, ExportError, export
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.report.export import Exporter, ExportError, export
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
 
 SPEC = """protocol sizes
 param most: 0..10000000000 = 3

@@ -16,10 +16,10 @@ from shipped import load
 from tiers import long
 
 import spectrace
-from spectrace.base.spec_files import shipped_specs
-from spectrace.engines.results import Limits, Result
-from spectrace.report.export import Exporter
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.engines.results import Limits, Result
+from spectrace.core.report.export import Exporter
+from spectrace.core.spec.typed.instance import Instance
 
 MAX_STATES = int(os.environ.get("SPECTRACE_READ_BACK", "10000"))
 SECONDS = 60  # then the test is skipped

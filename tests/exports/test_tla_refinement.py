@@ -14,7 +14,7 @@ from test_tla import run_tlc
 from tiers import chunks
 from tlc import jar
 
-from spectrace.spec.semantics.refinement import find_fairness_violation, find_violation
+from spectrace.core.spec.semantics.refinement import find_fairness_violation, find_violation
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from test_refinement import load, pair

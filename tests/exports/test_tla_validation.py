@@ -22,15 +22,15 @@ from tiers import chunks, long
 from tlc import printed
 
 import spectrace
-from spectrace.base.errors import BindError
-from spectrace.base.source import Source
-from spectrace.models.machine import Action, State, Value
-from spectrace.models.spec.machine import SpecMachine
-from spectrace.report.export import Exporter, ExportError
-from spectrace.report.export.names import module_name
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed import ir, types
-from spectrace.spec.typed.model import Model
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.source import Source
+from spectrace.core.models.machine import Action, State, Value
+from spectrace.core.models.spec.machine import SpecMachine
+from spectrace.core.report.export import Exporter, ExportError
+from spectrace.core.report.export.names import module_name
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.model import Model
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
 from models import Dice, Impossible, write

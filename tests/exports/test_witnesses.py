@@ -17,7 +17,7 @@ import pytest
 from tlc import jar, printed
 
 import spectrace
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.spec.typed.instance import Instance
 
 MODULES = Path(__file__).parent / "witnesses"
 DEADLOCK = "NoDeadlock"

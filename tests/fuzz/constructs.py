@@ -13,10 +13,10 @@ from functools import cache
 
 from lark import Lark
 
-from spectrace.spec.language.parsing.lalr import GRAMMAR, IndentationLayout
-from spectrace.spec.language.syntax import MODALS
-from spectrace.spec.language.syntax.tokens import Token
-from spectrace.spec.typed import ir
+from spectrace.core.spec.language.parsing.lalr import GRAMMAR, IndentationLayout
+from spectrace.core.spec.language.syntax import MODALS
+from spectrace.core.spec.language.syntax.tokens import Token
+from spectrace.core.spec.typed import ir
 
 # Rules of the grammar, its keywords and signs in quotes, and its other terminals.
 SYNTAX = """

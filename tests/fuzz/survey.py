@@ -10,13 +10,13 @@ from typing import NamedTuple
 from engines.agreement import renamed, renamings
 
 import spectrace
-from spectrace.engines.python.explore import state_key
-from spectrace.engines.replay import as_step
-from spectrace.models.loading.instances import with_faults
-from spectrace.report.display import Display
-from spectrace.sizing.widening import with_unlimited_capacities
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import (
+from spectrace.core.engines.python.explore import state_key
+from spectrace.core.engines.replay import as_step
+from spectrace.core.models.loading.instances import with_faults
+from spectrace.core.report.display import Display
+from spectrace.core.sizing.widening import with_unlimited_capacities
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     evaluate,

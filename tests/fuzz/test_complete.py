@@ -4,8 +4,9 @@ import pytest
 
 from fuzz import constructs, pairs, thresholds
 from fuzz.trials import MODES
-from spectrace.commands import check, prove
-from spectrace.spec.typed.operators import TABLE
+from spectrace.core.commands import check
+from spectrace.core.spec.typed.operators import TABLE
+from spectrace.proofs.commands import prove
 
 
 def test_every_construct_of_the_grammar_is_drawn_or_excused():

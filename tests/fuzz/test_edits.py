@@ -10,12 +10,12 @@ import pytest
 
 import spectrace
 from fuzz.cases import Case
-from spectrace.base import cache
-from spectrace.base.spec_files import shipped_specs
-from spectrace.engines.native.codegen import incremental
-from spectrace.engines.native.jit import program_cache
-from spectrace.spec.language import model_cache
-from spectrace.spec.typed.capacities import Capacity
+from spectrace.core.base import cache
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.engines.native.codegen import incremental
+from spectrace.core.engines.native.jit import program_cache
+from spectrace.core.spec.language import model_cache
+from spectrace.core.spec.typed.capacities import Capacity
 
 SIMILAR = [
     "0 1 2 3",

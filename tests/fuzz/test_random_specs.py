@@ -18,7 +18,7 @@ from fuzz.shrinking import shrink
 from fuzz.survey import TooLarge
 from fuzz.tree import REWRITES, Line
 from fuzz.trials import Trial
-from spectrace.engines.native.run import Exploration
+from spectrace.core.engines.native.run import Exploration
 
 QUICK_SEEDS = range(5)
 SLOW_SEEDS = range(100, 124)

@@ -10,9 +10,9 @@ from importlib import import_module
 from unittest.mock import patch
 
 from spectrace import Limits
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.native.searching.memory import is_paging
-from spectrace.engines.native.searching.search import MemorySearch
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.native.searching.memory import is_paging
+from spectrace.core.engines.native.searching.search import MemorySearch
 
 Values = dict[str, object]  # by module and name, below spectrace
 

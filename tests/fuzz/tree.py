@@ -17,7 +17,7 @@ from dataclasses import dataclass, field
 from engines.open_specs import WORDS
 
 from fuzz import naming
-from spectrace.spec.typed.operators import CALLS
+from spectrace.core.spec.typed.operators import CALLS
 
 Switches = frozenset[str]
 

@@ -13,9 +13,9 @@ from unittest.mock import Mock
 import pytest
 from shipped import load
 
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.record import validate_record
-from spectrace.spec.typed.values import Id
+from spectrace.core.spec.typed.values import Id
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.record import validate_record
 from spectrace_impl.runtime.cluster import spawn_node
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.folder import ClusterConfig, prepare_folder

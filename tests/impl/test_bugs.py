@@ -16,9 +16,9 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.base.errors import UsageError
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.record import validate_record
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.record import validate_record
 from spectrace_impl.runtime.plan import ClusterPlan, make_plan
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.simulation.bugs import BUGS, simulator_class

@@ -15,9 +15,9 @@ from unittest.mock import Mock
 import msgspec
 import pytest
 
-from spectrace.base.errors import NoReplyError, UsageError
-from spectrace.conformance.spec.records.clients import began
-from spectrace.models.loading.api import load
+from spectrace.core.base.errors import NoReplyError, UsageError
+from spectrace.core.models.loading.api import load
+from spectrace_impl.records.clients import began
 from spectrace_impl.runtime.folder import ClusterConfig
 from spectrace_impl.runtime.node.clients import ClientHandler
 from spectrace_impl.runtime.plan import make_plan

@@ -15,10 +15,10 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.base.spec_files import shipped_specs
 from spectrace.cli import run
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.record import validate_record
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.record import validate_record
 from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.store.locks import acquire, fencing_condition, release

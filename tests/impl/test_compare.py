@@ -13,9 +13,9 @@ from called import REPO
 from shipped import load
 
 import spectrace
-from spectrace.tools.sweeps import pool
-from spectrace.tools.sweeps.kind import SweepRun
-from spectrace.tools.sweeps.worker import measure_run
+from spectrace.experiments.sweeps import pool
+from spectrace.experiments.sweeps.kind import SweepRun
+from spectrace.experiments.sweeps.worker import measure_run
 from spectrace_impl.compare.differences import find_significant, format_ranking
 from spectrace_impl.compare.spec import count_spec_lines, decode_tolerances, measure_spec
 

@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.base.source import Source
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.interpreter import EvaluationError
-from spectrace.spec.typed.values import Rec
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.interpreter import EvaluationError
+from spectrace.core.spec.typed.values import Rec
 from spectrace_impl.runtime.core import ALWAYS_KEPT, KEPT_CHANGES, Core, SpecFault
 from spectrace_impl.runtime.plan import Envelope, make_plan
 

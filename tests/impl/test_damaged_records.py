@@ -10,8 +10,8 @@ import pytest
 from shipped import load
 
 from spectrace import Error
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.record import RecordResult, validate_record
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.record import RecordResult, validate_record
 
 Lines = list[dict[str, Any]]
 SERVICE = {"process": "TM", "param": "v", "log": "ready", "until": None, "part": None}

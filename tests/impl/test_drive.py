@@ -10,9 +10,9 @@ from cluster_driver import DeviationError, Driver, make_instance_and_plan
 from covering import Cover, find_cover
 from shipped import load
 
-from spectrace.base.source import Source
-from spectrace.base.spec_files import shipped_specs
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.spec.language.load import load_model
 from spectrace_impl.runtime.core import Core
 from spectrace_impl.runtime.plan import plan_for
 from spectrace_impl.runtime.protocol import Protocol

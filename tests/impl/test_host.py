@@ -24,13 +24,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from shipped import load
 
-from spectrace.base.errors import UsageError
-from spectrace.base.source import Source
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.clients import began
-from spectrace.conformance.spec.records.record import validate_record
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.types import (
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.types import (
     BagOf,
     Enum,
     Int,
@@ -44,7 +41,10 @@ from spectrace.spec.typed.types import (
     Type,
     values,
 )
-from spectrace.spec.typed.values import Map
+from spectrace.core.spec.typed.values import Map
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.clients import began
+from spectrace_impl.records.record import validate_record
 from spectrace_impl.runtime.cluster import spawn_node
 from spectrace_impl.runtime.folder import ClusterConfig, find_free_ports, prepare_folder
 from spectrace_impl.runtime.node.disk import Disk, DiskError, WriteBatch

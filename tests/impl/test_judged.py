@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
 from spectrace.cli import run
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.record import validate_record
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.record import validate_record
 
 # `flying` counts the messages in the network by hand.
 TEXT = """

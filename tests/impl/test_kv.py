@@ -15,8 +15,8 @@ from hypothesis import strategies as st
 from shipped import load
 from tiers import long
 
-from spectrace.base.spec_files import shipped_specs
-from spectrace.conformance.spec.records.clients import Clients, began
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace_impl.records.clients import Clients, began
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.simulation.clients import (

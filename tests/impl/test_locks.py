@@ -9,7 +9,7 @@ import pytest
 from shipped import load
 from tiers import long
 
-from spectrace.base.spec_files import shipped_specs
+from spectrace.core.base.spec_files import shipped_specs
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.simulation.clients import lock_workload

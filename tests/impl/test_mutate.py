@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from spectrace.conformance.api.mutate import mutate
+from spectrace.logs.api.mutate import mutate
 
 FAULTS = "crash=1,partition,loss,duplicate"
 

@@ -13,14 +13,14 @@ import pytest
 from shipped import load
 from tiers import chunks
 
-from spectrace.base.errors import UsageError
-from spectrace.base.source import Source
-from spectrace.base.spec_files import shipped_specs
-from spectrace.conformance.api.validate import validate
-from spectrace.conformance.api.validation_results import RecordAnswer
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.record import is_record, validate_record
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.spec.language.load import load_model
+from spectrace.logs.api.validate import validate
+from spectrace.logs.api.validation_results import RecordAnswer
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.record import is_record, validate_record
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.protocol import protocol_of
@@ -457,9 +457,9 @@ def test_an_invariant_that_is_only_sampled_is_named(
 ) -> None:
     file = tmp_path / "run.ndjson"
     recorded(simulate, file, "paxos", 0)
-    monkeypatch.setattr("spectrace.conformance.spec.records.follower.STEPS_PER_RATE", 1 << 30)
+    monkeypatch.setattr("spectrace_impl.records.follower.STEPS_PER_RATE", 1 << 30)
     assert validate("paxos", file).data()["sampled"] == []
-    monkeypatch.setattr("spectrace.conformance.spec.records.follower.STEPS_PER_RATE", 2)
+    monkeypatch.setattr("spectrace_impl.records.follower.STEPS_PER_RATE", 2)
     answer = validate("paxos", file)
     sampled = answer.data()["sampled"]
     assert sampled and f"only some states, as it is costly: {sampled[0]}" in str(answer)

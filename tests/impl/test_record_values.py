@@ -8,12 +8,12 @@ import json
 
 import msgspec
 
-from spectrace.base.source import Source
-from spectrace.conformance.spec.records.values import JsonDecoder
-from spectrace.report.trace import JsonEncoder
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.types import card, values
+from spectrace.core.base.source import Source
+from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.types import card, values
+from spectrace_impl.records.values import JsonDecoder
 from spectrace_impl.runtime.records.encode import Encoders
 from spectrace_impl.runtime.wire import pack, packed_type, unpack
 

@@ -7,9 +7,9 @@ from itertools import count
 import pytest
 from shipped import load
 
-from spectrace.base.source import Source
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.values import Rec
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.values import Rec
 from spectrace_impl.runtime.core import Core
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.simulation.faults import FaultRates

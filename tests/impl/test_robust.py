@@ -25,8 +25,8 @@ from test_cluster import Running, running
 from test_host import hosts, run_until
 
 from spectrace.cli import run
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.record import validate_record
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.record import validate_record
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.store.client import Session

@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 from shipped import load
 
-from spectrace.base.spec_files import shipped_specs
-from spectrace.spec.instantiate.local import find_obstacles
-from spectrace.spec.typed.values import Rec, Sparse
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.spec.typed.values import Rec, Sparse
+from spectrace_impl.local_instance import find_obstacles
 from spectrace_impl.runtime.plan import Envelope, make_plan
 from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.simulator import SimulatedNode, Simulator

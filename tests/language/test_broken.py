@@ -11,10 +11,10 @@ import pytest
 from hypothesis import strategies as st
 from tried import tried
 
-from spectrace.base.errors import SpecErrors
-from spectrace.base.source import Source
-from spectrace.spec.language.format import format_text
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.format import format_text
+from spectrace.core.spec.language.load import load_model
 
 from . import trees
 

@@ -14,14 +14,14 @@ from typing import Any
 
 import pytest
 
-from spectrace.base.errors import SpecErrors
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics import interpreter
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.types import BagOf, MapOf, Set, Type, values
-from spectrace.spec.typed.values import Bag, Map
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics import interpreter
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.types import BagOf, MapOf, Set, Type, values
+from spectrace.core.spec.typed.values import Bag, Map
 
 HEAD = """protocol loops
 sort Node

@@ -13,9 +13,9 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.base.errors import CODES, SpecErrors
-from spectrace.base.source import Source
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import CODES, SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import load_model
 
 SPECS = sorted((Path(__file__).parent / "diagnostics").glob("*.spec"))
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 import msgspec
 import pytest
 
-from spectrace.base.errors import SpecErrors
-from spectrace.base.source import Source
-from spectrace.spec.language.fixes import apply_replacement, suggest_fixes
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.fixes import apply_replacement, suggest_fixes
+from spectrace.core.spec.language.load import load_model
 
 SPEC = """protocol counter
 

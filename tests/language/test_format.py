@@ -8,11 +8,11 @@ import pytest
 from hypothesis import strategies as st
 from tried import tried
 
-from spectrace.base.source import Source
-from spectrace.spec.language import syntax as s
-from spectrace.spec.language.format import format_text
-from spectrace.spec.language.parsing.parse import parse, parse_all
-from spectrace.spec.language.printing.pretty import WIDTH
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.format import format_text
+from spectrace.core.spec.language.parsing.parse import parse, parse_all
+from spectrace.core.spec.language.printing.pretty import WIDTH
 
 from . import trees
 

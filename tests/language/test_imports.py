@@ -10,15 +10,15 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.errors import SpecErrors
-from spectrace.base.source import Span
-from spectrace.base.spec_files import shipped_modules
-from spectrace.conformance.spec.records.versions import load_stored_model
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.tools.lsp.completion import complete
-from spectrace.tools.lsp.document import Document
-from spectrace.tools.lsp.renaming import rename
-from spectrace.tools.lsp.specs import Specs
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Span
+from spectrace.core.base.spec_files import shipped_modules
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.editors.lsp.completion import complete
+from spectrace.editors.lsp.document import Document
+from spectrace.editors.lsp.renaming import rename
+from spectrace.editors.lsp.specs import Specs
+from spectrace_impl.records.versions import load_stored_model
 
 STACK = """protocol stack
 sort Item

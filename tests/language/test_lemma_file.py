@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.errors import SpecErrors, UsageError
+from spectrace.core.base.errors import SpecErrors, UsageError
 
 SPEC = """protocol tickets
 sort Node

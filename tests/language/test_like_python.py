@@ -4,10 +4,10 @@ from itertools import product
 
 import pytest
 
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.interpreter import EvaluationScope, evaluate
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, evaluate
 
 
 @pytest.mark.parametrize(

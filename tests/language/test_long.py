@@ -11,11 +11,11 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.base.errors import BindError, SpecErrors
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.format import format_text
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.errors import BindError, SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.format import format_text
+from spectrace.core.spec.language.load import load_model
 
 HEAD = "protocol long\nvar x: 0..3 = 0\naction A\n    x := 1\nterminal: true\n"
 
@@ -67,13 +67,13 @@ def test_a_text_that_is_not_a_spec(monkeypatch: pytest.MonkeyPatch) -> None:
     parser few times.
     """
     read = Counter[str]()
-    run = import_module("spectrace.spec.language.parsing.lalr").run
+    run = import_module("spectrace.core.spec.language.parsing.lalr").run
 
     def counting_parse(text: str, start: str = "start") -> Any:
         read["times"] += 1
         return run(text, start)
 
-    monkeypatch.setattr("spectrace.spec.language.parsing.recover.run", counting_parse)
+    monkeypatch.setattr("spectrace.core.spec.language.parsing.recover.run", counting_parse)
     lines = [
         f"2031-04-05 07:{i % 60:02} server {i % 5}: vote granted, term={i}" for i in range(20_000)
     ]

@@ -6,14 +6,14 @@ from typing import Any
 
 import pytest
 
-from spectrace.base.errors import SpecErrors
-from spectrace.base.source import Source
-from spectrace.spec.language.load import Phrases, load_model
-from spectrace.spec.language.resolve import RESERVED
-from spectrace.spec.typed import ir
-from spectrace.spec.typed.model import Model, Receive
-from spectrace.spec.typed.operators import CALLS
-from spectrace.spec.typed.types import (
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language.load import Phrases, load_model
+from spectrace.core.spec.language.resolve import RESERVED
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.model import Model, Receive
+from spectrace.core.spec.typed.operators import CALLS
+from spectrace.core.spec.typed.types import (
     BOOL,
     INT,
     BagOf,
@@ -26,7 +26,7 @@ from spectrace.spec.typed.types import (
     Set,
     Sort,
 )
-from spectrace.spec.typed.values import Bag
+from spectrace.core.spec.typed.values import Bag
 
 NODE = Sort("Node")
 SELF = ir.Local(Sort("Node"), "self")

@@ -15,16 +15,16 @@ import pytest
 from lark import Lark
 from lark.exceptions import UnexpectedInput
 
-from spectrace.base.errors import SpecErrors
-from spectrace.base.source import Source
-from spectrace.base.spec_files import shipped_specs
-from spectrace.spec.language import syntax as s
-from spectrace.spec.language.building import Builder
-from spectrace.spec.language.load import load_model
-from spectrace.spec.language.parsing.lalr import build_parser, parser, read_grammar
-from spectrace.spec.language.parsing.layout import BadIndent
-from spectrace.spec.language.parsing.recover import chunks
-from spectrace.spec.language.parsing.tables import TABLES, try_parse
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.building import Builder
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.language.parsing.lalr import build_parser, parser, read_grammar
+from spectrace.core.spec.language.parsing.layout import BadIndent
+from spectrace.core.spec.language.parsing.recover import chunks
+from spectrace.core.spec.language.parsing.tables import TABLES, try_parse
 
 TEXTS = [
     "assume a inb orc\n",  # where no name is expected, a keyword may be the start of a word

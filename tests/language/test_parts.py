@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from spectrace.base.source import Source
-from spectrace.base.spec_files import shipped_specs
-from spectrace.spec.language.parsing.parse import Parsed, parse_all
-from spectrace.spec.language.parsing.parts import parse_parts
-from spectrace.spec.language.syntax import Node
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.spec.language.parsing.parse import Parsed, parse_all
+from spectrace.core.spec.language.parsing.parts import parse_parts
+from spectrace.core.spec.language.syntax import Node
 
 INVALID_SPECS = sorted(Path(__file__).parent.glob("diagnostics/*.spec"))
 LARGE = [shipped_specs()[name] for name in ("raft", "transaction", "zookeeper")]

@@ -7,11 +7,11 @@ from collections.abc import Callable
 
 import pytest
 
-from spectrace.base.errors import SpecErrors
-from spectrace.base.source import Source, decode_text
-from spectrace.spec.language.format import format_text
-from spectrace.spec.language.load import load_model
-from spectrace.spec.typed.model import Model
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Source, decode_text
+from spectrace.core.spec.language.format import format_text
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.model import Model
 
 TYPED = """protocol pump
     "A pump - with \\"words\\" in no quotes."

@@ -8,10 +8,10 @@ import pytest
 from written import check_both, write
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.format import format_text
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.format import format_text
+from spectrace.core.spec.language.load import load_model
 
 SPEC = """protocol primes
 sort A

@@ -9,14 +9,14 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.base.errors import SpecErrors
-from spectrace.base.source import Source
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.language.load import load_model
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.refinement import map_state
-from spectrace.spec.typed import types
-from spectrace.spec.typed.instance import BoundRefinement
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Source
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.refinement import map_state
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.instance import BoundRefinement
 
 SEAT = """
 protocol seat

@@ -8,7 +8,7 @@ import pytest
 from written import check_both, write
 
 import spectrace
-from spectrace.base.errors import AssumptionFails, BindError, SpecErrors
+from spectrace.core.base.errors import AssumptionFails, BindError, SpecErrors
 
 ABSTRACT_TYPES = """
 enum Color = red, amber, green

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.errors import AssumptionFails, BindError, SpecErrors
-from spectrace.engines.native.searching.checksums import CheckpointError, checksum_of_json
-from spectrace.tools.lsp.renaming import apply_edits, rename
-from spectrace.tools.lsp.specs import Specs
+from spectrace.core.base.errors import AssumptionFails, BindError, SpecErrors
+from spectrace.core.engines.native.searching.checksums import CheckpointError, checksum_of_json
+from spectrace.editors.lsp.renaming import apply_edits, rename
+from spectrace.editors.lsp.specs import Specs
 
 
 def write(folder: Path, **texts: str) -> Path:

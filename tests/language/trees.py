@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from hypothesis import strategies as st
 
-from spectrace.spec.language import syntax as s
-from spectrace.spec.language.format import Formatter
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.format import Formatter
 
 # Ordinary names, and words that are keywords only in some positions.
 NAMES = [

@@ -20,10 +20,10 @@ import pytest
 from called import HERE, REPO
 
 import spectrace
-from spectrace.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
-from spectrace.checking.distributed.serialization import deserialize, serialize
-from spectrace.checking.testing import load_tests, run_case
 from spectrace.cli import run as command_line
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.checking.testing import load_tests, run_case
+from spectrace.distributed.serialization import deserialize, serialize
 
 SPECS = HERE / "specs"
 LOCK = SPECS / "lock.spec"

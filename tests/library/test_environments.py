@@ -15,12 +15,12 @@ from contextlib import ExitStack
 import pytest
 
 import spectrace
-from spectrace.base import cache, installing, threads
-from spectrace.base.python_process import python_command
-from spectrace.conformance.logs.tail import Pipe
-from spectrace.engines.native.searching import memory
-from spectrace.system.native import measure_stack
-from spectrace.testing.process.child import Child
+from spectrace.core.base import cache, installing, threads
+from spectrace.core.base.python_process import python_command
+from spectrace.core.engines.native.searching import memory
+from spectrace.core.system.native import measure_stack
+from spectrace.drivers.process.child import Child
+from spectrace.logs.files.tail import Pipe
 
 
 @pytest.fixture

@@ -12,11 +12,11 @@ import pytest
 from called import REPO
 
 import spectrace
-from spectrace.checking.test_results import Tests
 from spectrace.cli import COMMANDS, _command
-from spectrace.conformance.api.validation_results import Validated
-from spectrace.tools.explorer.session import Explorer
-from spectrace.tools.sweeps.result import Sweep
+from spectrace.core.checking.test_results import Tests
+from spectrace.core.explorer.session import Explorer
+from spectrace.experiments.sweeps.result import Sweep
+from spectrace.logs.api.validation_results import Validated
 
 # functions with another name than their command
 FUNCTIONS = {"explore": "explorer", "list": "shipped"}

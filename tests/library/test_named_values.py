@@ -9,7 +9,7 @@ import pickle
 import pytest
 
 import spectrace
-from spectrace.report import named_values
+from spectrace.core.report import named_values
 
 SPEC = """
 sort Node

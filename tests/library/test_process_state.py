@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base import deadline, thread_stack
+from spectrace.core.base import deadline, thread_stack
 
 
 def depth_left() -> int:

@@ -10,8 +10,8 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 import spectrace
-from spectrace.base.deadline import TimeLimitExceeded
-from spectrace.engines.smt.lock import using_z3
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.proofs.smt.lock import using_z3
 
 PROGRAM = """
 import gc
@@ -48,7 +48,7 @@ WATCHED_PROGRAM = """
 import z3
 
 import spectrace
-from spectrace.engines.smt import lock
+from spectrace.proofs.smt import lock
 
 
 def require_lock(*_):

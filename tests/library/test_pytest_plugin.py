@@ -32,7 +32,7 @@ instance wrong: Client = 2, careful = false
 instance large: Client = 3, slow
 """
 CACHE = os.environ.get("XDG_CACHE_HOME") or str(Path.home() / ".cache")
-ON = "[pytest]\naddopts = -p spectrace.tools.pytest_plugin --strict-markers\n"
+ON = "[pytest]\naddopts = -p spectrace.pytest_plugin --strict-markers\n"
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -125,7 +125,7 @@ def test_little_is_imported():
     assert not {"z3", "llvmlite", "lark"} & set(sys.modules)
 
 def test_modules_are_not_compiled_anew(spectrace):
-    from spectrace.base import errors
+    from spectrace.core.base import errors
     assert type(errors.__loader__).__name__ == "SourceFileLoader"
 """)
     project.runpytest_subprocess(*flags).assert_outcomes(passed=2, warnings=0)

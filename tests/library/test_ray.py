@@ -18,13 +18,13 @@ import pytest
 
 import spectrace
 from spectrace import UsageError
-from spectrace.checking.distributed import calls
-from spectrace.checking.distributed.__main__ import main
-from spectrace.checking.distributed.calls import CallPool, RemoteCall
-from spectrace.checking.distributed.cluster import RayCluster, _short_folder
-from spectrace.checking.distributed.serialization import deserialize
-from spectrace.checking.distributed.worker import SpecWorker
-from spectrace.engines.native.run import Exploration
+from spectrace.core.engines.native.run import Exploration
+from spectrace.distributed import calls
+from spectrace.distributed.__main__ import main
+from spectrace.distributed.calls import CallPool, RemoteCall
+from spectrace.distributed.cluster import RayCluster, _short_folder
+from spectrace.distributed.serialization import deserialize
+from spectrace.distributed.worker import SpecWorker
 
 
 @pytest.mark.parametrize(

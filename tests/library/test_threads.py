@@ -14,12 +14,12 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.files import replace
-from spectrace.base.source import Source
-from spectrace.engines.python.helpers import elements
-from spectrace.spec.language.parsing.parse import parse
-from spectrace.spec.typed.operators.table import advance_name_counter, fresh_name
-from spectrace.spec.typed.sequences import common_prefix_length, record_prefix
+from spectrace.core.base.files import replace
+from spectrace.core.base.source import Source
+from spectrace.core.engines.python.helpers import elements
+from spectrace.core.spec.language.parsing.parse import parse
+from spectrace.core.spec.typed.operators.table import advance_name_counter, fresh_name
+from spectrace.core.spec.typed.sequences import common_prefix_length, record_prefix
 
 COUNTER = """protocol counter
 var x: 0..{top} = 0

@@ -13,11 +13,11 @@ from itertools import islice, pairwise, product
 from random import Random
 from typing import Any
 
-from spectrace.spec.typed.build import build, elem_type, fit
-from spectrace.spec.typed.ir import Const, Expr, Read
-from spectrace.spec.typed.operators import TABLE, OperatorRow
-from spectrace.spec.typed.subtyping import TypeMismatch
-from spectrace.spec.typed.types import (
+from spectrace.core.spec.typed.build import build, elem_type, fit
+from spectrace.core.spec.typed.ir import Const, Expr, Read
+from spectrace.core.spec.typed.operators import TABLE, OperatorRow
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.types import (
     BOOL,
     BagOf,
     Infinite,

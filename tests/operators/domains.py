@@ -12,7 +12,7 @@ from itertools import islice
 from random import Random
 from typing import Any
 
-from spectrace.spec.typed.types import (
+from spectrace.core.spec.typed.types import (
     BOOL,
     BagOf,
     Enum,
@@ -29,7 +29,7 @@ from spectrace.spec.typed.types import (
     card,
     values,
 )
-from spectrace.spec.typed.values import Bag, Map, Rec, Value
+from spectrace.core.spec.typed.values import Bag, Map, Rec, Value
 
 COLOUR = Enum("Colour", ("red", "green", "blue"))
 SIDE = Enum("Side", ("left", "right"))

@@ -10,8 +10,8 @@ from __future__ import annotations
 from random import Random
 from typing import Any
 
-from spectrace.spec.typed.build import build, elem_type, fit
-from spectrace.spec.typed.ir import (
+from spectrace.core.spec.typed.build import build, elem_type, fit
+from spectrace.core.spec.typed.ir import (
     Const,
     Expr,
     Fit,
@@ -24,9 +24,9 @@ from spectrace.spec.typed.ir import (
     Read,
     SetOf,
 )
-from spectrace.spec.typed.operators.table import FALSE, TRUE, apply, fresh_name, number
-from spectrace.spec.typed.subtyping import join, max_elements, result_set_type
-from spectrace.spec.typed.types import (
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, fresh_name, number
+from spectrace.core.spec.typed.subtyping import join, max_elements, result_set_type
+from spectrace.core.spec.typed.types import (
     BOOL,
     BagOf,
     Int,

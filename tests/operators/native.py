@@ -11,17 +11,17 @@ from typing import Any
 
 import numpy as np
 
-from spectrace.engines.native.codegen.costs import CostModel
-from spectrace.engines.native.codegen.expressions import ExpressionEmitter
-from spectrace.engines.native.codegen.llvm.emit import FunctionBuilder
-from spectrace.engines.native.codegen.llvm.module import ModuleBuilder
-from spectrace.engines.native.codegen.values.operands import Mem, Val
-from spectrace.engines.native.codegen.values.packed import store_temporary
-from spectrace.engines.native.jit.machine import Effort, compile_with, create_engine
-from spectrace.spec.lower.layout import layout
-from spectrace.spec.lower.packing import state_layout
-from spectrace.spec.typed.ir import Expr
-from spectrace.spec.typed.types import Type
+from spectrace.core.engines.native.codegen.costs import CostModel
+from spectrace.core.engines.native.codegen.expressions import ExpressionEmitter
+from spectrace.core.engines.native.codegen.llvm.emit import FunctionBuilder
+from spectrace.core.engines.native.codegen.llvm.module import ModuleBuilder
+from spectrace.core.engines.native.codegen.values.operands import Mem, Val
+from spectrace.core.engines.native.codegen.values.packed import store_temporary
+from spectrace.core.engines.native.jit.machine import Effort, compile_with, create_engine
+from spectrace.core.spec.lower.layout import layout
+from spectrace.core.spec.lower.packing import state_layout
+from spectrace.core.spec.typed.ir import Expr
+from spectrace.core.spec.typed.types import Type
 
 Rows = list[dict[str, Any]]
 

@@ -16,24 +16,7 @@ from typing import Any
 
 import z3
 
-from spectrace.engines.smt import direct
-from spectrace.engines.smt.bits import Bit, all_of, both, either, exactly_one, is_true_in, negation
-from spectrace.engines.smt.direct import variable
-from spectrace.engines.smt.terms import (
-    FiniteMap,
-    FiniteSequence,
-    FiniteUnion,
-    Mask,
-    Maybe,
-    OneHot,
-    Product,
-    SlotList,
-    at_most,
-    equal,
-    is_flat,
-    plain,
-)
-from spectrace.spec.typed.types import (
+from spectrace.core.spec.typed.types import (
     BOOL,
     BagOf,
     Bool,
@@ -49,7 +32,24 @@ from spectrace.spec.typed.types import (
     children,
     values,
 )
-from spectrace.spec.typed.values import Bag, Value
+from spectrace.core.spec.typed.values import Bag, Value
+from spectrace.proofs.smt import direct
+from spectrace.proofs.smt.bits import Bit, all_of, both, either, exactly_one, is_true_in, negation
+from spectrace.proofs.smt.direct import variable
+from spectrace.proofs.smt.terms import (
+    FiniteMap,
+    FiniteSequence,
+    FiniteUnion,
+    Mask,
+    Maybe,
+    OneHot,
+    Product,
+    SlotList,
+    at_most,
+    equal,
+    is_flat,
+    plain,
+)
 
 from .domains import pool
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from tiers import chunks
 
-from spectrace.spec.typed.ir import Node
+from spectrace.core.spec.typed.ir import Node
 
 from .cases import MORE, Case
 from .expressions import STATE, expression

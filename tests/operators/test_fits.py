@@ -5,8 +5,8 @@ It is tested like an operator.
 
 from __future__ import annotations
 
-from spectrace.spec.typed.ir import Fit, Read
-from spectrace.spec.typed.types import show
+from spectrace.core.spec.typed.ir import Fit, Read
+from spectrace.core.spec.typed.types import show
 
 from .cases import FITS, Case
 from .test_rows import check_cases

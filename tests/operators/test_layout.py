@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.spec.lower.layout import WORD, is_rankable, layout
-from spectrace.spec.lower.packing import pack, rank, read, state_layout, unrank
-from spectrace.spec.typed.types import Set, Type, card, is_member, show, values
+from spectrace.core.spec.lower.layout import WORD, is_rankable, layout
+from spectrace.core.spec.lower.packing import pack, rank, read, state_layout, unrank
+from spectrace.core.spec.typed.types import Set, Type, card, is_member, show, values
 
 from .cases import FITS
 from .domains import TYPES, pool

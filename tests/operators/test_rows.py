@@ -14,14 +14,14 @@ from typing import Any
 
 import pytest
 
-from spectrace.engines.smt.expr import FiniteExpressions
-from spectrace.spec.lower.lowering import Lowering
-from spectrace.spec.lower.packing import pack
-from spectrace.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
-from spectrace.spec.typed.ir import Apply, Expr, If
-from spectrace.spec.typed.operators import TABLE
-from spectrace.spec.typed.operators.table import FALSE, TRUE
-from spectrace.spec.typed.types import Type, is_member, show
+from spectrace.core.spec.lower.lowering import Lowering
+from spectrace.core.spec.lower.packing import pack
+from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.core.spec.typed.ir import Apply, Expr, If
+from spectrace.core.spec.typed.operators import TABLE
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE
+from spectrace.core.spec.typed.types import Type, is_member, show
+from spectrace.proofs.smt.expr import FiniteExpressions
 
 from .cases import MORE, ROWS, Case, cases
 from .native import Batch, Rows

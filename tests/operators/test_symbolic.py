@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 import z3
 
-from spectrace.engines.smt.cells import declare_value
-from spectrace.engines.smt.values import SymbolicOperations
-from spectrace.spec.typed.types import BOOL, Type, card, show, values
+from spectrace.core.spec.typed.types import BOOL, Type, card, show, values
+from spectrace.proofs.smt.cells import declare_value
+from spectrace.proofs.smt.values import SymbolicOperations
 
 from .domains import TYPES, pool
 from .symbolic import Columns, declare, unknowns, value_in

@@ -10,9 +10,10 @@ import pytest
 from called import REPO
 
 import spectrace
-from spectrace import cli, system
-from spectrace.base import exits
-from spectrace.engines.native.kernels import kernel_code
+from spectrace import cli
+from spectrace.core import system
+from spectrace.core.base import exits
+from spectrace.core.engines.native.kernels import kernel_code
 
 
 @pytest.mark.parametrize(

@@ -8,15 +8,15 @@ from xml.etree import ElementTree
 import pytest
 
 import spectrace
-from spectrace.report.diagrams.diagram import (
+from spectrace.core.report.diagrams.diagram import (
     Diagram,
     DrawnStep,
     TraceEvent,
     diagram_from_itf,
     diagram_from_trace,
 )
-from spectrace.report.diagrams.layout import MAX_CAPTION_LINES, DiagramLayout
-from spectrace.report.trace import to_itf
+from spectrace.core.report.diagrams.layout import MAX_CAPTION_LINES, DiagramLayout
+from spectrace.core.report.trace import to_itf
 
 
 def diagram_of(spec: str | Path, instance: str | None, *steps: str) -> Diagram:

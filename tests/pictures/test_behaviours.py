@@ -13,10 +13,10 @@ from hypothesis import strategies as st
 from pictured import HOSTILE_TEXTS, Page, behaviour
 
 import spectrace
-from spectrace.report.diagrams import mermaid, plantuml
-from spectrace.report.diagrams.formats import FORMATS, render_diagram
-from spectrace.report.diagrams.layout import MAX_LINES, DiagramLayout
-from spectrace.report.diagrams.text import (
+from spectrace.core.report.diagrams import mermaid, plantuml
+from spectrace.core.report.diagrams.formats import FORMATS, render_diagram
+from spectrace.core.report.diagrams.layout import MAX_LINES, DiagramLayout
+from spectrace.core.report.diagrams.text import (
     INVISIBLE,
     display_width,
     escape_invisible,
@@ -25,7 +25,7 @@ from spectrace.report.diagrams.text import (
     truncate_middle,
     wrap_pieces,
 )
-from spectrace.report.display import StateChange
+from spectrace.core.report.display import StateChange
 
 SVG = "{http://www.w3.org/2000/svg}"
 

@@ -17,10 +17,10 @@ import pytest
 from browser import Browser
 from pictured import HOSTILE_TEXTS, behaviour
 
-from spectrace.report.diagrams import mermaid, plantuml
-from spectrace.report.diagrams.diagram import Diagram
-from spectrace.report.diagrams.page import render_html as page
-from spectrace.report.diagrams.text import escape_invisible, isolate_rtl
+from spectrace.core.report.diagrams import mermaid, plantuml
+from spectrace.core.report.diagrams.diagram import Diagram
+from spectrace.core.report.diagrams.page import render_html as page
+from spectrace.core.report.diagrams.text import escape_invisible, isolate_rtl
 
 pytestmark = pytest.mark.slow
 

@@ -10,9 +10,9 @@ from browser import Browser
 from pictured import HOSTILE_TEXTS
 
 import spectrace
-from spectrace.report.diagrams.text import escape_invisible, isolate_rtl
-from spectrace.tools.explorer.server import ExplorerServer
-from spectrace.tools.explorer.session import Explorer
+from spectrace.core.explorer.server import ExplorerServer
+from spectrace.core.explorer.session import Explorer
+from spectrace.core.report.diagrams.text import escape_invisible, isolate_rtl
 
 pytestmark = pytest.mark.slow
 

@@ -17,12 +17,12 @@ from browser import Browser
 from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
-from spectrace.models.graph import ExploredGraph
-from spectrace.models.spec.presenter import present_instance
-from spectrace.report.diagrams import state_graph
-from spectrace.report.diagrams.graph_layout import GraphLayout, Point, Route
-from spectrace.report.diagrams.layout import SMALL_LINE_HEIGHT
-from spectrace.report.graph import GraphDrawing, GraphEdge, GraphNode
+from spectrace.core.models.graph import ExploredGraph
+from spectrace.core.models.spec.presenter import present_instance
+from spectrace.core.report.diagrams import state_graph
+from spectrace.core.report.diagrams.graph_layout import GraphLayout, Point, Route
+from spectrace.core.report.diagrams.layout import SMALL_LINE_HEIGHT
+from spectrace.core.report.graph import GraphDrawing, GraphEdge, GraphNode
 
 
 def drawing(n: int, seed: int = 1, texts: tuple[str, ...] = ("x = 1",)) -> GraphDrawing:

@@ -11,10 +11,10 @@ import pytest
 from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
-from spectrace.report.diagrams import histories
-from spectrace.report.diagrams.histories import Chart, OperationBar, Timeline
-from spectrace.report.diagrams.page import render_html
-from spectrace.report.diagrams.records import diagram_from_record
+from spectrace.core.report.diagrams.page import render_html
+from spectrace.histories import timeline as histories
+from spectrace.histories.timeline import Chart, OperationBar, Timeline
+from spectrace_impl.records.diagrams import diagram_from_record
 
 TRACES = Path(__file__).parents[2] / "traces"
 REJECTED = sorted(p for p in TRACES.glob("*/rejected/*") if p.parts[-3] != "recorders")

@@ -28,12 +28,12 @@ from urllib.parse import urlsplit
 
 import spectrace
 from spectrace import cli
-from spectrace.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.base.threads import start_pool
-from spectrace.conformance.events import regex
-from spectrace.engines.native.jit.machine import create_engine, emit_object_code
-from spectrace.engines.native.searching.memory import Region
-from spectrace.system import files, native, processes
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.threads import start_pool
+from spectrace.core.engines.native.jit.machine import create_engine, emit_object_code
+from spectrace.core.engines.native.searching.memory import Region
+from spectrace.core.system import files, native, processes
+from spectrace.logs.events import regex
 
 HERE = Path(__file__).resolve().parent
 TRACES = HERE.parents[1] / "traces"
@@ -178,7 +178,7 @@ def explorer():
             press_ctrl_c()
 
     with (
-        mock.patch("spectrace.commands.explore._has_browser"),
+        mock.patch("spectrace.core.commands.explore._has_browser"),
         mock.patch("webbrowser.open", lambda url: threading.Timer(1, browse, [url]).start()),
     ):
         run(0, "explore tally.spec")

@@ -9,7 +9,7 @@ import pytest
 from shipped import NAMES, load
 
 import spectrace
-from spectrace.models.loading.released import load_released
+from spectrace.core.models.loading.released import load_released
 
 WALKS = 20_000
 # spec: why it fails with one more of everything, and without a bound

@@ -11,10 +11,10 @@ import re
 import pytest
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.base.spec_files import shipped_specs
-from spectrace.engines.results import Verdict
-from spectrace.spec.language.load import load_model
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.engines.results import Verdict
+from spectrace.core.spec.language.load import load_model
 
 MENTIONS_COMMITMENT = re.compile(
     r"^[^#\n]*\b(acknowledged|agreed|chosen|committed|decided|decision|delivered)\b", re.M

@@ -14,11 +14,11 @@ from shipped import load
 from tiers import long
 
 import spectrace
-from spectrace.base.spec_files import shipped_specs
-from spectrace.checking.mutants.api import MAX_STATES
-from spectrace.checking.mutants.changes import SpecMutant, generate_mutants
-from spectrace.checking.mutants.instances import InstanceTrials
-from spectrace.checking.mutants.verdicts import JudgeOptions
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.experiments.mutants.api import MAX_STATES
+from spectrace.experiments.mutants.changes import SpecMutant, generate_mutants
+from spectrace.experiments.mutants.instances import InstanceTrials
+from spectrace.experiments.mutants.verdicts import JudgeOptions
 
 HEADING = "## Harmless changes"
 # The slow tests try the changes that invert a rule on these.

@@ -10,23 +10,23 @@ from shipped_proofs import ShippedProof, shipped_proofs
 from tiers import long
 
 import spectrace
-from spectrace.base.spec_files import lemma_file, shipped_specs
-from spectrace.engines.smt.plan import POSSIBLE, Query
-from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
-from spectrace.engines.smt.unbounded.theories.defaults import (
+from spectrace.core.authoring.export import export_smt2
+from spectrace.core.base.spec_files import lemma_file, shipped_specs
+from spectrace.core.models.loading.api import load_for_proof, load_with_lemmas
+from spectrace.core.models.loading.instances import with_faults
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Param
+from spectrace.core.spec.typed.types import Int
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.proofs.any_size import prepare
+from spectrace.proofs.proof import Settings
+from spectrace.proofs.smt.plan import POSSIBLE, Query
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
+from spectrace.proofs.smt.unbounded.theories.defaults import (
     assume_default_thresholds,
     tied_parameters,
 )
-from spectrace.models.loading.api import load_for_proof, load_with_lemmas
-from spectrace.models.loading.instances import with_faults
-from spectrace.proving.any_size import prepare
-from spectrace.proving.proof import Settings
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import Param
-from spectrace.spec.typed.types import Int
-from spectrace.spec.typed.uses import walk_with_definitions
-from spectrace.tools.export import export_smt2
 
 PROOFS = shipped_proofs()
 TIMEOUT = 60  # seconds of CPU for an attempt at one query

@@ -18,15 +18,15 @@ from tiers import long
 
 import spectrace
 from spectrace import Result, Verdict
-from spectrace.engines.native import refinement
-from spectrace.engines.native.liveness import abstract_fairness
-from spectrace.engines.native.liveness import properties as native
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.python import graph_checks
-from spectrace.engines.python.explore import ReferenceSearch, state_key
-from spectrace.engines.results import Limits
-from spectrace.models.spec.scenarios import follow_scenario
-from spectrace.sizing.exploring import explore_with
+from spectrace.core.engines.native import refinement
+from spectrace.core.engines.native.liveness import abstract_fairness
+from spectrace.core.engines.native.liveness import properties as native
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.python import graph_checks
+from spectrace.core.engines.python.explore import ReferenceSearch, state_key
+from spectrace.core.engines.results import Limits
+from spectrace.core.models.spec.scenarios import follow_scenario
+from spectrace.core.sizing.exploring import explore_with
 
 SPECS = Path(__file__).resolve().parents[2] / "specs"
 # `modules` has parts of specs

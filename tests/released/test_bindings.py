@@ -5,7 +5,7 @@ from __future__ import annotations
 import tomllib
 from pathlib import Path
 
-from spectrace.conformance.events.binding import load_binding
+from spectrace.logs.events.binding import load_binding
 
 EVERY_KEY = Path(__file__).parent / "data" / "bindings" / "every_key.toml"
 

@@ -9,14 +9,14 @@ import pytest
 from archives import unpack
 
 import spectrace
-from spectrace.base.spec_files import shipped_specs
-from spectrace.engines.native.searching.checksums import CheckpointError
-from spectrace.models.loading.released import RELEASES, load_released, released_texts
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import successors
-from spectrace.spec.typed.values import Rec
-from spectrace.tools.sweeps.plan import hash_spec, key_of
-from spectrace.tools.sweeps.store import RunStore
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.engines.native.searching.checksums import CheckpointError
+from spectrace.core.models.loading.released import RELEASES, load_released, released_texts
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import successors
+from spectrace.core.spec.typed.values import Rec
+from spectrace.experiments.sweeps.plan import hash_spec, key_of
+from spectrace.experiments.sweeps.store import RunStore
 from spectrace_impl.compare.api import plan_comparison
 
 SPECS = Path(__file__).parent / "specs"

@@ -15,9 +15,9 @@ import pytest
 from archives import DATA, unpack
 
 from spectrace import load
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.record import validate_record
-from spectrace.conformance.spec.records.versions import load_stored_model, texts_of_format_0
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.record import validate_record
+from spectrace_impl.records.versions import load_stored_model, texts_of_format_0
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.folder import find_free_ports
 from spectrace_impl.runtime.plan import make_plan
@@ -98,6 +98,6 @@ def test_a_shipped_spec_may_change(tmp_path: Path, monkeypatch: pytest.MonkeyPat
     changed = tmp_path / "paxos" / "paxos.spec"
     changed.parent.mkdir()
     changed.write_text(text.replace("promised", "pledged"))
-    monkeypatch.setattr("spectrace.base.spec_files.shipped_folder", lambda: tmp_path)
+    monkeypatch.setattr("spectrace.core.base.spec_files.shipped_folder", lambda: tmp_path)
     test_records_are_accepted(DATA / "records" / "paxos.ndjson.gz")
     assert_restarts("killed_paxos", tmp_path)

@@ -13,8 +13,8 @@ from typing import Any
 import pytest
 
 from spectrace import load
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.spec.records.record import RecordResult, validate_record
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.record import RecordResult, validate_record
 
 DATA = Path(__file__).parent / "data" / "killed"
 

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 import recorded
 
-from spectrace.checking.walk_options import PLAIN_DEPTH, PLAIN_TRACES
-from spectrace.proving.options import DEFAULT_DEPTH, DEFAULT_K
+from spectrace.core.checking.walk_options import PLAIN_DEPTH, PLAIN_TRACES
+from spectrace.proofs.options import DEFAULT_DEPTH, DEFAULT_K
 
 RELEASES = sorted(p.parent.name for p in recorded.HERE.glob("*/commands.txt"))
 # These flags default to None, so that the command can warn when one is given in vain.

@@ -9,9 +9,9 @@ import pytest
 from archives import unpack
 
 import spectrace
-from spectrace.checking.distributed import cluster
-from spectrace.checking.distributed.copies import repartition
-from spectrace.engines.native.searching.checkpoint import WITHOUT_CHECKSUMS
+from spectrace.core.engines.native.searching.checkpoint import WITHOUT_CHECKSUMS
+from spectrace.distributed import cluster
+from spectrace.distributed.copies import repartition
 
 SPECS = Path(__file__).parent / "specs"
 

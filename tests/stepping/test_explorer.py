@@ -11,9 +11,9 @@ import pytest
 
 import spectrace
 from spectrace import cli
-from spectrace.engines.replay import outcomes
-from spectrace.tools.explorer.session import Explorer
-from spectrace.tools.explorer.terminal import run_terminal
+from spectrace.core.engines.replay import outcomes
+from spectrace.core.explorer.session import Explorer
+from spectrace.core.explorer.terminal import run_terminal
 
 TRACES = Path(__file__).parents[2] / "traces"
 

@@ -6,11 +6,11 @@ from unittest.mock import Mock
 import pytest
 
 import spectrace
-from spectrace.models.compiled.steps import CompiledMachine
-from spectrace.models.search import search_breadth_first
-from spectrace.models.spec.machine import SpecMachine
-from spectrace.models.tracker import Tracker
-from spectrace.spec.typed import types
+from spectrace.core.models.search import search_breadth_first
+from spectrace.core.models.spec.machine import SpecMachine
+from spectrace.core.models.tracker import Tracker
+from spectrace.core.spec.typed import types
+from spectrace.logs.compiled.steps import CompiledMachine
 
 
 @pytest.mark.parametrize("name", ["two_phase_commit", "alternating_bit"])

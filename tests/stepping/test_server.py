@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.tools.explorer.server import ExplorerServer
+from spectrace.core.explorer.server import ExplorerServer
 
 
 @pytest.fixture(scope="module")

@@ -14,13 +14,13 @@ from typing import Any
 
 from covering import CoverStep, CoverTrace
 
-from spectrace.engines.python.node import LocalAction, LocalStep
-from spectrace.spec.instantiate.bind import bind
-from spectrace.spec.semantics.interpreter import EvaluationScope, State, messages_in_network
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.ir import base_name
-from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.values import Bag, Map, Rec, Value
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, State, messages_in_network
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import base_name
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.values import Bag, Map, Rec, Value
+from spectrace_impl.runtime.compiled import LocalAction, LocalStep
 from spectrace_impl.runtime.core import Core, Ready
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope, plan_for
 from spectrace_impl.runtime.protocol import Protocol

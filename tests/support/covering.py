@@ -12,11 +12,11 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Any
 
-from spectrace.base.fast_dataclass import dataclass
-from spectrace.engines.python.compiled import CompiledInstance
-from spectrace.spec.semantics.interpreter import State
-from spectrace.spec.typed.instance import Instance, Transition
-from spectrace.spec.typed.values import Rec, Value
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.engines.python.compiled import CompiledInstance
+from spectrace.core.spec.semantics.interpreter import State
+from spectrace.core.spec.typed.instance import Instance, Transition
+from spectrace.core.spec.typed.values import Rec, Value
 
 # process, action, and what happened in the step
 StepClass = tuple[str | None, str, frozenset[int | str]]

@@ -6,14 +6,14 @@ of steps and of fairness conditions with the engines.
 
 from __future__ import annotations
 
-from spectrace.engines.results import Trace
-from spectrace.report.named_values import strip_names
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import EvaluationScope, State, evaluate, successors
-from spectrace.spec.semantics.liveness import conditions_met, quantifier_cases
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.model import Temporal
-from spectrace.spec.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant
+from spectrace.core.engines.results import Trace
+from spectrace.core.report.named_values import strip_names
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, State, evaluate, successors
+from spectrace.core.spec.semantics.liveness import conditions_met, quantifier_cases
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Temporal
+from spectrace.core.spec.typed.temporal import TemporalExpr, TemporalOp, TemporalQuant
 
 
 def is_counterexample(instance: Instance, prop: Temporal, trace: Trace) -> bool:

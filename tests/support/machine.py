@@ -14,8 +14,8 @@ from typing import Any
 import numpy as np
 from system_fields import WORDS
 
-from spectrace.engines.native.kernels import kernel_code
-from spectrace.engines.native.kernels.kernel_code import KernelModule, get_kernels
+from spectrace.core.engines.native.kernels import kernel_code
+from spectrace.core.engines.native.kernels.kernel_code import KernelModule, get_kernels
 
 SYSTEMS = Path(__file__).parent / "systems.py"
 ARGUMENT = re.compile(r"(\w+)(?:\[[^]]*\])?[,)]")  # the item type of each argument in a signature

@@ -1,8 +1,8 @@
 """The native search alone: without inferred capacities, liveness or an audit."""
 
-from spectrace.engines.native.run import Exploration
-from spectrace.engines.results import Limits, Result
-from spectrace.spec.typed.instance import Instance
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.results import Limits, Result
+from spectrace.core.spec.typed.instance import Instance
 
 
 def explore(

@@ -5,9 +5,9 @@ from __future__ import annotations
 import random
 from html.parser import HTMLParser
 
-from spectrace.report.diagrams.diagram import Diagram, DrawnStep
-from spectrace.report.display import StateChange
-from spectrace.report.trace.events import TakenMessage, TraceEvent
+from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep
+from spectrace.core.report.display import StateChange
+from spectrace.core.report.trace.events import TakenMessage, TraceEvent
 
 HOSTILE_TEXTS = (
     "<script>alert(1)</script>",

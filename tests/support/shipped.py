@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import cache
 
 import spectrace
-from spectrace.base.cache import lock_entry
-from spectrace.base.spec_files import shipped_specs
-from spectrace.spec.typed.model import Model
+from spectrace.core.base.cache import lock_entry
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.spec.typed.model import Model
 
 NAMES = frozenset(shipped_specs())
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import tomllib
 from dataclasses import dataclass
 
-from spectrace.base.spec_files import HERE
+from spectrace.core.base.spec_files import HERE
 
 RECORD = HERE / "specs" / "proofs.toml"
 

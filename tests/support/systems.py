@@ -31,8 +31,8 @@ from system_fields import (
     WORKING,
 )
 
-from spectrace.engines.native.kernels.instructions import get, load, put, store
-from spectrace.engines.native.kernels.kernel_code import kernel
+from spectrace.core.engines.native.kernels.instructions import get, load, put, store
+from spectrace.core.engines.native.kernels.kernel_code import kernel
 
 PRIME = np.uint64(0x9E3779B97F4A7C15)
 SUCCESSORS = "int64(int64, int64, int64, int64, int64)"  # source, out, cap, stats, event

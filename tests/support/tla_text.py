@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 
-from spectrace.tla.language.load import load
-from spectrace.tla.semantics.context import EvaluatorOptions
-from spectrace.tla.semantics.evaluator import Evaluator
-from spectrace.tla.semantics.values import Value
+from spectrace.core.tla.language.load import load
+from spectrace.core.tla.semantics.context import EvaluatorOptions
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.values import Value
 
 STANDARD = "Integers, Sequences, FiniteSets, TLC"
 

@@ -10,12 +10,12 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from spectrace.spec.lower.program import Program
-from spectrace.spec.typed import ir, types
-from spectrace.spec.typed.build import elem_type
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.operators import TABLE
-from spectrace.spec.typed.subtyping import TypeMismatch, fits, is_subtype
+from spectrace.core.spec.lower.program import Program
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import elem_type
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.operators import TABLE
+from spectrace.core.spec.typed.subtyping import TypeMismatch, fits, is_subtype
 
 Env = dict[str, types.Type]
 

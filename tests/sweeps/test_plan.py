@@ -13,8 +13,8 @@ import typer
 
 import spectrace
 from spectrace.cli import app
-from spectrace.tools.sweeps.plan import SweepPlan, read_plan
-from spectrace.tools.sweeps.registry import MEASURED, kind_of
+from spectrace.experiments.sweeps.plan import SweepPlan, read_plan
+from spectrace.experiments.sweeps.registry import MEASURED, kind_of
 
 MANY_ERRORS = """\
 tim_limit = "3s"

@@ -14,8 +14,8 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.tools.sweeps.kind import SweepRun
-from spectrace.tools.sweeps.store import RunStore
+from spectrace.experiments.sweeps.kind import SweepRun
+from spectrace.experiments.sweeps.store import RunStore
 
 RUNS = {"run": {"spec": "two_phase_commit", "engine": "python", "sizes": {"RM": 1}, "repeat": 6}}
 
@@ -28,7 +28,7 @@ def count_rows(store: Path) -> int:
 def test_a_row_is_stored_before_it_is_reported(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("spectrace.tools.sweeps.store.FREE_COMMIT_SECONDS", 1e9)
+    monkeypatch.setattr("spectrace.experiments.sweeps.store.FREE_COMMIT_SECONDS", 1e9)
     store = tmp_path / "runs.sqlite"
     seen = []
     spectrace.sweep(RUNS, jobs=1, store=store, progress=lambda *_: seen.append(count_rows(store)))
@@ -38,7 +38,7 @@ def test_a_row_is_stored_before_it_is_reported(
 def test_a_postponed_commit_happens_without_another_row(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("spectrace.tools.sweeps.store.FREE_COMMIT_SECONDS", -1e9)
+    monkeypatch.setattr("spectrace.experiments.sweeps.store.FREE_COMMIT_SECONDS", -1e9)
     path = tmp_path / "runs.sqlite"
     with RunStore(path) as store:
         store.add("first", SweepRun("check", "a"), "a", {}, "")

@@ -17,12 +17,12 @@ from called import command, environment
 
 import spectrace
 from spectrace import cli
-from spectrace.tools.sweeps import pool
-from spectrace.tools.sweeps.api import command_line_of
-from spectrace.tools.sweeps.kind import SweepRun
-from spectrace.tools.sweeps.plan import read_plan
-from spectrace.tools.sweeps.store import RunStore, is_done
-from spectrace.tools.sweeps.worker import measure_run
+from spectrace.experiments.sweeps import pool
+from spectrace.experiments.sweeps.api import command_line_of
+from spectrace.experiments.sweeps.kind import SweepRun
+from spectrace.experiments.sweeps.plan import read_plan
+from spectrace.experiments.sweeps.store import RunStore, is_done
+from spectrace.experiments.sweeps.worker import measure_run
 
 PYTHON_RUN = {"spec": "two_phase_commit", "engine": "python"}  # compiles nothing
 
@@ -165,7 +165,7 @@ def test_a_run_that_kills_its_process_is_a_row(
     runs.
     """
     broken = """
-from spectrace.tools.sweeps import worker
+from spectrace.experiments.sweeps import worker
 import os, signal, time
 def measure_run(model, run):
     if run.repetition == 1:

@@ -12,9 +12,9 @@ from xml.etree import ElementTree
 import pytest
 
 import spectrace
-from spectrace.tools.sweeps.plan import read_plan
-from spectrace.tools.sweeps.plots import _format_power, collect_series, draw
-from spectrace.tools.sweeps.result import Sweep
+from spectrace.experiments.sweeps.plan import read_plan
+from spectrace.experiments.sweeps.plots import _format_power, collect_series, draw
+from spectrace.experiments.sweeps.result import Sweep
 
 FORMULA = '=HYPERLINK("http://a")'
 MARKUP = "<script>alert(1)</script> & $x^2$"
@@ -171,7 +171,7 @@ def test_files_that_cannot_be_written(sweep: Sweep, monkeypatch: pytest.MonkeyPa
         spectrace.UsageError, match=r"a\.xls: the file extension must name a known format"
     ):
         sweep.save("a.xls")
-    monkeypatch.setattr("spectrace.tools.sweeps.plots.find_spec", lambda name: None)
+    monkeypatch.setattr("spectrace.experiments.sweeps.plots.find_spec", lambda name: None)
     with pytest.raises(spectrace.UsageError, match="plots need matplotlib"):
         sweep.save("a.svg")
     sweep.plan.plots = []

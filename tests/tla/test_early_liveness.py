@@ -10,9 +10,9 @@ import pytest
 from tiers import chunks
 
 import spectrace
-from spectrace.checking import early_liveness
-from spectrace.checking.tla import early_liveness as tla_liveness
-from spectrace.engines.native.searching import running
+from spectrace.core.checking import early_liveness
+from spectrace.core.checking.tla import early_liveness as tla_liveness
+from spectrace.core.engines.native.searching import running
 
 ENGINES = ["python", pytest.param("compiled", marks=pytest.mark.slow)]
 WALK_ENGINES = ["python", pytest.param("native", marks=pytest.mark.slow)]
@@ -62,7 +62,7 @@ def eager(monkeypatch):
     monkeypatch.setattr(early_liveness, "FIRST_STATES", 20)
     monkeypatch.setattr(early_liveness.TimeShare, "available", 1000.0)
     monkeypatch.setattr(running, "PROGRESS_SECONDS", 0)
-    monkeypatch.setattr("spectrace.engines.python.tla._PROGRESS_SECONDS", 0)
+    monkeypatch.setattr("spectrace.core.engines.python.tla._PROGRESS_SECONDS", 0)
 
 
 @pytest.mark.parametrize("engine", ENGINES)
@@ -104,7 +104,7 @@ def test_ctrl_c_shows_a_lasso_and_ends_all_searches(tmp_path, monkeypatch):
         if progress.distinct > 30:
             raise KeyboardInterrupt
 
-    monkeypatch.setattr("spectrace.engines.python.tla._PROGRESS_SECONDS", 0)
+    monkeypatch.setattr("spectrace.core.engines.python.tla._PROGRESS_SECONDS", 0)
     monkeypatch.setattr(early_liveness, "GRACE_SECONDS", 1000)
     module = write(tmp_path, SENDER, WEAK, PROGRESS)
     result = spectrace.check(module, engine="python", progress=interrupt, every=True)
@@ -185,7 +185,7 @@ def test_pauses_do_not_change_the_walks(tmp_path, monkeypatch):
 @pytest.mark.slow
 def test_the_command_line_of_tlc(tmp_path, eager, monkeypatch, flags, exit_code):
     monkeypatch.setattr(
-        "spectrace.checking.tla.search.TRIAL_SECONDS", 1000
+        "spectrace.core.checking.tla.search.TRIAL_SECONDS", 1000
     )  # it reports each state
     module = write(tmp_path, SENDER.replace("3000", "60"), WEAK, PROGRESS, "INVARIANT Short")
     result = spectrace.tlc([*flags, str(module)])

@@ -10,12 +10,12 @@ import pytest
 from tla_text import module_text
 
 import spectrace
-from spectrace.models.loading.tla_options import TlaOptions
-from spectrace.models.machine import TooManyOpenValues
-from spectrace.models.plain.reader import UnreadableValue
-from spectrace.models.tla.machine import TlaMachine
-from spectrace.models.tla.presenter import present_module
-from spectrace.report.tla.values import to_json
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.models.machine import TooManyOpenValues
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.models.tla.machine import TlaMachine
+from spectrace.core.models.tla.presenter import present_module
+from spectrace.core.report.tla.values import to_json
 
 
 class Module:
@@ -137,7 +137,7 @@ def compare_with_all_successors(folder: Path, seed: int) -> int:
 
 @pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 50), marks=pytest.mark.slow)])
 def test_named_steps_are_those_among_all_successors(seeds, tmp_path, monkeypatch) -> None:
-    monkeypatch.setattr("spectrace.models.tla.solver.SMALL_SET", 2)
+    monkeypatch.setattr("spectrace.core.models.tla.solver.SMALL_SET", 2)
     assert sum(compare_with_all_successors(tmp_path, seed) for seed in seeds) > 5 * len(seeds)
 
 
@@ -330,7 +330,7 @@ Init == x = <<0, 0>>
 Add(k, n) == x' = [x EXCEPT ![k] = (@ + n) % 3]
 Next == \E k, n \in 1..2 : Add(k, n)"""
     Module(tmp_path, body)
-    monkeypatch.setattr("spectrace.models.tla.named.MAX_CACHED_SIZE", 5_000)
+    monkeypatch.setattr("spectrace.core.models.tla.named.MAX_CACHED_SIZE", 5_000)
     rng = random.Random(0)
     log = tmp_path / "log.ndjson"
     for field in ("node", "n", "x"):
@@ -344,7 +344,7 @@ Next == \E k, n \in 1..2 : Add(k, n)"""
         log.write_text("\n".join(map(json.dumps, lines)))
         fast = spectrace.validate(tmp_path / "Test.tla", log)
         with monkeypatch.context() as patch:
-            patch.setattr("spectrace.conformance.tla.direct.DirectSteps.take", lambda *_: None)
+            patch.setattr("spectrace.logs.tla.direct.DirectSteps.take", lambda *_: None)
             slow = spectrace.validate(tmp_path / "Test.tla", log)
         assert fast.lines()[-1] == slow.lines()[-1]
         assert fast.verdict == "reject" or field == "x"

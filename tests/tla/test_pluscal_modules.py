@@ -12,9 +12,9 @@ from pathlib import Path
 import pytest
 
 import spectrace
-from spectrace.base.errors import SpecErrors, UsageError
-from spectrace.tools.tlc.sany import run_parser
-from spectrace.tools.tlc.translate import run_translator
+from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.tlc_cli.sany import run_parser
+from spectrace.tlc_cli.translate import run_translator
 
 COUNT = """---- MODULE Count ----
 EXTENDS Naturals, Sequences, TLC

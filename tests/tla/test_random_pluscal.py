@@ -13,13 +13,13 @@ from exports import tlc
 from random_pluscal import draw_module
 from tiers import chunks
 
-from spectrace.base.errors import SpecErrors
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tla.algorithms.loading import load_with_algorithms
-from spectrace.tla.language.load import load
-from spectrace.tla.semantics.context import EvaluatorOptions
-from spectrace.tla.semantics.evaluator import Evaluator
-from spectrace.tla.semantics.model import Model
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.tla.algorithms.loading import load_with_algorithms
+from spectrace.core.tla.language.load import load
+from spectrace.core.tla.semantics.context import EvaluatorOptions
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Model
 
 MAX_STATES = 150
 

@@ -11,9 +11,9 @@ import pytest
 from random_tla import RandomTla
 
 import spectrace
-from spectrace.engines.native.liveness import chunks
-from spectrace.engines.native.liveness.formula_search import FormulaSearch
-from spectrace.engines.native.tla.graph import TlaGraph
+from spectrace.core.engines.native.liveness import chunks
+from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
+from spectrace.core.engines.native.tla.graph import TlaGraph
 
 ENGINES = ["python", pytest.param("compiled", marks=pytest.mark.slow)]
 

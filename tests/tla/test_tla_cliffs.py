@@ -11,14 +11,14 @@ from tiers import long
 from tla_text import STANDARD, evaluator_for, module_text
 
 import spectrace
-from spectrace.base.errors import AssumptionFails, UndefinedAssumption
-from spectrace.base.limits import Limits
-from spectrace.checking.tla import assumptions
-from spectrace.checking.tla.violations import list_violations
-from spectrace.engines.native.tla import slowness
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tools.tlc import messages, session
-from spectrace.tools.tlc import search as tlc_search
+from spectrace.core.base.errors import AssumptionFails, UndefinedAssumption
+from spectrace.core.base.limits import Limits
+from spectrace.core.checking.tla import assumptions
+from spectrace.core.engines.native.tla import slowness
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.tlc_cli import messages, session
+from spectrace.tlc_cli import search as tlc_search
+from spectrace.tlc_cli.violations import list_violations
 
 
 @pytest.fixture
@@ -41,7 +41,7 @@ def always_advises(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(slowness, "MIN_SECONDS", -1)
     monkeypatch.setattr(slowness, "MIN_SHARE", -1)
     monkeypatch.setattr(tlc_search, "MIN_ADVISED_SECONDS", -1)
-    monkeypatch.setattr("spectrace.checking.tla.search.TRIAL_SECONDS", 0)
+    monkeypatch.setattr("spectrace.core.checking.tla.search.TRIAL_SECONDS", 0)
 
 
 SLOW_STEPS = {
@@ -175,7 +175,7 @@ def test_compiled_assumptions(write, monkeypatch: pytest.MonkeyPatch) -> None:
         check("a * b # 72")
     with pytest.raises(UndefinedAssumption, match="division by zero"):
         check(r"1 \div (a * b - 72) < 2")
-    monkeypatch.delattr("spectrace.models.loading.tla._check_assumption")
+    monkeypatch.delattr("spectrace.core.models.loading.tla._check_assumption")
     assert check("a * b # 71").printed == ["1"]
     assert not spectrace.simulate("Test.tla", traces=1).wrong
 

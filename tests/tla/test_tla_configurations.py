@@ -10,8 +10,8 @@ import pytest
 from tla_text import module_text, value_of
 
 import spectrace
-from spectrace.base.errors import AssumptionFails, BindError
-from spectrace.base.exits import Exit
+from spectrace.core.base.errors import AssumptionFails, BindError
+from spectrace.core.base.exits import Exit
 
 COUNTER = "VARIABLE n\nInit == n = 0\nNext == n < 4 /\\ n' = n + 1\n"
 BEHAVIOR = "INIT Init NEXT Next CHECK_DEADLOCK FALSE "

@@ -8,8 +8,8 @@ import pytest
 from tla_text import module_text
 
 import spectrace
-from spectrace.base.errors import Error
-from spectrace.engines.results import Verdict
+from spectrace.core.base.errors import Error
+from spectrace.core.engines.results import Verdict
 
 # Each input is read in only one state, in the middle of the search.
 MODULE = r"""

@@ -20,15 +20,15 @@ from tiers import chunks
 from tla_text import evaluator_for, module_text
 
 import spectrace
-from spectrace.base.errors import AuditError
-from spectrace.base.limits import Limits
-from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.searching import blockfile, keyset
-from spectrace.engines.native.searching.arena import Arena
-from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
-from spectrace.engines.native.searching.records import Records
-from spectrace.engines.native.tla import disk, run, serialiser
-from spectrace.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.base.errors import AuditError
+from spectrace.core.base.limits import Limits
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching import blockfile, keyset
+from spectrace.core.engines.native.searching.arena import Arena
+from spectrace.core.engines.native.searching.checkpoint import CheckpointError, SearchFolder
+from spectrace.core.engines.native.searching.records import Records
+from spectrace.core.engines.native.tla import disk, run, serialiser
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
 
 # `last` is hidden by the views and the CHOOSE is not symmetric, so the order of the states matters.
 MESSAGES = module_text(r"""

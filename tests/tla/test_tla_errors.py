@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from tla_text import module_text
 
-from spectrace.base.errors import CODES, SpecErrors, UsageError
-from spectrace.tla.language.load import load
+from spectrace.core.base.errors import CODES, SpecErrors, UsageError
+from spectrace.core.tla.language.load import load
 
 MODULES = Path(__file__).parent / "modules"
 BEHAVIOR = "VARIABLE x\nInit == x = 0\nNext == x' = x\n"

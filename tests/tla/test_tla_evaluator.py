@@ -9,16 +9,16 @@ import pytest
 from tla_actions import CASES, COUNT, KEEP, Case
 from tla_text import evaluator_for, value_of
 
-from spectrace.base.meter import Meter, WorkLimitExceeded
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tla.language.load import load
-from spectrace.tla.semantics import builtins
-from spectrace.tla.semantics.context import EvaluatorOptions
-from spectrace.tla.semantics.errors import AssertionFailed, EvaluationError
-from spectrace.tla.semantics.evaluator import Evaluator
-from spectrace.tla.semantics.library import find_implementation
-from spectrace.tla.semantics.printing import show
-from spectrace.tla.semantics.terms import Kind, walk
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.tla.language.load import load
+from spectrace.core.tla.semantics import builtins
+from spectrace.core.tla.semantics.context import EvaluatorOptions
+from spectrace.core.tla.semantics.errors import AssertionFailed, EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.library import find_implementation
+from spectrace.core.tla.semantics.printing import show
+from spectrace.core.tla.semantics.terms import Kind, walk
 
 CLAIMS = sorted((Path(__file__).parent / "claims").glob("*.tla"))
 NEED_MORE_THAN_A_CLAIM = {"Reals", "Toolbox", "Statistics", "CSV", "GraphViz"}

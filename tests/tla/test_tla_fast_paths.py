@@ -15,10 +15,10 @@ from test_tla_machine_code import compare, explore
 from tiers import chunks
 from tla_text import module_text
 
-from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.searching import search
-from spectrace.engines.native.tla import machine
-from spectrace.engines.native.tla.machine import Tuning
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching import search
+from spectrace.core.engines.native.tla import machine
+from spectrace.core.engines.native.tla.machine import Tuning
 
 # `<name>` is replaced by one of the forms of that name. The node `n` is bound everywhere.
 FORMS = {

@@ -9,11 +9,11 @@ import pytest
 from exports import tlc
 from tla_text import module_text
 
-from spectrace.base.errors import SpecErrors
-from spectrace.tla.language.load import load
-from spectrace.tla.semantics.evaluator import Evaluator
-from spectrace.tla.semantics.printing import show
-from spectrace.tla.semantics.terms import Kind, Term
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.tla.language.load import load
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.printing import show
+from spectrace.core.tla.semantics.terms import Kind, Term
 
 SYMBOLS = r"""+ - * / ^ % ++ -- ** // ^^ %% & && | || $ $$ ?? ## @@ :> <: .. ... < > := |- \div \o
     \oplus \ominus \odot \otimes \oslash \uplus \sqcap \sqcup \wr \star \bullet \prec \sim""".split()  # noqa: SIM905

@@ -7,8 +7,8 @@ from concurrent.futures import ThreadPoolExecutor
 import numpy as np
 from tla_text import evaluator_for, module_text
 
-from spectrace.engines.native.kernels.heap import heap_fields as h
-from spectrace.engines.native.tla.heap import OPERATORS, Context, Heap, encode_number
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.tla.heap import OPERATORS, Context, Heap, encode_number
 
 THREADS = 12
 SIZE = 14  # of the sets whose subsets are interned

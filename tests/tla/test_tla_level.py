@@ -9,7 +9,7 @@ import pytest
 from tla_text import file_name, module_text
 
 import spectrace
-from spectrace.engines.results import Verdict
+from spectrace.core.engines.results import Verdict
 
 DEFINITIONS = {
     "Next": [

@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 from tla_text import value_of
 
-from spectrace.base.exits import Error
-from spectrace.tla.semantics.context import EvaluatorOptions
-from spectrace.tla.semantics.errors import EvaluationError, UnsupportedOperator
-from spectrace.tla.semantics.printing import show
+from spectrace.core.base.exits import Error
+from spectrace.core.tla.semantics.context import EvaluatorOptions
+from spectrace.core.tla.semantics.errors import EvaluationError, UnsupportedOperator
+from spectrace.core.tla.semantics.printing import show
 
 MODULES = "Integers, Json, CSV, IOUtils, SVG, GraphViz, TLCExt"
 TEXT = '[format |-> "TXT", charset |-> "UTF-8", openOptions |-> <<"CREATE", "APPEND">>]'

@@ -11,10 +11,10 @@ import pytest
 from exports import tlc
 from tla_text import evaluator_for, module_text, value_of
 
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tla.language.load import load
-from spectrace.tla.semantics.evaluator import Evaluator
-from spectrace.tla.semantics.terms import Kind, Level, location_stripper, walk
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.tla.language.load import load
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.terms import Kind, Level, location_stripper, walk
 
 MODULES = Path(__file__).parent / "modules"
 # generated and distinct states

@@ -13,14 +13,14 @@ from tiers import chunks, long
 from tla_actions import CASES
 from tla_text import evaluator_for, module_text
 
-from spectrace.base.limits import Limits
-from spectrace.engines.native.tla.linker import RULES
-from spectrace.engines.native.tla.machine import Tuning
-from spectrace.engines.native.tla.run import NotCompilable, TlaExploration, TlaOutcome
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tla.replay import Inspector
-from spectrace.tla.semantics.errors import EvaluationError
-from spectrace.tla.semantics.printing import show
+from spectrace.core.base.limits import Limits
+from spectrace.core.engines.native.tla.linker import RULES
+from spectrace.core.engines.native.tla.machine import Tuning
+from spectrace.core.engines.native.tla.run import NotCompilable, TlaExploration, TlaOutcome
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.tla.replay import Inspector
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.printing import show
 
 LIBRARY = "Integers, Sequences, FiniteSets, TLC, TLCExt, Bags, BagsExt, FiniteSetsExt, SequencesExt"
 OPERATORS = sorted({*RULES.values, *RULES.tests}, key=str)

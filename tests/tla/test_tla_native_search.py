@@ -11,21 +11,21 @@ import pytest
 from tla_text import evaluator_for, module_text
 
 import spectrace
-from spectrace.base.deadline import TimeLimitExceeded
-from spectrace.base.errors import UsageError
-from spectrace.base.limits import Limits
-from spectrace.checking.tla.model import TlaModel
-from spectrace.engines.native.liveness import chunks
-from spectrace.engines.native.searching import parallel
-from spectrace.engines.native.searching import search as searching
-from spectrace.engines.native.searching.checkpoint import CheckpointError, SearchFolder
-from spectrace.engines.native.searching.external import DiskSearch
-from spectrace.engines.native.tla.run import TlaExploration, TlaOutcome
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.system import cores
-from spectrace.tla.language.load import load
-from spectrace.tla.semantics.errors import EvaluationError
-from spectrace.tla.semantics.evaluator import Evaluator
+from spectrace.core.base.deadline import TimeLimitExceeded
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.limits import Limits
+from spectrace.core.checking.tla.model import TlaModel
+from spectrace.core.engines.native.liveness import chunks
+from spectrace.core.engines.native.searching import parallel
+from spectrace.core.engines.native.searching import search as searching
+from spectrace.core.engines.native.searching.checkpoint import CheckpointError, SearchFolder
+from spectrace.core.engines.native.searching.external import DiskSearch
+from spectrace.core.engines.native.tla.run import TlaExploration, TlaOutcome
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.system import cores
+from spectrace.core.tla.language.load import load
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
 
 # Every subset of the items is reached. Values of each kind arise on the way.
 SUBSETS = module_text(r"""

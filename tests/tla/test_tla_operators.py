@@ -16,18 +16,18 @@ from test_tla_machine_code import explore
 from tiers import long
 from tla_text import STANDARD, module_text, value_of
 
-from spectrace.base.limits import Limits
-from spectrace.engines.native.tla.machine import Tuning
-from spectrace.engines.native.tla.run import TlaExploration
-from spectrace.tla.language.load import load
-from spectrace.tla.semantics import builtins
-from spectrace.tla.semantics.errors import EvaluationError
-from spectrace.tla.semantics.evaluator import Evaluator
-from spectrace.tla.semantics.library.tlc import fingerprint
-from spectrace.tla.semantics.operands import expand
-from spectrace.tla.semantics.printing import show
-from spectrace.tla.semantics.terms import walk
-from spectrace.tla.semantics.values import Function, ModelValue, Value, boolean, make_function
+from spectrace.core.base.limits import Limits
+from spectrace.core.engines.native.tla.machine import Tuning
+from spectrace.core.engines.native.tla.run import TlaExploration
+from spectrace.core.tla.language.load import load
+from spectrace.core.tla.semantics import builtins
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.library.tlc import fingerprint
+from spectrace.core.tla.semantics.operands import expand
+from spectrace.core.tla.semantics.printing import show
+from spectrace.core.tla.semantics.terms import walk
+from spectrace.core.tla.semantics.values import Function, ModelValue, Value, boolean, make_function
 
 TABLE = tomllib.loads((Path(__file__).parents[2] / "benchmarks/tla/operators.toml").read_text())
 NAMES = list(TABLE["operands"])

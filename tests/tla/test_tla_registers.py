@@ -10,9 +10,9 @@ from tiers import chunks
 from tla_text import evaluator_for, module_text
 
 import spectrace
-from spectrace.engines.native.tla.run import TlaExploration
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tla.semantics.sampling import SplitMix
+from spectrace.core.engines.native.tla.run import TlaExploration
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.tla.semantics.sampling import SplitMix
 
 
 @pytest.mark.parametrize("chunk", chunks(20))

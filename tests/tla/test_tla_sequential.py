@@ -13,11 +13,11 @@ from tiers import long
 from tla_text import evaluator_for, module_text
 
 import spectrace
-from spectrace.engines.native.searching import partition, worker
-from spectrace.engines.native.tla import sequential
-from spectrace.engines.native.tla.run import TlaExploration
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tla.replay import Inspector
+from spectrace.core.engines.native.searching import partition, worker
+from spectrace.core.engines.native.tla import sequential
+from spectrace.core.engines.native.tla.run import TlaExploration
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.tla.replay import Inspector
 
 STATISTICS = ["distinct", "generated", "queue", "diameter"]
 SEEDS = [range(2), pytest.param(range(2, 24), marks=pytest.mark.slow), long(range(24, 200))]

@@ -15,16 +15,16 @@ from test_tla_disk import BARE, MESSAGES, REDUCED, check, draw_config, explore
 from tiers import chunks
 from tla_text import module_text
 
-from spectrace.base.errors import UsageError
-from spectrace.base.limits import Limits
-from spectrace.checking.distributed import cluster, exploration
-from spectrace.checking.distributed.search import ShareLost
-from spectrace.checking.distributed.tla import exploration as tla_exploration
-from spectrace.checking.distributed.tla import share
-from spectrace.engines.native.searching.checkpoint import CheckpointError
-from spectrace.engines.native.tla import disk, serialiser
-from spectrace.models.loading.tla import OpenModel
-from spectrace.models.loading.tla_options import TlaOptions
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.limits import Limits
+from spectrace.core.engines.native.searching.checkpoint import CheckpointError
+from spectrace.core.engines.native.tla import disk, serialiser
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.distributed import cluster, exploration
+from spectrace.distributed.search import ShareLost
+from spectrace.distributed.tla import exploration as tla_exploration
+from spectrace.distributed.tla import share
 
 # Each level has new strings and big numbers, which the shares meet in different orders.
 NEW_ATOMS = module_text(r"""

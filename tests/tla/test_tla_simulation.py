@@ -16,13 +16,13 @@ from tiers import chunks
 from tla_text import evaluator_for, file_name, module_text
 
 import spectrace
-from spectrace.checking.tla import sampling
-from spectrace.checking.tla.model import TlaModel
-from spectrace.checking.tla.native_walks import PlainWalks
-from spectrace.checking.walk_options import WalkOptions
-from spectrace.engines.native.tla import simulator
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.tla.replay import Inspector
+from spectrace.core.checking.tla import sampling
+from spectrace.core.checking.tla.model import TlaModel
+from spectrace.core.checking.tla.native_walks import PlainWalks
+from spectrace.core.checking.walk_options import WalkOptions
+from spectrace.core.engines.native.tla import simulator
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.tla.replay import Inspector
 
 MODES = ["simulate", "generate"]
 

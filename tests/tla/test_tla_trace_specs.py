@@ -12,11 +12,11 @@ from random_tla import RandomTla
 from tla_text import file_name, module_text
 
 import spectrace
-from spectrace.base.errors import AssumptionFails, SpecErrors, UsageError
-from spectrace.base.exits import Exit
-from spectrace.checking.tla import periodic
-from spectrace.engines.native.searching import running
-from spectrace.engines.python import tla as reference
+from spectrace.core.base.errors import AssumptionFails, SpecErrors, UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.checking.tla import periodic
+from spectrace.core.engines.native.searching import running
+from spectrace.core.engines.python import tla as reference
 
 # The log has only the parity of a counter, which grows by 1 to 4 in each step.
 TRACE_SPEC = r"""

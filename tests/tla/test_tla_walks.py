@@ -13,16 +13,16 @@ from tla_actions import CASES
 from tla_text import evaluator_for, file_name, module_text
 
 import spectrace
-from spectrace.checking.tla import native_walks
-from spectrace.checking.tla import swarm as tla_swarm
-from spectrace.checking.tla.sampling import StepSampler
-from spectrace.checking.walk_options import TOO_WIDE, UNLISTED_START
-from spectrace.engines.native.kernels.heap import heap_fields
-from spectrace.engines.native.swarm import hunt
-from spectrace.engines.native.swarm.walker import Walker
-from spectrace.engines.python.tla import TlaSearchOptions, search
-from spectrace.models import search as paths
-from spectrace.models.tla.machine import TlaMachine
+from spectrace.core.checking.tla import native_walks
+from spectrace.core.checking.tla import swarm as tla_swarm
+from spectrace.core.checking.tla.sampling import StepSampler
+from spectrace.core.checking.walk_options import TOO_WIDE, UNLISTED_START
+from spectrace.core.engines.native.kernels.heap import heap_fields
+from spectrace.core.engines.native.swarm import hunt
+from spectrace.core.engines.native.swarm.walker import Walker
+from spectrace.core.engines.python.tla import TlaSearchOptions, search
+from spectrace.core.models import search as paths
+from spectrace.core.models.tla.machine import TlaMachine
 
 
 @pytest.fixture(autouse=True)

@@ -16,15 +16,15 @@ from called import command, environment
 from tla_text import module_text
 
 import spectrace
-from spectrace.base.errors import Disagreement
-from spectrace.base.temporal.evaluation import holds_on_lasso
-from spectrace.base.temporal.formulas import Always, And, Atom, Eventually, Formula, Not, Or
-from spectrace.checking.tla import early_liveness, periodic
-from spectrace.checking.tla.prefixes import find_decisive_prefix
 from spectrace.cli import run as run_command
-from spectrace.tools.tlc import search
-from spectrace.tools.tlc.api import TlcResult
-from spectrace.tools.tlc.flags import FLAGS, parse_arguments
+from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.temporal.evaluation import holds_on_lasso
+from spectrace.core.base.temporal.formulas import Always, And, Atom, Eventually, Formula, Not, Or
+from spectrace.core.checking.tla import early_liveness, periodic
+from spectrace.core.checking.tla.prefixes import find_decisive_prefix
+from spectrace.tlc_cli import search
+from spectrace.tlc_cli.api import TlcResult
+from spectrace.tlc_cli.flags import FLAGS, parse_arguments
 
 SUCCESS = "No error has been found"
 BODY = r"""VARIABLES n, seen

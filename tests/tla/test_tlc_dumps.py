@@ -10,9 +10,9 @@ import pytest
 from exports import tlc
 
 import spectrace
-from spectrace.checking.tla import search
-from spectrace.report.trace.tlc import from_json, from_text
-from spectrace.tools.tlc import dump
+from spectrace.core.checking.tla import search
+from spectrace.core.report.trace.tlc import from_json, from_text
+from spectrace.tlc_cli import dump
 
 MODULE = r"""---- MODULE Shop ----
 EXTENDS FiniteSets, Naturals, Sequences, TLC
@@ -220,7 +220,7 @@ def test_a_dump_ends_when_its_time_is_up(stop, form, monkeypatch):
         dump.write_dump(target, report, settings, writer)
 
     monkeypatch.setattr(dump, "INTERRUPTED_SECONDS", 0)
-    monkeypatch.setattr("spectrace.tools.tlc.search.write_dump", write)
+    monkeypatch.setattr("spectrace.tlc_cli.search.write_dump", write)
     assert "has only the first states" in str(run(f"-dump {form} graph"))
     if form:
         nodes, edges = read_graph()

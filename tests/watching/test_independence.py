@@ -11,16 +11,16 @@ from typing import Any
 import pytest
 
 import spectrace
-from spectrace.conformance.spec.keys.dependence import SharedStateError
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import (
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import (
     EvaluationError,
     EvaluationScope,
     State,
     evaluate,
     successors,
 )
-from spectrace.spec.typed.values import Id, Map, Rec
+from spectrace.core.spec.typed.values import Id, Map, Rec
+from spectrace.logs.spec.keys.dependence import SharedStateError
 
 from . import keyed_specs
 from .keyed_specs import JOBS, ORDERS, draw_spec, load

@@ -12,11 +12,11 @@ import pytest
 
 import spectrace
 from spectrace.cli import run
-from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.spec.keys.dependence import SharedStateError
-from spectrace.spec.semantics.initial import initial_states
-from spectrace.spec.semantics.interpreter import ActionOutcome, successors
-from spectrace.spec.typed.values import Id
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.interpreter import ActionOutcome, successors
+from spectrace.core.spec.typed.values import Id
+from spectrace.logs.events.binding import parse_binding
+from spectrace.logs.spec.keys.dependence import SharedStateError
 
 from .keyed_specs import DRAWN_ACTIONS, ORDERS_BINDING, draw_spec, load
 

@@ -18,9 +18,9 @@ from typing import Any, BinaryIO
 import pytest
 
 import spectrace
-from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.logs import following, tail
-from spectrace.conformance.logs.following import FollowedLog
+from spectrace.logs.events.binding import parse_binding
+from spectrace.logs.files import following, tail
+from spectrace.logs.files.following import FollowedLog
 
 from .keyed_specs import ORDERS_BINDING
 

@@ -20,9 +20,9 @@ from opentelemetry.sdk.trace import SpanLimits, TracerProvider
 from opentelemetry.trace import StatusCode
 
 import spectrace
-from spectrace.conformance.events.binding import parse_binding
-from spectrace.conformance.logs.lines import Log
-from spectrace.conformance.watching import spans as span_adapter
+from spectrace.logs.events.binding import parse_binding
+from spectrace.logs.files.lines import Log
+from spectrace.logs.watching import spans as span_adapter
 
 from .keyed_specs import ORDER_STEPS, ORDERS, load
 

@@ -17,7 +17,7 @@ import pytest
 import structlog
 
 import spectrace
-from spectrace.conformance.watching import automaton, keys
+from spectrace.logs.watching import automaton, keys
 
 from .keyed_specs import ORDER_STEPS, ORDERS, load
 

@@ -8,7 +8,7 @@ The library is not changed: its nodes get our own transport (an extension point)
 subclass that records assignments; the journal is wrapped.  One line is one step of one node: a
 tick, or the handling of one message.  `ops` lists what the step did, in order; `post` is the state
 after it.  traces/pysyncobj/binding.toml says what the lines mean.
-Needs pysyncobj and this repository's `spectrace.conformance`, which has no dependencies.
+Needs pysyncobj and this repository's `spectrace.EventLog`, which has no dependencies.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from pysyncobj import SyncObj, SyncObjConf, replicated
 from pysyncobj.node import Node
 from pysyncobj.transport import Transport
 
-from spectrace.conformance import EventLog
+from spectrace import EventLog
 
 WATCHED = {
     "_SyncObj__raftState": "role",

@@ -3,8 +3,8 @@
 `print(spectrace.docs("drive"))` says more.
 """
 
-from spectrace.models.driving.shapes import Record
-from spectrace.testing.driver import Driver, Input, action, on
-from spectrace.testing.errors import DriverError, DriveWarning, Mismatch
+from spectrace.drivers.driver import Driver, Input, action, on
+from spectrace.drivers.errors import DriverError, DriveWarning, Mismatch
+from spectrace.drivers.models.shapes import Record
 
 __all__ = ["DriveWarning", "Driver", "DriverError", "Input", "Mismatch", "Record", "action", "on"]

@@ -7,8 +7,8 @@ from typing import Annotated
 
 from typer import Argument, Option
 
-from spectrace.commands import options
-from spectrace.spec.language.settings import parse_duration
+from spectrace.core.commands import options
+from spectrace.core.spec.language.settings import parse_duration
 from spectrace_impl.runtime.store.api import client
 
 

@@ -7,10 +7,10 @@ from typing import Annotated
 
 from typer import Argument, Option
 
-from spectrace.commands import options
-from spectrace.report.output import is_stdout
-from spectrace.spec.language.settings import parse_definitions
-from spectrace.tools.sweeps.interactive import run_and_save
+from spectrace.core.commands import options
+from spectrace.core.report.output import is_stdout
+from spectrace.core.spec.language.settings import parse_definitions
+from spectrace.experiments.sweeps.interactive import run_and_save
 from spectrace_impl.compare.api import SEEDS, plan_comparison, run_comparison
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.figures import SPEC

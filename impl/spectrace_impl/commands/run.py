@@ -8,11 +8,11 @@ from typing import Annotated
 
 from typer import Option
 
-from spectrace.base.errors import UsageError
-from spectrace.commands import options
-from spectrace.models.loading.api import model_of
-from spectrace.report.output import print_json, print_lines
-from spectrace.spec.language.settings import parse_definitions, parse_duration, parse_memory
+from spectrace.core.base.errors import UsageError
+from spectrace.core.commands import options
+from spectrace.core.models.loading.api import model_of
+from spectrace.core.report.output import print_json, print_lines
+from spectrace.core.spec.language.settings import parse_definitions, parse_duration, parse_memory
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 
 

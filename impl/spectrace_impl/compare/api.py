@@ -8,14 +8,14 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from spectrace.base import arguments
-from spectrace.base.errors import UsageError
-from spectrace.models.loading.api import model_of
-from spectrace.spec.language.settings import Size, validate_sizes
-from spectrace.spec.typed.model import Model
-from spectrace.system.clocks import perf_counter
-from spectrace.tools.sweeps.api import ProgressCallback, run_plan
-from spectrace.tools.sweeps.plan import SweepPlan, read_plan
+from spectrace.core.base import arguments
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.loading.api import model_of
+from spectrace.core.spec.language.settings import Size, validate_sizes
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.system.clocks import perf_counter
+from spectrace.experiments.sweeps.api import ProgressCallback, run_plan
+from spectrace.experiments.sweeps.plan import SweepPlan, read_plan
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.families import family_of
 from spectrace_impl.compare.figures import NOTE, SPEC

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
-from spectrace.engines.python.node import LocalStep
+from spectrace_impl.runtime.compiled import LocalStep
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import Timer

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.tools.sweeps.kind import Figure
+from spectrace.experiments.sweeps.kind import Figure
 from spectrace_impl.compare.cluster import CONDITIONS
 
 FIGURES = (

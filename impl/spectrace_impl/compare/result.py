@@ -10,9 +10,14 @@ from typing import Any
 
 import msgspec
 
-from spectrace.report.text import COLUMNS
-from spectrace.tools.sweeps.result import Sweep, find_distinct_failures
-from spectrace.tools.sweeps.table import align_table, compute_mean, format_number, format_quantity
+from spectrace.core.report.text import COLUMNS
+from spectrace.experiments.sweeps.result import Sweep, find_distinct_failures
+from spectrace.experiments.sweeps.table import (
+    align_table,
+    compute_mean,
+    format_number,
+    format_quantity,
+)
 from spectrace_impl.compare.differences import find_significant, format_ranking
 from spectrace_impl.compare.figures import LABELS, NOTE, OMITTED_IF_ZERO, SPEC, TABLES
 from spectrace_impl.compare.spec import Tolerance, decode_tolerances

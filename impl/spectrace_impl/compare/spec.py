@@ -17,16 +17,16 @@ from typing import Any
 
 import msgspec
 
-from spectrace.base.errors import Error
-from spectrace.checking.api import explore
-from spectrace.engines.results import Limits, Result
-from spectrace.models.loading.api import bind
-from spectrace.models.loading.instances import with_faults
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.types import card
-from spectrace.system.clocks import perf_counter
-from spectrace.tools.sweeps.kind import format_value
+from spectrace.core.base.errors import Error
+from spectrace.core.checking.api import explore
+from spectrace.core.engines.results import Limits, Result
+from spectrace.core.models.loading.api import bind
+from spectrace.core.models.loading.instances import with_faults
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.types import card
+from spectrace.core.system.clocks import perf_counter
+from spectrace.experiments.sweeps.kind import format_value
 
 EXPLORE_SECONDS = 30.0  # seconds for one exploration
 TOTAL_SECONDS = 120.0  # seconds for all of them
@@ -189,7 +189,7 @@ def count_identities(instance: Instance, process: str) -> int:
 
 def proof_status(model: Model) -> str:
     """Is there a proof for any size?  "yes", "no", or "unknown" where the solver gave up."""
-    from spectrace.proving.api import prove
+    from spectrace.proofs.api import prove
 
     try:
         proof = prove(model, unbounded=True, jobs=1, time_limit=PROOF_SECONDS)

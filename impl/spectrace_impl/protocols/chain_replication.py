@@ -4,7 +4,7 @@ Clients send their commands to the head, which answers once the tail has acknowl
 spec's own action for failures is disabled: a server that crashes comes back with its disk.
 """
 
-from spectrace.conformance.spec.records.clients import Entries
+from spectrace_impl.records.clients import Entries
 from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Service
 
 PROTOCOL = Protocol(

@@ -6,7 +6,7 @@ The spec leaves open when a replica takes over an instance, and which commands c
 from random import Random
 from typing import Any
 
-from spectrace.conformance.spec.records.clients import Entries
+from spectrace_impl.records.clients import Entries
 from spectrace_impl.runtime.protocol import (
     COMMANDS,
     EAGER,

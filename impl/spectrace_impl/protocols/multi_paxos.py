@@ -7,7 +7,7 @@ commands clients send. Ballots, slots and commands are not bounded.
 from random import Random
 from typing import Any
 
-from spectrace.conformance.spec.records.clients import Entries
+from spectrace_impl.records.clients import Entries
 from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Service, Snapshot, Timer
 
 MAX_RESENT = 64  # open proposals that a leader repeats at once

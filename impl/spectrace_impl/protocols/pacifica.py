@@ -3,7 +3,7 @@
 The spec leaves open heartbeats, when a server counts as failed, and which commands clients send.
 """
 
-from spectrace.conformance.spec.records.clients import Entries
+from spectrace_impl.records.clients import Entries
 from spectrace_impl.runtime.protocol import COMMANDS, EAGER, UNBOUNDED, Protocol, Service, Timer
 
 PROTOCOL = Protocol(

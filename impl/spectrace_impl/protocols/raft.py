@@ -5,7 +5,7 @@ times of section 9.3), and which commands clients send. Terms, logs and commands
 Lost messages are sent again.
 """
 
-from spectrace.conformance.spec.records.clients import Entries
+from spectrace_impl.records.clients import Entries
 from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Service, Timer
 
 PROTOCOL = Protocol(

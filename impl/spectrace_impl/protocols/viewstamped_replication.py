@@ -6,7 +6,7 @@ commands clients send. Views, operations and recoveries are not bounded.
 
 from typing import Any
 
-from spectrace.conformance.spec.records.clients import Entries
+from spectrace_impl.records.clients import Entries
 from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Service, Snapshot, Timer
 
 

@@ -6,7 +6,7 @@ soon as it can. Epochs, transactions and elections are not bounded.
 
 from typing import Any, NamedTuple
 
-from spectrace.conformance.spec.records.clients import Entries
+from spectrace_impl.records.clients import Entries
 from spectrace_impl.runtime.protocol import (
     COMMANDS,
     EAGER,

@@ -18,11 +18,11 @@ from typing import Any
 
 import msgspec
 
-from spectrace.base.errors import UsageError
-from spectrace.base.exits import Exit
-from spectrace.base.files import open_replacement
-from spectrace.base.python_process import python_command
-from spectrace.system.signals import HANG_UP, SIGTERM, handle_signal
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.base.files import open_replacement
+from spectrace.core.base.python_process import python_command
+from spectrace.core.system.signals import HANG_UP, SIGTERM, handle_signal
 from spectrace_impl.runtime.folder import (
     ClusterConfig,
     load_cluster_model,

@@ -18,13 +18,13 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import chain, islice
 from typing import Any
 
-from spectrace.base.fast_dataclass import dataclass
-from spectrace.engines.python.node import BlockedStep, LocalAction, LocalStep, State
-from spectrace.models.compiled.start import no_initial_state
-from spectrace.spec.semantics.interpreter import EvaluationError
-from spectrace.spec.typed.traversal import guard_variables
-from spectrace.spec.typed.types import Sort, Type
-from spectrace.spec.typed.values import Bag, Id, Map, Rec, Value
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.semantics.interpreter import EvaluationError
+from spectrace.core.spec.typed.traversal import guard_variables
+from spectrace.core.spec.typed.types import Sort, Type
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Value
+from spectrace.logs.compiled.start import no_initial_state
+from spectrace_impl.runtime.compiled import BlockedStep, LocalAction, LocalStep, State
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import Snapshot
 

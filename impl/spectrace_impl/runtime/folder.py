@@ -18,9 +18,13 @@ from typing import Any
 
 import msgspec
 
-from spectrace.base.errors import UsageError
-from spectrace.base.files import replace as replace_file
-from spectrace.conformance.spec.records.versions import (
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.files import replace as replace_file
+from spectrace.core.models.loading.api import load
+from spectrace.core.spec.language.settings import parse_sizes
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.system.files import lock_file
+from spectrace_impl.records.versions import (
     FORMAT,
     check_format,
     is_shipped,
@@ -29,10 +33,6 @@ from spectrace.conformance.spec.records.versions import (
     sizes_to_json,
     text_of,
 )
-from spectrace.models.loading.api import load
-from spectrace.spec.language.settings import parse_sizes
-from spectrace.spec.typed.model import Model
-from spectrace.system.files import lock_file
 from spectrace_impl.runtime.plan import ClusterPlan, make_plan, plan_for
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.run_file import protocol_for, read_run_file

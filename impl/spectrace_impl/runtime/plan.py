@@ -10,17 +10,17 @@ from dataclasses import field
 from functools import lru_cache
 from typing import Any
 
-from spectrace.base.arguments import MAX_NODES
-from spectrace.base.errors import UsageError
-from spectrace.base.fast_dataclass import Same, dataclass
-from spectrace.engines.python.node import CompiledProcess, CompiledProcesses
-from spectrace.spec.instantiate.local import bind_local
-from spectrace.spec.instantiate.sizes import used_sizes
-from spectrace.spec.semantics.interpreter import render
-from spectrace.spec.typed.instance import Instance
-from spectrace.spec.typed.model import Model
-from spectrace.spec.typed.types import Int, Sort
-from spectrace.spec.typed.values import Id, Rec, Value
+from spectrace.core.base.arguments import MAX_NODES
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import Same, dataclass
+from spectrace.core.spec.instantiate.sizes import used_sizes
+from spectrace.core.spec.semantics.interpreter import render
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.types import Int, Sort
+from spectrace.core.spec.typed.values import Id, Rec, Value
+from spectrace_impl.local_instance import bind_local
+from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 from spectrace_impl.runtime.protocol import Protocol
 from spectrace_impl.runtime.run_file import protocol_for, read_run_file
 

@@ -11,13 +11,13 @@ from dataclasses import field
 from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from spectrace.base.fast_dataclass import dataclass
-from spectrace.conformance.spec.records.clients import Entries
-from spectrace.spec.language.settings import parse_duration
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.language.settings import parse_duration
+from spectrace_impl.records.clients import Entries
 
 if TYPE_CHECKING:
-    from spectrace.engines.python.node import CompiledProcess, CompiledProcesses
-    from spectrace.spec.typed.values import Value
+    from spectrace.core.spec.typed.values import Value
+    from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 
 UNBOUNDED = 1 << 40  # a size that no run reaches
 COMMAND_BYTES = 1000  # the longest command of a client

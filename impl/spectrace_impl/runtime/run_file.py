@@ -15,15 +15,15 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from spectrace.base.arguments import suggest_name
-from spectrace.base.errors import Error, UsageError
-from spectrace.base.spec_files import RUN_FILE, run_file
-from spectrace.conformance.events.toml_file import TomlFile, read_toml
-from spectrace.engines.python.node import CompiledProcesses
-from spectrace.spec.language.settings import validate_sizes
-from spectrace.spec.typed.model import Action, Def, Model
-from spectrace.spec.typed.types import Bool, Option, Record, Seq, Sort, Type
-from spectrace.spec.typed.values import Value
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import Error, UsageError
+from spectrace.core.base.spec_files import RUN_FILE, run_file
+from spectrace.core.spec.language.settings import validate_sizes
+from spectrace.core.spec.typed.model import Action, Def, Model
+from spectrace.core.spec.typed.types import Bool, Option, Record, Seq, Sort, Type
+from spectrace.core.spec.typed.values import Value
+from spectrace.logs.events.toml_file import TomlFile, read_toml
+from spectrace_impl.runtime.compiled import CompiledProcesses
 from spectrace_impl.runtime.protocol import (
     COMMANDS,
     EAGER,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from spectrace.base.arguments import MAX_SECONDS, MIN_INTERVAL, suggest_name
-from spectrace.base.errors import UsageError
+from spectrace.core.base.arguments import MAX_SECONDS, MIN_INTERVAL, suggest_name
+from spectrace.core.base.errors import UsageError
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import parse_interval
 

@@ -12,8 +12,8 @@ from typing import Any
 
 import msgspec
 
-from spectrace.spec.typed import types
-from spectrace.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
 
 ENCODER = msgspec.msgpack.Encoder()
 DECODER = msgspec.msgpack.Decoder()

@@ -6,7 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from spectrace.testing import DriverError, api
+from spectrace.drivers import api
+from spectrace.testing import DriverError
 
 
 @pytest.fixture(autouse=True)
@@ -27,5 +28,5 @@ def record(request, monkeypatch):
         file.write_text(json.dumps({**result.data(), "text": str(result)}))
         return result
 
-    monkeypatch.setattr("spectrace.testing.concurrent.runner.SHRINK_SECONDS", 400)
+    monkeypatch.setattr("spectrace.races.runner.SHRINK_SECONDS", 400)
     monkeypatch.setattr(api, "drive", drive)

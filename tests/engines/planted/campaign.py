@@ -21,12 +21,12 @@ from types import CodeType, FunctionType
 from bugs import AREAS, TLA
 
 import spectrace
-from spectrace.base import cache as disk_cache
-from spectrace.base.errors import Disagreement
-from spectrace.base.thread_stack import with_deep_stack
-from spectrace.checking.auditing import search as audit
-from spectrace.engines.native import compilation, run
-from spectrace.engines.native.tla import heap, machine
+from spectrace.core.base import cache as disk_cache
+from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.checking.auditing import search as audit
+from spectrace.core.engines.native import compilation, run
+from spectrace.core.engines.native.tla import heap, machine
 
 HERE = Path(__file__).parent
 WRONG = HERE / "wrong.json"
@@ -164,7 +164,7 @@ def classify(model, area, bug):
 
 def main(tries_all):
     for module in ("spec.audit", "tla.audit"):  # imported once, and not in each child
-        importlib.import_module(f"spectrace.checking.{module}")
+        importlib.import_module(f"spectrace.core.checking.{module}")
     for module in ("checking.spec.loader", "checking.tla.loader", "engines.native.codegen.compile"):
         importlib.import_module(f"spectrace.{module}")
     listed = {} if tries_all else json.loads(WRONG.read_text())

@@ -8,8 +8,8 @@ import json
 from pathlib import Path
 
 import spectrace
-from spectrace.conformance.api.validate import validate
-from spectrace.report.trace import read_itf, states_from_itf
+from spectrace.core.report.trace import read_itf, states_from_itf
+from spectrace.logs.api.validate import validate
 
 HERE = Path(__file__).parent
 

@@ -6,10 +6,10 @@ import random
 
 import pytest
 
-from spectrace.base.errors import SpecErrors, UsageError
-from spectrace.base.source import Source
-from spectrace.tla.pluscal.tokens import TOKEN
-from spectrace.tla.pluscal.translate import translate
+from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.base.source import Source
+from spectrace.core.tla.pluscal.tokens import TOKEN
+from spectrace.core.tla.pluscal.translate import translate
 
 PROCEDURE = "procedure f(k) { p: return };"
 # code, part of the message, what follows `variables x = 0;`

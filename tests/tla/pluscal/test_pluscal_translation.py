@@ -8,10 +8,10 @@ import re
 import pytest
 from tla_text import evaluator_for, module_text, value_of
 
-from spectrace.base.source import Source
-from spectrace.tla.pluscal.layout import Text, bullets, join, stack, substitute
-from spectrace.tla.pluscal.translate import ActionLabel, Translation, translate
-from spectrace.tla.semantics.printing import show
+from spectrace.core.base.source import Source
+from spectrace.core.tla.pluscal.layout import Text, bullets, join, stack, substitute
+from spectrace.core.tla.pluscal.translate import ActionLabel, Translation, translate
+from spectrace.core.tla.semantics.printing import show
 
 
 def translate_text(algorithm: str, flags: str = "") -> Translation:

@@ -9,10 +9,10 @@ import pytest
 from tla_text import module_text
 
 import spectrace
-from spectrace.base.source import Source
-from spectrace.engines.results import Verdict
-from spectrace.tla.pluscal.translate import translate
-from spectrace.tools.tlc.translate import run_translator
+from spectrace.core.base.source import Source
+from spectrace.core.engines.results import Verdict
+from spectrace.core.tla.pluscal.translate import translate
+from spectrace.tlc_cli.translate import run_translator
 
 LEAF = "procedure Q() { q: return } "
 MAIN = " { m: call P(2) }"

@@ -9,22 +9,22 @@ import pytest
 from drawn_modules import Drawer
 
 import spectrace
-from spectrace.base.errors import BindError, UnsupportedError
-from spectrace.base.thread_stack import with_deep_stack
-from spectrace.checking.auditing.budget import Budget
-from spectrace.engines.smt.plan import INITIALLY, START, Query
-from spectrace.engines.smt.unbounded.terms.shapes import NotEncodable
-from spectrace.models.loading.tla import OpenModel
-from spectrace.models.loading.tla_options import TlaOptions
-from spectrace.proving.any_size import prepare
-from spectrace.proving.options import ProveArguments
-from spectrace.proving.proof import Settings
-from spectrace.proving.tla.api import open_request, translate
-from spectrace.proving.tla.audit import RealFailure, audit_translation
-from spectrace.proving.tla.printing import Unprintable, print_lemma
-from spectrace.proving.tla.translation.forms import Untranslatable
-from spectrace.spec.instantiate.bind import bind
-from spectrace.tla.semantics.errors import EvaluationError
+from spectrace.core.base.errors import BindError, UnsupportedError
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.checking.auditing.budget import Budget
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.proofs.any_size import prepare
+from spectrace.proofs.options import ProveArguments
+from spectrace.proofs.proof import Settings
+from spectrace.proofs.smt.plan import INITIALLY, START, Query
+from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
+from spectrace.proofs.tla.api import open_request, translate
+from spectrace.proofs.tla.audit import RealFailure, audit_translation
+from spectrace.proofs.tla.printing import Unprintable, print_lemma
+from spectrace.proofs.tla.translation.forms import Untranslatable
 
 CLAIMS = tuple(f"P{index}" for index in range(6))
 MAX_STATES = 300

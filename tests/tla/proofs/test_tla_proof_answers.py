@@ -10,11 +10,11 @@ import pytest
 from exports import tlc
 
 import spectrace
-from spectrace.base.errors import UnsupportedError, UsageError
-from spectrace.models.loading.tla_options import TlaOptions
-from spectrace.proving.options import ProveArguments
-from spectrace.proving.tla.api import open_request, translate
-from spectrace.proving.tla.printing import print_lemma
+from spectrace.core.base.errors import UnsupportedError, UsageError
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.proofs.options import ProveArguments
+from spectrace.proofs.tla.api import open_request, translate
+from spectrace.proofs.tla.printing import print_lemma
 
 slow = pytest.mark.slow
 CLIENTS = "CONSTANTS Client = {a, b} Nil = Nil"

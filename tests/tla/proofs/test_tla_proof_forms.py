@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.base.errors import UnsupportedError
+from spectrace.core.base.errors import UnsupportedError
 
 LOG = r"""
     VARIABLES log, total

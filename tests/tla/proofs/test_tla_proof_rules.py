@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from spectrace.base.errors import AssumptionFails, AuditError, UnsupportedError, UsageError
-from spectrace.proving.tla.translation import formulas, statements, values
+from spectrace.core.base.errors import AssumptionFails, AuditError, UnsupportedError, UsageError
+from spectrace.proofs.tla.translation import formulas, statements, values
 
 slow = pytest.mark.slow  # a counterexample needs a compiled search
 NODES = "CONSTANT Node = {a, b, c}"

@@ -11,9 +11,9 @@ With threads, a client that can block calls `wait_until` instead of blocking.
 its context ends.
 """
 
-from spectrace.testing.aio.patches import wrapping
-from spectrace.testing.concurrent.round_trips import switch_at
-from spectrace.testing.concurrent.tasks import (
+from spectrace.drivers.aio.patches import wrapping
+from spectrace.races.round_trips import switch_at
+from spectrace.races.tasks import (
     Stop,
     is_controlled,
     on_exit,

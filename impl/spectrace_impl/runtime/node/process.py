@@ -16,11 +16,11 @@ from typing import Any
 
 import msgspec
 
-from spectrace.base.errors import UsageError
-from spectrace.base.exits import Exit
-from spectrace.base.thread_stack import with_deep_stack
-from spectrace.report.failures import failure_from
-from spectrace.system.signals import SIGINT, SIGTERM
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.report.failures import failure_from
+from spectrace.core.system.signals import SIGINT, SIGTERM
 from spectrace_impl.runtime.folder import ClusterConfig, load_cluster_plan, read_config
 from spectrace_impl.runtime.node.disk import Disk, DiskError
 from spectrace_impl.runtime.node.host import Host

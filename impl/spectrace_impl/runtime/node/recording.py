@@ -11,8 +11,8 @@ import time
 from dataclasses import replace
 from typing import Any
 
-from spectrace.conformance.spec.records.versions import FORMAT
-from spectrace.engines.python.node import State
+from spectrace_impl.records.versions import FORMAT
+from spectrace_impl.runtime.compiled import State
 from spectrace_impl.runtime.core import Core, Ready
 from spectrace_impl.runtime.node.disk import Disk, WriteBatch
 from spectrace_impl.runtime.plan import Envelope

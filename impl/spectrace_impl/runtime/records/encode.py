@@ -11,11 +11,11 @@ from typing import Any
 
 import msgspec
 
-from spectrace.report.display import natural_sort_key
-from spectrace.report.trace import JsonEncoder
-from spectrace.report.trace.plain import field_key
-from spectrace.spec.typed.sequences import common_prefix_length
-from spectrace.spec.typed.types import (
+from spectrace.core.report.display import natural_sort_key
+from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.report.trace.plain import field_key
+from spectrace.core.spec.typed.sequences import common_prefix_length
+from spectrace.core.spec.typed.types import (
     Bool,
     Enum,
     Int,
@@ -31,7 +31,7 @@ from spectrace.spec.typed.types import (
     card,
     is_sparse,
 )
-from spectrace.spec.typed.values import MIN_TRACKED_KEYS, REST
+from spectrace.core.spec.typed.values import MIN_TRACKED_KEYS, REST
 
 ENCODER = msgspec.json.Encoder()
 CACHED_VALUES = 10_000  # texts kept in each cache

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import msgspec
 
-from spectrace.base.files import exists
-from spectrace.conformance.logs.lines import Log, LogLine
-from spectrace.conformance.spec.records.lines import read_record
-from spectrace.conformance.spec.records.merge import merge_lines
+from spectrace.core.base.files import exists
+from spectrace.logs.files.lines import Log, LogLine
+from spectrace_impl.records.lines import read_record
+from spectrace_impl.records.merge import merge_lines
 from spectrace_impl.runtime.records.journal import list_pieces
 
 

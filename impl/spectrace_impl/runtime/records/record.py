@@ -10,7 +10,7 @@
      "persisted": ["promised"], "clock": {"Acceptor1": 2, "Proposer-0": 2},
      "state": {"promised": 0}}
 
-The first line describes the run; checker/spectrace/conformance/spec/records/ validates the others
+The first line describes the run; impl/spectrace_impl/records/ validates the others
 against the spec. `clients` in it names the action that accepts commands of clients, and `service`
 says where the committed commands are.
 
@@ -44,10 +44,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-from spectrace.conformance.spec.records.versions import sizes_to_json
-from spectrace.report.trace import JsonEncoder
-from spectrace.spec.typed.ir import base_name
-from spectrace.spec.typed.types import MapOf
+from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.spec.typed.ir import base_name
+from spectrace.core.spec.typed.types import MapOf
+from spectrace_impl.records.versions import sizes_to_json
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
 from spectrace_impl.runtime.records.encode import COMMA, Encode, Encoders, to_json

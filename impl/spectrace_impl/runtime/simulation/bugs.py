@@ -14,10 +14,10 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from spectrace.base.arguments import suggest_name
-from spectrace.base.errors import UsageError
-from spectrace.engines.python.node import CompiledProcesses, LocalStep
-from spectrace.spec.typed.ir import Require
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.spec.typed.ir import Require
+from spectrace_impl.runtime.compiled import CompiledProcesses, LocalStep
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.plan import Envelope
 from spectrace_impl.runtime.simulation.clients import LEASE_TIME, SimulatedClient

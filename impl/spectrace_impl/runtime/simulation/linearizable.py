@@ -3,7 +3,7 @@
 With transactions, which span several keys, the whole store is one object; otherwise each key is
 checked separately.
 
-The search is that of checker/spectrace/conformance/objects/linearize.py. The sequential object is
+The search is that of checker/spectrace/histories/objects/linearize.py. The sequential object is
 the state machine of the replicas, without network and crashes.
 """
 
@@ -12,9 +12,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from spectrace.conformance.logs.lines import LogLine
-from spectrace.conformance.objects import operations as history_operations
-from spectrace.conformance.objects.linearize import Subhistory
+from spectrace.histories.objects import operations as history_operations
+from spectrace.histories.objects.linearize import Subhistory
+from spectrace.logs.files.lines import LogLine
 from spectrace_impl.runtime.simulation.clients import ClientOperation
 from spectrace_impl.runtime.store.kv import Command, StateMachine
 from spectrace_impl.runtime.wire import ENCODER

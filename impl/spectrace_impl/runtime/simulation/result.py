@@ -7,12 +7,12 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.base.command_result import CommandResult, to_lines
-from spectrace.engines.results import Trace
-from spectrace.report import text as report
-from spectrace.report.explanations import liveness
-from spectrace.report.names import TraceNamer
-from spectrace.report.trace import JsonEncoder
+from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.engines.results import Trace
+from spectrace.core.report import text as report
+from spectrace.core.report.explanations import liveness
+from spectrace.core.report.names import TraceNamer
+from spectrace.core.report.trace import JsonEncoder
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import RunOutcome
@@ -131,8 +131,8 @@ class Run(CommandResult):
         return bool(self.trace)
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.report.diagrams.diagram import Diagram, diagram_from_trace
-        from spectrace.report.diagrams.formats import render_diagram
+        from spectrace.core.report.diagrams.diagram import Diagram, diagram_from_trace
+        from spectrace.core.report.diagrams.formats import render_diagram
 
         instance = self.plan.nodes.instance
         title, claim, *facts = self.lines()

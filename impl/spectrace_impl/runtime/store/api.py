@@ -7,9 +7,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from spectrace.base import arguments
-from spectrace.base.command_result import CommandResult
-from spectrace.base.exits import Exit
+from spectrace.core.base import arguments
+from spectrace.core.base.command_result import CommandResult
+from spectrace.core.base.exits import Exit
 
 
 @dataclass

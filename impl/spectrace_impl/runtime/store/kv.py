@@ -23,11 +23,11 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from spectrace.base.fast_dataclass import dataclass
-from spectrace.conformance.spec.records.clients import began, commands_in
-from spectrace.engines.python.node import CompiledProcess
-from spectrace.spec.typed.types import Sort
-from spectrace.spec.typed.values import Id, Value
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.typed.types import Sort
+from spectrace.core.spec.typed.values import Id, Value
+from spectrace_impl.records.clients import began, commands_in
+from spectrace_impl.runtime.compiled import CompiledProcess
 from spectrace_impl.runtime.core import Core, Ready
 from spectrace_impl.runtime.protocol import COMMAND_BYTES, SESSIONS, Service
 from spectrace_impl.runtime.wire import ENCODER

@@ -1,0 +1,242 @@
+"""`spectrace export`: specs, traces and proofs in the formats of other tools."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from spectrace.core.base import arguments, spec_files
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.checking.api import check, explore
+from spectrace.core.checking.interface import make_report
+from spectrace.core.checking.loading import PlusCalChoice, choose_loader
+from spectrace.core.engines.results import Limits, Result
+from spectrace.core.models.graph import StateGraph
+from spectrace.core.models.loading.api import bind, load_for_proof
+from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.report.document import InterruptedFiles, TextDocument, file_of
+from spectrace.core.sizing.exploring import explore_with
+from spectrace.core.spec.language.settings import Size
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.proofs.options import ProveArguments
+from spectrace.proofs.smt.interrupts import interrupting_solvers
+from spectrace.proofs.smt.lock import using_z3
+
+Files = dict[str, str]  # name: text
+
+ANSWER_SECONDS = 60.0  # default total seconds for Z3 to answer the exported queries
+QUERY_SECONDS = 10.0  # seconds for Z3 to answer one query
+# Limits the search for the recursion depth; a time limit would make the export depend on the
+# machine.
+DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
+
+
+def _find_depths(instance: Instance) -> tuple[Instance, bool]:
+    """The instance with the recursion depths that a bounded search needs.
+
+    Also returns whether that search was complete.
+    """
+    if not instance.view:
+        with explore_with(instance, DEPTH_SEARCH_LIMITS, False) as (exploration, result):
+            return exploration.instance, result.stopped_by in (None, "event")
+    result = explore(replace(instance, scenarios=()), DEPTH_SEARCH_LIMITS, deadlock=False)
+    explored: Instance = result.reporter.instance  # type: ignore[union-attr]
+    complete = result.stopped_by in (None, "event", "view")
+    return replace(explored, scenarios=instance.scenarios), complete
+
+
+def export_tla(instance: Instance, warnings: list[str] | None = None) -> Files:
+    """A module and its configuration for TLC.
+
+    Appends the reasons why TLC may fail to `warnings`.
+    Raises UsageError if TLC cannot represent the instance.
+    """
+    from spectrace.core.report.export import Exporter
+
+    warnings = [] if warnings is None else warnings
+    if instance.depths:
+        instance, complete = _find_depths(instance)
+        if not complete:
+            warnings += [
+                f"the {name} is limited to {n} calls; TLC reports a fault where more are needed"
+                for name, n in instance.depths.items()
+            ]
+    exporter = Exporter(instance, symmetry=False, deadlock=True)
+    module, config = exporter.text()
+    warnings += exporter.numbers.warnings
+    header = re.match(r"-+ MODULE (\w+)", module)
+    name = header[1] if header else instance.model.name
+    files = {f"{name}.tla": module, f"{name}.cfg": config}
+    for abstract, text in exporter.abstract().items():
+        files[f"{abstract}.tla"] = text
+    return files
+
+
+def export_itf(result: Result, witness: str | None = None) -> Files:
+    """The witness, the counterexample, or else the trace that the search has returned."""
+    report = make_report(result)
+    spec, instance = report.names
+    name = f"{spec}, instance {instance}"
+    description = "a shortest trace to a deepest state"
+    trace = result.trace
+    if witness:
+        trace = result.witness_traces.get(witness)
+        description = f"a witness of {witness}"
+        if trace is None:
+            raise UsageError(f"{witness} was not reached")
+    elif report.has_failed:
+        description = f"{result.verdict.value} {result.property or result.message}".strip()
+    if trace is None:
+        raise UsageError(
+            f"{name} has no trace to write: {result.message or result.verdict.value}",
+            "`spectrace simulate SPEC -o FILE` writes random traces",
+        )
+    why = [] if witness else [line.plain for line in report.format_explanation()]
+    data = report.itf(trace, f"{name}: {description}", why)
+    text = msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
+    return {f"{spec}.itf.json": text}
+
+
+def export_queries(request: ProveArguments) -> Files:
+    """The proof obligations of an induction as SMT-LIB scripts, by file name.
+
+    Each records the answer that Z3 gave within the limits. Raises the same errors as `prove`.
+    """
+    with interrupting_solvers(), using_z3(request.end):
+        from spectrace.proofs.export import build_query_files  # importing it makes Z3 terms
+
+        return build_query_files(request, ANSWER_SECONDS)
+
+
+def export_smt2(
+    spec: str | Path | Model,
+    instance: str | None = None,
+    sizes: Mapping[str, Size] | None = None,
+    unbounded: bool = False,
+    seconds: float | None = None,
+) -> Files:
+    """The queries of a proof by induction, for an instance or for any size.
+
+    seconds: the limit for encoding them and for Z3's answers (None: ANSWER_SECONDS, for the answers
+    only). Queries without an answer by then get the status unknown.
+    """
+    model, _ = load_for_proof(spec, instance, sizes, unbounded)
+    return export_queries(
+        ProveArguments(
+            model,
+            instance,
+            sizes or {},
+            timeout=QUERY_SECONDS,
+            unbounded=unbounded,
+            time_limit=seconds,
+        )
+    )
+
+
+GRAPHS = ("dot", "html", "svg")
+FORMATS = ("dot", "html", "itf", "smt2", "svg", "tla")
+
+
+@dataclass(kw_only=True)
+class Exported(TextDocument):
+    """The result of `export`."""
+
+    files: Files = field(repr=False)
+    """The text of each file, by its name."""
+    written: list[str]
+    """The paths that were written."""
+    warnings: list[str]
+    """The reasons why TLC may fail on the module."""
+
+    @property
+    def verdict_exit(self) -> int:
+        return Exit.INTERRUPTED if isinstance(self.files, InterruptedFiles) else Exit.OK
+
+
+@arguments.validate_arguments
+def export(
+    spec: str | Path | Model,
+    to: str,
+    instance: str | None = None,
+    sizes: Mapping[str, Size] | None = None,
+    *,
+    witness: str | None = None,
+    every_state: bool = False,
+    unbounded: bool = False,
+    time_limit: float | None = None,
+    output: str | Path | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
+) -> Exported:
+    """Exports an instance in the format of another tool.
+
+        files = spectrace.export("two_phase_commit", to="tla").files
+        assert list(files) == ["two_phase_commit.tla", "two_phase_commit.cfg"]
+
+    to: the format.
+        "tla": a module and its configuration for TLC.
+        "itf": the counterexample, the trace to `witness`, or a shortest trace to a deepest state.
+        "dot", "svg", "html": the state graph.
+        "smt2": the proof obligations of an induction.
+    every_state: do not merge states in the graph.
+    unbounded: export the proof for any size.
+    time_limit: for "smt2", the seconds for encoding and solving.
+    output: the file to write, or the folder if there are several.
+    config, library, pluscal: for TLA+, as for `check`. Its graphs and traces can be exported.
+
+    Raises the same errors as `bind`, and UsageError if the format cannot represent the instance.
+    """
+    seconds = arguments.validate_seconds(time_limit=time_limit)
+    file = file_of(output)
+    if to not in FORMATS:
+        raise UsageError(
+            f"--to {to}: no such format",
+            suggest_name(to, FORMATS) or f"there are {', '.join(FORMATS)}",
+        )
+    if unbounded and to != "smt2":
+        raise UsageError("--unbounded is for --to smt2")
+    if every_state and to not in GRAPHS:
+        raise UsageError("--every-state is for --to dot, svg and html")
+    if seconds and to != "smt2":
+        raise UsageError("--time-limit is for --to smt2")
+    if witness and to != "itf":
+        raise UsageError("--witness is for --to itf")
+    if to == "tla" and file and file.suffix in (".tla", ".cfg"):
+        raise UsageError(
+            f"-o {file}: two files are written, named as the module must be",
+            "-o FOLDER, for example `-o .`",
+        )
+    warnings: list[str] = []
+    selection: dict[str, Any] = {"config": config, "library": library, "pluscal": pluscal}
+    if to in GRAPHS:
+        presenter = choose_loader(spec, instance, sizes, **selection).open_presenter(compiled=True)
+        warnings += [f"the graph is {presenter.caveat}"] if presenter.caveat else []
+        files = {f"{presenter.names[0]}.{to}": StateGraph(presenter, every_state).draw(to)}
+    elif find_tla_options(spec, **selection, witnesses=witness):
+        if to != "itf":
+            raise UsageError(f"--to {to} does not work for TLA+", "graphs and ITF traces do")
+        files = export_itf(check(spec, instance, sizes, **selection))
+    elif to == "itf":
+        witnesses = [witness] if witness else []
+        files = export_itf(
+            explore(bind(spec, instance, sizes), witnesses=witnesses, deepest=True), witness
+        )
+    elif to == "smt2":
+        files = export_smt2(spec, instance, sizes, unbounded, seconds)
+    else:
+        files = export_tla(bind(spec, instance, sizes), warnings)
+    written = spec_files.write_all(files, file) if file else []
+    text = ("(reset)\n" if to == "smt2" else "\n").join(files.values())
+    details = {"format": to, "written": written, "files": {} if file else dict(files)}
+    return Exported(
+        text, details, [] if file else None, files=files, written=written, warnings=warnings
+    )

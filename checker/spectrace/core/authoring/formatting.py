@@ -1,0 +1,82 @@
+"""`spectrace fmt`: formats specs."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from spectrace.core.base import arguments, spec_files
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.report.document import TextDocument, file_of
+
+
+@dataclass(kw_only=True)
+class Formatted(TextDocument):
+    """The result of `fmt`.
+
+    The verdict is "unformatted" if specs were only checked and some would change, else "done".
+    """
+
+    files: dict[str, str] = field(repr=False)
+    """The formatted text of each spec, by the name that was given."""
+    changed: list[str]
+    """The specs whose text formatting changes."""
+
+    @property
+    def verdict_exit(self) -> int:
+        return Exit.USAGE if self.verdict == "unformatted" else Exit.OK
+
+
+@arguments.validate_arguments
+def fmt(
+    specs: str | Path | Sequence[str | Path],
+    *,
+    write: bool = False,
+    output: str | Path | None = None,
+) -> Formatted:
+    """Formats specs. By default it only checks them, as `--check` does.
+
+        assert spectrace.fmt("two_phase_commit").changed == []
+
+    write: change the files in place.
+    output: the file to write instead, for a single spec.
+
+    Raises UsageError, and SpecErrors at the first spec that cannot be parsed.
+    """
+    from spectrace.core.spec.language.format import format_text
+
+    names = arguments.validate_paths(specs=specs)
+    file = file_of(output)
+    if output and len(names) > 1:
+        raise UsageError("-o takes one SPEC")
+    files = dict[str, str]()
+    changed = list[str]()
+    for name in names:
+        source = spec_files.read(name)
+        text = files[name] = format_text(source)
+        if text != source.text:
+            changed.append(name)
+        if file:
+            spec_files.write(file, text)
+        elif write and not output and name != "-" and text != source.text:
+            spec_files.write(spec_files.find(name), text)
+    checked = not (write or output)
+    verb = "would change" if checked else "changed"
+    message: list[str] | None = [f"{verb} {name}" for name in changed]
+    text = "".join(files.values())
+    if output:
+        message = [] if file else None
+    elif write and "-" in files:  # standard input has no file to change
+        text = files["-"]
+        message = None
+    verdict = "unformatted" if checked and changed else "done"
+    return Formatted(
+        text,
+        {"changed": changed, "checked": checked},
+        message,
+        verdict,
+        files=files,
+        changed=changed,
+    )

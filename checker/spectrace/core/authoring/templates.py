@@ -1,0 +1,217 @@
+"""`spectrace new`: a small working spec to start from, a binding for a log, or a driver."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from spectrace.core.base import arguments, spec_files
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.spec_files import ENDINGS, is_named_spec
+from spectrace.core.report.document import TextDocument, file_of
+
+if TYPE_CHECKING:
+    from spectrace.core.spec.typed.model import Model
+
+TEXT = """protocol NAME
+    "A server hands one lock to one client at a time."
+
+# Interchangeable identities; an instance says how many there are.
+sort Client
+
+enum Phase = idle, waiting, holding
+
+# Each message is delivered once, in any order; at most this many are in transit.
+network bag capacity 2 * len(Client)
+message Ask
+message Grant
+message Done
+
+single process Server
+    var owner: Client? = none
+
+    on Ask from c
+        require owner == none       # a false `require` disables the whole step
+        owner := c
+        send Grant to c
+
+    on Done from c
+        owner := none
+
+process Client
+    var phase: Phase = idle
+
+    action Request
+        require phase == idle
+        phase := waiting
+        send Ask
+
+    on Grant
+        phase := holding
+
+    action Release
+        require phase == holding
+        phase := idle
+        send Done
+
+# What must be true in every state that can be reached...
+invariant Exclusive: forall a, b: Client. phase[a] == holding and phase[b] == holding implies a == b
+
+# ...and what must be true in at least one: a protocol that does nothing is safe, too.
+reachable Held: exists c: Client. phase[c] == holding
+
+# `spectrace check FILE` explores the first instance. Remove the server's `require` to see it fail.
+instance two: Client = 2
+    expect holds
+
+instance three: Client = 3
+    expect holds
+"""
+
+
+@dataclass(kw_only=True)
+class Created(TextDocument):
+    """The result of `new`."""
+
+    file: Path | None
+    """The file that was written, if any."""
+    ignored_by: str | None = None
+    """The rule by which git ignores the new spec, if it does."""
+
+
+@arguments.validate_arguments
+def new(
+    name: str | Path | None = None,
+    *,
+    write: bool = False,
+    binding: str | Path | None = None,
+    spec: str | Path | Model | None = None,
+    output: str | Path | None = None,
+    driver: str | Path | None = None,
+    instance: str | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+) -> Created:
+    """A small working spec to start from, a commented binding for a log, or a driver's outline.
+
+        assert spectrace.new("lock").text.startswith("protocol lock")
+        assert spectrace.check(spectrace.new("lock", write=True).file).verdict == "holds"
+        print(spectrace.new(binding="run.ndjson", spec="two_phase_commit").text)
+
+    write: write the spec to NAME.spec, or to NAME if it already has the extension of a spec. The
+        file must not exist.
+    binding: create a binding for this log instead of a spec.
+    spec: the spec of that binding.
+    config, library: if that spec is TLA+, as for `check`.
+    output: the file to write that binding or the driver to.
+    driver: create the outline of a driver for this spec instead.
+    instance: the instance of that driver; by default the first.
+
+    Raises UsageError.
+    """
+    if (config or library) and not (binding and spec):
+        raise UsageError("--config and --library go with --binding and --spec")
+    if driver:
+        if name or binding or spec or write:
+            raise UsageError("--driver goes only with -i and -o", "-o says where the driver goes")
+        return _create_driver(driver, instance, file_of(output))
+    if instance:
+        raise UsageError("-i goes with --driver")
+    if binding:
+        if name:
+            raise UsageError("NAME is for a spec; a binding goes where -o says", f"-o {name}")
+        if write:
+            raise UsageError("write=True is for a spec; a binding goes where `output` says")
+        return _create_binding(str(binding), spec, file_of(output), config, library)
+    if not name:
+        raise UsageError("missing argument 'NAME'")
+    if spec or output:
+        raise UsageError("--spec and -o go with --binding")
+    return _create_spec(str(name), write)
+
+
+def _create_spec(name: str, write: bool) -> Created:
+    path = Path(name if is_named_spec(Path(name)) else f"{name}{ENDINGS[0]}")
+    if not re.fullmatch(r"[A-Za-z][A-Za-z0-9_]*", path.stem):
+        raise UsageError(
+            f"`{path.stem}` cannot be the name of a protocol",
+            "letters, digits and _, and a letter first: my_protocol",
+        )
+    text = re.sub("NAME|FILE", lambda word: path.stem if word[0] == "NAME" else path.name, TEXT)
+    if not write:
+        return Created(text, {"file": None, "ignored_by": None}, file=None)
+    if os.path.exists(path):
+        raise UsageError(f"{path} is there already", "take another name, or remove it first")
+    spec_files.write(path, text)
+    rule = find_ignore_rule(path)
+    message = [f"wrote {path}; now `spectrace check {path}`"]
+    return Created(
+        text, {"file": str(path), "ignored_by": rule}, message, file=path, ignored_by=rule
+    )
+
+
+def _create_binding(
+    log: str,
+    spec: str | Path | Model | None,
+    file: Path | None,
+    config: str | Path | None,
+    library: str | Path | Sequence[str | Path],
+) -> Created:
+    from spectrace.core.report.diagrams.text import escape_invisible
+    from spectrace.logs.api.languages import choose_spec
+    from spectrace.logs.api.new_binding import guess_binding
+
+    guess = guess_binding(
+        log,
+        choose_spec(spec, config=config, library=library) if spec else None,
+        str(file or "binding.toml"),
+    )
+    text = guess.text + "\n" + "".join(f"# {escape_invisible(line)}\n" for line in guess.lines())
+    trial = {"verdict": guess.verdict, "summary": guess.summary, "to_edit": guess.to_edit}
+    data = {"file": str(file) if file else None, "text": text, "trial": trial}
+    if file is None:
+        return Created(text, data, None, file=None)
+    spec_files.write(file, text)
+    return Created(text, data, [f"wrote {file}", *guess.lines()], file=file)
+
+
+def _create_driver(spec: str | Path, instance: str | None, file: Path | None) -> Created:
+    from spectrace.drivers.outline import write_outline
+
+    if file and os.path.exists(file):
+        raise UsageError(f"{file} is there already", "take another name, or remove it first")
+    text = write_outline(spec, instance, file.parent if file else Path())
+    data = {"file": str(file) if file else None, "text": text}
+    if file is None:
+        return Created(text, data, None, file=None)
+    spec_files.write(file, text)
+    return Created(text, data, [f"wrote {file}; fill it in, then `pytest {file}`"], file=file)
+
+
+def find_ignore_rule(path: Path) -> str | None:
+    """The rule by which git ignores a file, and where it is defined.
+
+    Many repositories ignore `*.spec`, for PyInstaller.
+    """
+    try:
+        command = ["git", "check-ignore", "-v", "--", path.name]
+        process = subprocess.run(
+            command,
+            cwd=path.parent,
+            capture_output=True,
+            timeout=5,
+            check=False,
+            stdin=subprocess.DEVNULL,
+        )
+    except (OSError, subprocess.SubprocessError):
+        return None
+    match, _, _ = process.stdout.decode(errors="replace").partition("\t")
+    location, _, rule = match.rpartition(":")
+    if process.returncode != 0 or not rule or rule.startswith("!"):
+        return None
+    return f"`{rule}` ({location})"

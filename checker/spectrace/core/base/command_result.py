@@ -1,0 +1,150 @@
+"""The base class of what the functions of the library return."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any, ClassVar
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import VERDICTS, Exit
+from spectrace.core.base.not_checked import NotChecked, format_not_checked
+from spectrace.core.base.thread_stack import deepen_methods
+
+if TYPE_CHECKING:
+    from rich.text import Text
+
+BRIEF_LINES = 40  # the most lines that `--brief` prints
+BRIEF_WIDTH = 240  # the most characters in each of them
+
+
+class StyledLine(str):
+    """A line of plain text that also has a coloured form."""
+
+    styled: Text
+
+    def __new__(cls, styled: Text) -> StyledLine:
+        line = super().__new__(cls, styled.plain.rstrip())
+        line.styled = styled
+        return line
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.styled,)
+
+    @property
+    def is_detail(self) -> bool:
+        """Whether the formatter has marked the line as one that `--brief` omits."""
+        return bool(getattr(self.styled, "is_detail", False))
+
+
+class CommandResult:
+    """The result of a library function, and of the command with the same name.
+
+    `str()` gives the text that the command prints, and `data()` what it prints with `--json`.
+    """
+
+    verdict: str
+    total: float = 0.0
+    """The seconds that the whole request took."""
+    strict: bool = False
+    """Is a pass turned into exit code 20 by an entry of `not_checked` that is not intended?"""
+    is_prose: ClassVar[bool] = False
+    """May the command break long lines? Not those of tables, or of text to be pasted."""
+
+    def __init_subclass__(cls) -> None:
+        # Reports are rendered on demand, after the library call has returned. They evaluate the
+        # spec, so they need a deep stack of their own.
+        deepen_methods(cls)
+
+    @property
+    def exit(self) -> int:
+        """The exit code of the command."""
+        return Exit.UNKNOWN if self.fails_strictly else self.verdict_exit
+
+    @property
+    def verdict_exit(self) -> int:
+        """The exit code without `strict`."""
+        return VERDICTS[self.verdict]
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        """What the user has supplied, and the verdict does not cover."""
+        return []
+
+    @property
+    def fails_strictly(self) -> bool:
+        """Would this be a pass without `strict`?"""
+        if not self.strict or self.verdict_exit != Exit.OK:
+            return False
+        return not all(entry.intended for entry in self.not_checked)
+
+    def format_not_checked(self) -> list[str]:
+        """`not_checked` as lines of the text."""
+        return format_not_checked(self.not_checked, self.fails_strictly)
+
+    def not_checked_data(self) -> list[dict[str, Any]]:
+        """`not_checked` as JSON."""
+        return [entry.data() for entry in self.not_checked]
+
+    def lines(self) -> list[str]:
+        """The text that the command prints, line by line."""
+        raise NotImplementedError
+
+    def data(self) -> dict[str, Any]:
+        """The object that the command prints with `--json`."""
+        raise NotImplementedError
+
+    def brief(self) -> list[str]:
+        """The lines that `--brief` prints: at most a page, and traces without their values."""
+        lines = self.lines()
+        return fit_to_page([x for x in lines if not (isinstance(x, StyledLine) and x.is_detail)])
+
+    def verbose(self) -> list[str]:
+        """The lines that `--verbose` prints."""
+        return self.lines()
+
+    def draw(self, form: str = "html") -> str:
+        """Renders a diagram as "html", "svg", "mermaid" or "plantuml".
+
+        Raises UsageError if the result has no diagram.
+        """
+        raise UsageError("this result has no diagram")
+
+    def html(self) -> str:
+        """The page that the command writes with `--html`."""
+        return self.draw("html")
+
+    def pictured(self) -> bool:
+        """Whether `html()` shows more than the text does."""
+        return False
+
+    def _repr_html_(self) -> str:
+        """The representation in notebooks."""
+        from html import escape
+
+        return embed_page(self.html()) if self.pictured() else f"<pre>{escape(str(self))}</pre>"
+
+    def __str__(self) -> str:
+        return "\n".join(self.lines())
+
+
+def fit_to_page(lines: Sequence[str]) -> list[str]:
+    """Truncates long lines, and omits lines in the middle if there are too many."""
+    page = [str(x) if len(x) <= BRIEF_WIDTH else f"{x[: BRIEF_WIDTH - 2]} …" for x in lines]
+    if len(page) <= BRIEF_LINES:
+        return page
+    head = BRIEF_LINES // 2
+    tail = BRIEF_LINES - head - 1
+    return [*page[:head], f"… {len(page) - head - tail} lines omitted", *page[-tail:]]
+
+
+def embed_page(page: str) -> str:
+    """Embeds a page in an iframe, so that it keeps its own styles and scripts."""
+    from html import escape  # slow to import, and only notebooks need it
+
+    style = "width: 100%; height: 640px; border: 1px solid #8886; border-radius: 4px"
+    return f'<iframe srcdoc="{escape(page)}" sandbox="allow-scripts" style="{style}"></iframe>'
+
+
+def to_lines(lines: Sequence[Text | str]) -> list[str]:
+    """Converts each Rich text to a `StyledLine`. Plain strings stay as they are."""
+    return [line if isinstance(line, str) else StyledLine(line) for line in lines]

@@ -1,0 +1,21 @@
+"""Hints that say how to add packages to the environment in which spectrace runs."""
+
+from __future__ import annotations
+
+import sys
+from importlib.util import find_spec
+from pathlib import Path
+
+from spectrace.core.system.shell import join_words
+
+
+def suggest_install(*requirements: str) -> str:
+    """The command for this installation. The `python` of the user's shell may be another one."""
+    environment = Path(sys.prefix)
+    if (environment / "pipx_metadata.json").exists():
+        command = ["pipx", "inject", environment.name]
+    elif find_spec("pip"):
+        command = [sys.executable, "-m", "pip", "install"]
+    else:  # uv makes its environments without pip, also those of `uv tool`
+        command = ["uv", "pip", "install", "--python", sys.executable]
+    return join_words([*command, *requirements])

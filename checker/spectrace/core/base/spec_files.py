@@ -1,0 +1,420 @@
+"""Reads specs, and writes the files of commands.
+
+SPEC is `-` (standard input), the path of a file, or the name of a shipped protocol. The shipped
+file `specs/PROTOCOL/NAME.spec` is called PROTOCOL if both names are the same, else PROTOCOL/NAME.
+
+Specs end in `.spec` or `.spectrace`. Files of PyInstaller and RPM end in `.spec`, too, so in a
+folder only those that begin with `protocol` are specs.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import sys
+from collections.abc import Callable, Iterator
+from dataclasses import field
+from functools import cache
+from pathlib import Path
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import describe_error, not_a_file, system_error
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.files import exists, is_dir, is_file, replace
+from spectrace.core.base.source import LEMMAS_ENDING, Source, decode_text
+from spectrace.core.system.shell import join_words
+
+PACKAGE = Path(__file__).resolve().parents[2]
+# The folder with specs/, docs/ and traces/: the package, or the root of a checkout.
+HERE = PACKAGE if (PACKAGE / "specs").is_dir() else PACKAGE.parent.parent
+ENDINGS = (".spec", ".spectrace")
+TLA_ENDINGS = (".tla", ".cfg")
+TLA_COMMANDS = "`spectrace docs tla` lists the commands that do"
+EXPORT_MARK = b": written by spectrace"  # near the beginning of an exported module
+# The word `protocol`, after white space, invisible characters and comments.
+SPEC_BEGINNING = re.compile(
+    r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])"
+)
+MODULES = "modules"  # the folder of shipped specs that others import
+RUN_FILE = ".run.toml"  # the ending of the file beside a spec that says how to run it
+# folders of third-party or generated files
+SKIPPED_FOLDERS = ("node_modules", "site-packages", "__pycache__")
+# a folder with one of these is a virtual or conda environment
+ENVIRONMENT_MARKERS = ("pyvenv.cfg", "conda-meta")
+TEXT_FOR_PATH = (
+    "this is the text of a spec, not the name of its file",
+    "write the text to a file, and pass its path",
+)
+INPUT_OBSERVERS: list[Callable[[Path], None]] = []  # see `note_inputs`
+OUTPUT_OBSERVERS: list[Callable[[Path], None]] = []  # see `note_output`
+
+
+def note_inputs(*paths: Path) -> None:
+    """Tells `check --follow` of files that are about to be read, or would be if they existed."""
+    for observe in INPUT_OBSERVERS:
+        for path in paths:
+            observe(path)
+
+
+def probe_input(path: str | Path) -> bool:
+    """Is it a file? If not, `check --follow` waits for it to appear."""
+    note_inputs(Path(path))
+    return os.path.isfile(path)
+
+
+def note_output(path: Path) -> None:
+    """Tells `check --follow` of a file that the spec is about to write, which is not a save."""
+    for observe in OUTPUT_OBSERVERS:
+        observe(path)
+
+
+def shipped_folder() -> Path | None:
+    """The folder of the shipped specs, if there is one."""
+    return HERE / "specs" if (HERE / "specs").is_dir() else None
+
+
+def shipped_specs() -> dict[str, Path]:
+    """All shipped specs by name, sorted."""
+    return dict(_shipped_in(shipped_folder()))
+
+
+@cache
+def _shipped_in(root: Path | None) -> dict[str, Path]:
+    specs: dict[str, Path] = {}
+    for path in sorted(root.glob("*/*.spec")) if root else []:
+        folder = path.parent.name
+        if folder == MODULES:
+            continue
+        specs[folder if path.stem == folder else f"{folder}/{path.stem}"] = path
+    return specs
+
+
+def run_file(spec: str) -> Path | None:
+    """The file beside a spec with its timers and sizes for `run` and `compare`, if any."""
+    path = Path(spec)
+    beside = path.with_name(path.stem + RUN_FILE) if path.name else path
+    return beside if is_named_spec(path) and is_file(beside) else None
+
+
+def shipped_binding(name: str) -> Path | None:
+    """The shipped binding for the logs of a protocol's implementation, if there is one."""
+    path = HERE / "traces" / name / "binding.toml"
+    return path if path.is_file() else None
+
+
+def is_named_spec(path: Path) -> bool:
+    """Does the file have one of the endings of specs?"""
+    return path.suffix.lower() in ENDINGS
+
+
+def is_tla(spec: object) -> bool:
+    """Is this the path of a TLA+ module, or of a configuration of TLC?"""
+    return isinstance(spec, str | Path) and Path(spec).suffix.lower() in TLA_ENDINGS
+
+
+def find_configured_module(
+    config: Path, is_file: Callable[[Path], bool] = os.path.isfile
+) -> Path | None:
+    """The module beside a configuration with the longest name that begins the configuration's."""
+    prefixes = [config.stem[:length] for length in range(len(config.stem), 0, -1)]
+    modules = (config.with_name(f"{prefix}.tla") for prefix in prefixes)
+    return next(filter(is_file, modules), None)
+
+
+def find_configs(module: Path) -> list[Path]:
+    """The configurations of a TLA+ module: `Spec.cfg`, `SpecSmall.cfg` and so on, sorted."""
+    configs = sorted(module.parent.glob("*.cfg"))
+    return [config for config in configs if find_configured_module(config) == module]
+
+
+def is_tla_model(path: Path) -> bool:
+    """Is this a TLA+ module with a configuration, which was not exported from another spec?"""
+    if path.suffix != ".tla" or not find_configs(path):
+        return False
+    try:
+        return not any(EXPORT_MARK in line for line in path.read_bytes().split(b"\n", 2)[:2])
+    except OSError:
+        return True  # so that the error is reported
+
+
+def find(spec: str) -> Path:
+    """The file of SPEC. Raises UsageError."""
+    path = Path(spec)
+    try:
+        if exists(path) and not is_dir(path):
+            return path
+    except OSError as error:
+        raise (
+            system_error(error, *TEXT_FOR_PATH) if _is_text(spec) else system_error(error)
+        ) from None
+    if _is_text(spec):
+        raise UsageError(*TEXT_FOR_PATH)
+    if path.is_symlink() and not path.exists():
+        text = f"{spec} is a link to {path.readlink()}, which is not there"
+        raise UsageError(text) from not_a_file(spec)
+    shipped = shipped_specs()
+    if shipped_file := shipped.get(spec) or shipped_modules().get(spec):
+        return shipped_file
+    if path.is_dir():
+        inside = specs_in(path)
+        hint = f"it has {', '.join(p.name for p in inside)}" if inside else None
+        raise UsageError(f"{spec} is a directory", hint) from not_a_file(spec)
+    text = f"no file and no shipped protocol is called `{spec}`"
+    raise UsageError(text, _suggest_spec(spec, path, shipped)) from not_a_file(spec)
+
+
+def _is_text(spec: str) -> bool:
+    """Is this the text of a spec rather than a name?"""
+    return "\n" in spec and SPEC_BEGINNING.match(spec) is not None
+
+
+def find_abstract_spec(of: str, name: str) -> Path | None:
+    """The file that the spec `of` means by `refines NAME`.
+
+    The name is a path relative to its folder, a spec in that folder, or a shipped spec or module.
+    """
+    return _find_beside(of, name) or shipped_specs().get(name) or shipped_modules().get(name)
+
+
+def shipped_modules() -> dict[str, Path]:
+    """The shipped modules by name, sorted."""
+    here = shipped_folder()
+    return {path.stem: path for path in sorted((here / MODULES).glob("*.spec"))} if here else {}
+
+
+def find_module(of: str, name: str) -> Path | None:
+    """The file that the spec `of` means by `import NAME`.
+
+    The name is a path relative to its folder, a spec in that folder, or a shipped module.
+    """
+    return _find_beside(of, name) or shipped_modules().get(name)
+
+
+def _find_beside(spec: str, name: str) -> Path | None:
+    folder = Path(spec).parent
+    if is_named_spec(Path(name)):
+        note_inputs(folder / name)
+        return folder / name if is_file(folder / name) else None
+    usual = [folder / f"{name}{ending}" for ending in ENDINGS]
+    note_inputs(*usual)
+    specs = specs_in(folder) or filter(os.path.isfile, usual)  # a folder may forbid only listing
+    return next((path for path in specs if path.stem == name), None)
+
+
+def specs_in(folder: Path) -> list[Path]:
+    """The files of a folder that are named like specs, sorted."""
+    try:
+        return sorted(p for p in folder.iterdir() if is_named_spec(p)) if folder.is_dir() else []
+    except OSError:
+        return []
+
+
+def _suggest_spec(spec: str, path: Path, shipped: dict[str, Path]) -> str | None:
+    beside = [str(p) for p in specs_in(path.parent)]
+    for ending in (*ENDINGS, ".tla"):
+        if os.path.isfile(f"{spec}{ending}"):
+            return f"did you mean `{spec}{ending}`?"
+    names = [*shipped, *(n.rsplit("/", 1)[1] for n in shipped if "/" in n), *beside]
+    shown = ", ".join(shipped)
+    return suggest_name(spec, names) or (f"the shipped protocols are {shown}" if shown else None)
+
+
+@dataclass
+class SpecSelection:
+    """The specs for `test`, and the `.spec` files in the given folders that are not specs."""
+
+    specs: list[str] = field(default_factory=list)
+    others: list[str] = field(default_factory=list)
+    unmatched: list[str] = field(default_factory=list)
+    """The configurations beside TLA+ modules whose names match none of these."""
+
+
+def specs_to_test(specs: list[str]) -> SpecSelection:
+    """The given specs and those below given folders, each once; without any, the shipped ones.
+
+    Raises UsageError.
+    """
+    selection = SpecSelection()
+    shipped = shipped_specs()
+    for spec in specs:
+        # unlike Path.is_dir, this never raises
+        if os.path.isdir(spec or os.curdir) and spec not in shipped:
+            os.scandir(spec or os.curdir).close()  # raises if it cannot be read
+            inside = list(_find_specs_below(Path(spec)))
+            selection.unmatched += [str(path) for path in inside if path.suffix == ".cfg"]
+            inside = [path for path in inside if path.suffix != ".cfg"]
+            ours = [path for path in inside if is_spec(path)]
+            others = [str(path) for path in inside if path not in ours]
+            if not ours:
+                hint = f"{others[0]} does not begin with `protocol`" if others else None
+                raise UsageError(f"{spec} has no specs in it", hint)
+            selection.specs += map(str, ours)
+            selection.others += others
+        else:
+            if spec != "-":
+                find(spec)
+            selection.specs.append(spec)
+    by_file: dict[str, str] = {}
+    for spec in selection.specs or shipped:
+        by_file.setdefault(_identity(spec, shipped), spec)
+    selection.specs = list(by_file.values())
+    if not selection.specs:
+        raise UsageError("no specs are shipped with this installation", "name the specs to test")
+    return selection
+
+
+def _identity(spec: str, shipped: dict[str, Path]) -> str:
+    """A key that is equal for two names of the same file."""
+    if spec == "-":
+        return spec
+    if spec in shipped and not os.path.isfile(spec):
+        return os.path.realpath(shipped[spec])
+    return os.path.realpath(spec)
+
+
+def _find_specs_below(folder: Path) -> Iterator[Path]:
+    """The spec files below a folder, sorted; without hidden ones and those in environments."""
+    try:
+        inside = sorted(folder.iterdir())
+    except OSError as error:  # often the volume of a container, but it may have specs
+        hint = "it may have specs; make it readable, or name the folders to test"
+        raise UsageError(f"cannot read {folder}: {describe_error(error)}", hint) from error
+    for path in inside:
+        if path.name.startswith(".") or path.name in SKIPPED_FOLDERS:
+            continue
+        if is_dir(path):
+            if not path.is_symlink() and not _is_environment(path):
+                yield from _find_specs_below(path)
+        elif is_named_spec(path) or is_tla_model(path) or _is_unmatched_config(path):
+            yield path
+
+
+def _is_unmatched_config(path: Path) -> bool:
+    if path.suffix != ".cfg" or path.name == "setup.cfg":
+        return False
+    return find_configured_module(path) is None and any(path.parent.glob("*.tla"))
+
+
+def _is_environment(folder: Path) -> bool:
+    return any(os.path.exists(folder / name) for name in ENVIRONMENT_MARKERS)
+
+
+def is_spec(path: Path) -> bool:
+    """Is a file that is named like a spec really one?
+
+    A `.spec` file must begin with `protocol`, after comments and blank lines. An unreadable file
+    counts as a spec, so that the error is reported.
+    """
+    if path.suffix.lower() != ENDINGS[0] or not is_file(path):
+        return path.is_file() or path.is_symlink()
+    try:
+        return SPEC_BEGINNING.match(decode_text(path.read_bytes(), errors="replace")) is not None
+    except OSError:
+        return True
+
+
+def read(spec: str) -> Source:
+    """The text of SPEC. Raises UsageError."""
+    if spec == "-":
+        return Source("<stdin>", _decode_spec(sys.stdin.buffer.read(), "standard input"))
+    path = find(spec)
+    if is_tla(path):
+        raise UsageError(f"this command does not work for TLA+, such as {spec}", TLA_COMMANDS)
+    return Source(_display_path(path), _decode_spec(load_bytes(path), str(path)))
+
+
+def lemma_file(spec: str | Path) -> Path | None:
+    """Where the lemma file of a spec's file is, or would be. Standard input has none."""
+    path = Path(spec)
+    return path.with_suffix(LEMMAS_ENDING) if is_named_spec(path) else None
+
+
+def with_lemmas(source: Source) -> Source:
+    """A spec with the lemma file beside it, if there is one. Raises UsageError."""
+    path = lemma_file(source.name)
+    if source.lemmas or path is None or not os.path.lexists(path):
+        return source
+    text = _decode_spec(load_bytes(path), str(path), may_be_empty=True)
+    return Source(source.name, source.text, (*source.imported, Source(str(path), text)))
+
+
+def read_with_lemmas(spec: str) -> Source:
+    """Like `read`, but `NAME.lemmas` stands for its spec with these lemmas."""
+    if not spec.endswith(LEMMAS_ENDING):
+        return read(spec)
+    stem = spec.removesuffix(LEMMAS_ENDING)
+    name = next(filter(probe_input, (stem + ending for ending in ENDINGS)), None)
+    if name is None and (os.path.lexists(spec) or stem not in shipped_specs()):
+        find(spec)
+        raise UsageError(f"{spec} has no spec beside it", f"it belongs to {stem}{ENDINGS[0]}")
+    source = with_lemmas(read(name or str(shipped_specs()[stem])))
+    if source.lemmas is None:
+        raise UsageError(f"{name or stem} has no lemma file")
+    return source
+
+
+def as_argument(source: Source) -> str:
+    """The SPEC argument that names this source on the command line."""
+    path = Path(source.name)
+    shipped = shipped_specs().get(path.stem)
+    if shipped and shipped.resolve() == path.resolve():
+        return path.stem + LEMMAS_ENDING if source.lemmas else path.stem
+    return join_words([(source.lemmas or source).name])
+
+
+def _display_path(path: Path) -> str:
+    """The path, relative if the file is below the current folder."""
+    try:
+        return str(path.relative_to(Path.cwd()))
+    except (ValueError, OSError):
+        return str(path)
+
+
+def load_bytes(path: Path) -> bytes:
+    """The content of a file. Raises UsageError."""
+    note_inputs(path)
+    try:
+        return path.read_bytes()
+    except OSError as error:
+        raise UsageError(f"cannot read {path}: {describe_error(error)}") from None
+
+
+def _decode_spec(data: bytes, name: str, may_be_empty: bool = False) -> str:
+    try:
+        text = decode_text(data)
+    except UnicodeDecodeError as error:
+        line = data[: error.start].count(b"\n") + 1
+        encoding = error.encoding.upper()
+        raise UsageError(
+            f"{name} is not {encoding} text (line {line}, byte {data[error.start]:#04x})"
+        ) from None
+    if not text.strip() and not may_be_empty:
+        raise UsageError(f"{name} is empty", "`spectrace new NAME` writes a spec to start from")
+    return text
+
+
+def write(path: Path, text: str | bytes) -> None:
+    """Writes a file, of text or of bytes. Raises UsageError."""
+    try:
+        replace(path, text)
+    except OSError as error:
+        name = "to standard output" if str(path) == "-" else path
+        raise UsageError(f"cannot write {name}: {describe_error(error)}") from None
+
+
+def write_all(files: dict[str, str], output: Path) -> list[str]:
+    """Writes one file to `output`, or several files into the folder `output`.
+
+    Returns their paths. Raises UsageError.
+    """
+    if len(files) == 1 and not output.is_dir():
+        write(output, next(iter(files.values())))
+        return [str(output)]
+    try:
+        output.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        raise UsageError(f"cannot write into {output}: {describe_error(error)}") from None
+    for name, text in files.items():
+        write(output / name, text)
+    return [str(output / name) for name in files]

@@ -1,0 +1,64 @@
+"""The meaning of temporal formulas: their value on a behaviour that ends in a cycle.
+
+This shares no code with the normal form or the tableau, so it can confirm what they find.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import assert_never
+
+from spectrace.core.base.temporal.formulas import (
+    Always,
+    And,
+    Atom,
+    Eventually,
+    Fair,
+    Formula,
+    Not,
+    Or,
+)
+
+
+def holds_on_lasso(
+    formula: Formula, length: int, loop: int, truth: Callable[[Atom, int], bool]
+) -> bool:
+    """Whether a formula is true of the behaviour with the positions 0, 1, ..., `length` - 1.
+
+    loop: the position that follows the last one.
+    truth: the value of an atom at a position; for an action, on the step that begins there.
+    """
+    cycle = range(loop, length)
+
+    def future(position: int) -> range:
+        return range(min(position, loop), length)
+
+    known: dict[tuple[int, int], bool] = {}
+
+    def holds(part: Formula, position: int) -> bool:
+        key = id(part), position
+        if key not in known:
+            known[key] = evaluate(part, position)
+        return known[key]
+
+    def evaluate(part: Formula, position: int) -> bool:
+        match part:
+            case Atom():
+                return truth(part, position)
+            case Not():
+                return not holds(part.body, position)
+            case And():
+                return all(holds(operand, position) for operand in part.operands)
+            case Or():
+                return any(holds(operand, position) for operand in part.operands)
+            case Always():
+                return all(holds(part.body, later) for later in future(position))
+            case Eventually():
+                return any(holds(part.body, later) for later in future(position))
+            case Fair():
+                enabled = (holds(part.enabled, later) for later in cycle)
+                is_due = any(enabled) if part.strong else all(enabled)
+                return not is_due or any(holds(part.taken, later) for later in cycle)
+        assert_never(part)
+
+    return holds(formula, 0)

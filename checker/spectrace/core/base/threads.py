@@ -1,0 +1,67 @@
+"""Starts spectrace's own threads, with stacks that do not depend on `ulimit -s`."""
+
+from __future__ import annotations
+
+import math
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from spectrace.core.system import IS_MACOS
+from spectrace.core.system.clocks import perf_counter
+
+if TYPE_CHECKING:
+    from concurrent.futures import Future, ThreadPoolExecutor
+    from queue import Queue, SimpleQueue
+
+T = TypeVar("T")
+
+# The usual sizes. Under `ulimit -s unlimited`, glibc would give a thread only 2 MB.
+STACK_BYTES = (16 if IS_MACOS else 8) << 20
+WAKE_SECONDS = 0.2
+
+_stack_size_lock = threading.RLock()
+
+
+class OwnThread(threading.Thread):
+    """If it is a daemon, it holds no lock that a forked child needs."""
+
+
+def start_thread(target: Callable[..., object], *args: object, daemon: bool = True) -> OwnThread:
+    """Raises RuntimeError if the system allows no more threads."""
+    thread = OwnThread(target=target, args=args, daemon=daemon)
+    with _using_large_stacks():
+        thread.start()
+    return thread
+
+
+def start_pool(threads: int, initializer: Callable[[], object] | None = None) -> ThreadPoolExecutor:
+    from concurrent.futures import ThreadPoolExecutor  # slow to import, and most searches are small
+
+    class Executor(ThreadPoolExecutor):
+        def submit(self, *args: Any, **kwargs: Any) -> Future[Any]:
+            with _using_large_stacks():  # it starts its threads on demand
+                return super().submit(*args, **kwargs)
+
+    return Executor(threads, initializer=initializer)
+
+
+@contextmanager
+def _using_large_stacks() -> Iterator[None]:
+    with _stack_size_lock:
+        before = threading.stack_size(STACK_BYTES)
+        try:
+            yield
+        finally:
+            threading.stack_size(before)
+
+
+def wait_for_item(queue: Queue[T] | SimpleQueue[T], end: float | None = None) -> T:
+    """As `queue.get`, which on Windows would not notice Ctrl-C. Raises Empty at the time `end`."""
+    from queue import Empty
+
+    while (seconds := (end or math.inf) - perf_counter()) > WAKE_SECONDS:
+        with suppress(Empty):
+            return queue.get(timeout=WAKE_SECONDS)
+    return queue.get(timeout=max(0.0, seconds))

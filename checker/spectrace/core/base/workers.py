@@ -1,0 +1,210 @@
+"""Runs a function on many items in worker processes, and replaces workers that hang or die.
+
+A worker is usually a fork, which inherits the function and all that it refers to. Items and results
+are pickled. A worker sends None when it is ready, and then one result for each item that it gets.
+"""
+
+from __future__ import annotations
+
+import math
+import os
+import subprocess
+import sys
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Generator, Iterable, Sequence
+from contextlib import suppress
+from multiprocessing.connection import Connection, Pipe, wait
+from typing import Any, NamedTuple, NoReturn, TypeVar
+
+from spectrace.core.base.deadline import memory_limit
+from spectrace.core.base.exits import UsageError
+from spectrace.core.base.python_process import python_command
+from spectrace.core.base.threads import OwnThread, start_thread
+from spectrace.core.system import IS_WINDOWS
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.forks import kill_fork, start_fork
+from spectrace.core.system.memory import memory_in_use
+from spectrace.core.system.processes import ProcessTree, name_cause_of_death
+
+POLL_SECONDS = 0.1
+GRACE_SECONDS = 1.0  # for a worker to answer after the time limit
+SERVE = """
+from spectrace.core.base.workers import Connection, serve
+serve(work, Connection(int(sys.argv[1])), int(sys.argv[2]))
+"""
+
+T = TypeVar("T")
+R = TypeVar("R")
+
+
+class NoResult(NamedTuple):
+    """Stands for the result of an item whose worker has raised, has died or was too late."""
+
+    seconds: float = 0.0
+    exception: str | None = None
+    death: str | None = None
+
+    @property
+    def is_late(self) -> bool:
+        return not (self.exception or self.death)
+
+
+def can_fork() -> bool:
+    """Not beside the program's threads: the child could inherit a lock that is never released."""
+    others = set(threading.enumerate()) - {threading.current_thread()}
+    return not IS_WINDOWS and all(
+        isinstance(thread, OwnThread) and thread.daemon for thread in others
+    )
+
+
+def run_forked(tasks: Sequence[Callable[[], R]], processes: int, end: float | None) -> list[R]:
+    """The results in order. A task whose worker raises, dies or outlasts `end` runs again here."""
+    if processes < 2:
+        return [task() for task in tasks]
+    results = dict(run_in_workers(lambda i: tasks[i](), range(len(tasks)), processes, end=end))
+    ordered = sorted(results.items())
+    return [tasks[i]() if isinstance(result, NoResult) else result for i, result in ordered]
+
+
+def run_in_workers(
+    work: Callable[[T], R] | str,
+    items: Iterable[T],
+    jobs: int,
+    *,
+    timeout: Callable[[T], float] = lambda _: math.inf,
+    end: float | None = None,
+    memory: int | None = None,
+) -> Generator[tuple[T, R | NoResult]]:
+    """Yields each item with its result, as they arrive. Where no fork is possible, it works here.
+
+    work: the function; or a program that defines `work`, which then runs in new interpreters.
+    timeout: the seconds after which the worker of an item is killed.
+    end: the time of `perf_counter` after which no item begins.
+    memory: the bytes by which each fork may grow.
+    """
+    end = math.inf if end is None else end
+    waiting = deque(items)
+    workers: list[_Worker] = []
+    try:
+        while waiting or any(worker.is_busy for worker in workers):
+            idle = [worker for worker in workers if not worker.is_busy]
+            if waiting and perf_counter() > end:
+                yield waiting.popleft(), NoResult()
+            elif waiting and idle:
+                item = waiting.popleft()
+                idle[0].send(item, timeout(item))
+            elif waiting and len(workers) < jobs:
+                try:
+                    workers.append(_Worker(work, memory))
+                except OSError:
+                    if isinstance(work, str):
+                        raise
+                    item = waiting.popleft()
+                    yield item, work(item)
+            else:
+                busy = [worker for worker in workers if worker.is_busy]
+                wait([worker.pipe for worker in busy], POLL_SECONDS)
+                for worker in busy:
+                    yield from worker.receive(end + GRACE_SECONDS)
+                workers = [worker for worker in workers if not worker.pipe.closed]
+    finally:
+        for worker in workers:
+            worker.kill()
+
+
+class _Worker:
+    """Starts a process. Raises OSError."""
+
+    def __init__(self, work: Callable[[Any], object] | str, memory: int | None) -> None:
+        self.is_busy = self._is_ready = False
+        self._interpreter = None
+        self.pipe, theirs = Pipe()
+        with theirs:
+            if isinstance(work, str):
+                self._interpreter = _spawn(work, theirs)
+            else:
+                self._pid = _fork(work, theirs, memory)
+
+    def send(self, item: Any, timeout: float) -> None:
+        self.is_busy = True
+        self._item = item
+        self._timeout = timeout
+        self._since = perf_counter()
+        with suppress(OSError):  # `receive` finds out that it has died
+            self.pipe.send(item)
+
+    def receive(self, end: float) -> list[tuple[Any, Any]]:
+        """The item with its result, or nothing if the worker still has time."""
+        now = perf_counter()
+        seconds = now - self._since
+        try:
+            if self.pipe.poll():
+                result = self.pipe.recv()
+                if not self._is_ready:
+                    self._is_ready = True
+                    self._since = now
+                    return []
+            elif now > end or (self._is_ready and seconds > self._timeout):
+                self.kill()
+                result = NoResult(seconds)
+            else:
+                return []
+        except (EOFError, OSError):
+            result = NoResult(seconds, death=name_cause_of_death(self.kill()))
+            if self._interpreter and not self._is_ready:
+                text = f"a worker process cannot start: {result.death}"
+                raise UsageError(text, "SPECTRACE_DEBUG=1 shows why") from None
+        self.is_busy = False
+        return [(self._item, result)]
+
+    def kill(self) -> int:
+        """Returns the exit code."""
+        if self.pipe.closed:
+            return 0
+        self.pipe.close()
+        return self._interpreter.stop() if self._interpreter else kill_fork(self._pid)
+
+
+def _spawn(program: str, pipe: Connection) -> ProcessTree:
+    return ProcessTree(
+        python_command(program + SERVE, str(pipe.fileno()), str(os.getpid())),
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.DEVNULL,
+        stderr=None if os.environ.get("SPECTRACE_DEBUG") else subprocess.DEVNULL,
+        pass_fds=[pipe.fileno()],
+    )
+
+
+def _fork(work: Callable[[Any], object], pipe: Connection, memory: int | None) -> int:
+    if not can_fork():
+        raise OSError("the program has other threads")
+    parent = os.getpid()
+
+    def run() -> None:
+        sys.stderr = open(os.devnull, "w")  # noqa: SIM115  the parent gives the warnings
+        serve(work, pipe, parent, memory)
+
+    return start_fork(run)
+
+
+def serve(
+    work: Callable[[Any], object], pipe: Connection, parent: int, memory: int | None = None
+) -> NoReturn:
+    """The loop of a worker. It watches its parent, which cannot stop it after being killed."""
+    limit = memory_limit(memory)
+
+    def watch() -> None:
+        while os.getppid() == parent and (limit is None or memory_in_use() <= limit):
+            time.sleep(POLL_SECONDS)
+        os._exit(1)
+
+    start_thread(watch)
+    pipe.send(None)
+    while True:
+        item = pipe.recv()
+        try:
+            pipe.send(work(item))
+        except Exception as error:
+            pipe.send(NoResult(exception=f"{type(error).__name__}: {error}"))

@@ -1,0 +1,250 @@
+"""The library functions `check` and `explore`, which the command line calls too.
+
+Engines and reports are imported on demand, to keep start-up fast.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Literal
+
+from spectrace.core.base import arguments
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.base.errors import AuditError, UsageError
+from spectrace.core.base.limits import Limits
+from spectrace.core.base.spec_files import is_tla
+from spectrace.core.checking.auditing.budget import parse_budget
+from spectrace.core.checking.loading import PlusCalChoice, choose_loader
+from spectrace.core.checking.options import SearchOptions, find_end, loading_within
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.cores import choose_threads
+
+if TYPE_CHECKING:
+    from spectrace.core.base.command_result import CommandResult
+    from spectrace.core.engines.results import Progress, Result
+    from spectrace.core.spec.typed.instance import Instance
+    from spectrace.core.spec.typed.model import Model
+
+
+@arguments.validate_arguments
+def check(
+    spec: str | Path | Model,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    symmetry: bool = True,
+    reduce: bool = False,
+    deadlock: bool = True,
+    threads: int | None = 1,
+    engine: Literal["native", "compiled", "python"] = "native",
+    max_states: int | None = None,
+    max_depth: int | None = None,
+    max_memory: int | None = None,
+    time_limit: float | None = None,
+    witnesses: Iterable[str] = (),
+    crosscheck: bool = False,
+    faults: str | Sequence[str] = "",
+    every: bool = False,
+    watch: Iterable[str] = (),
+    save: str | Path | None = None,
+    resume: str | Path | None = None,
+    disk: str | Path | bool = False,
+    ray: str | None = None,
+    audit: bool | float | str = True,
+    profile: bool = False,
+    swarm: bool = True,
+    seed: int = 0,
+    early_liveness: bool = True,
+    progress: Callable[[Progress], None] | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    allow_writes: bool = False,
+    on_print: Callable[[str], None] | None = None,
+    depth_first: bool = False,
+    pluscal: PlusCalChoice | None = None,
+    strict: bool = False,
+) -> Result:
+    """Explores every reachable state of an instance.
+
+        result = spectrace.check("two_phase_commit", sizes={"RM": 4})
+        assert result.verdict == "holds" and result.exhaustive
+
+    - spec: A path (`.spec` or `.tla`), the name of a shipped protocol, or a model from `load`.
+    - instance: The name of an instance; by default the first.
+    - sizes: Overrides of sort sizes and parameters, or of the constants of a TLA+ module.
+    - symmetry: Use symmetry reduction.
+    - reduce: Merge states with equal futures. The counts then differ from TLC's.
+    - deadlock: Report deadlocks.
+    - threads: The number of threads. None, as in the command: all cores once the search is large.
+    - engine: "python" is the slow reference interpreter. "native" is machine code, except for TLA+
+      models that take less time to explore than to compile; "compiled" makes no such exception.
+    - max_states: A limit. At any limit the verdict is "unknown", unless a violation was found.
+    - max_depth: A limit on the number of steps.
+    - max_memory: A limit in bytes.
+    - time_limit: A limit in seconds.
+    - witnesses: The `reachable` properties whose traces go into `result.witness_traces`.
+    - crosscheck: Compare a sample of the states with the solver's encoding.
+    - faults: Faults in addition to those of the instance, such as "crash(P) <= 1, loss".
+    - every: Continue after the first violation; the others are in `result.others`.
+    - watch: Expressions whose values the report shows along traces.
+    - save: A folder for the finished levels.
+    - resume: Such a folder, to continue its search.
+    - disk: Where to continue when memory is full: a folder, or True for the cache.
+    - ray: The address of a Ray cluster, or "local" for several processes on this machine.
+    - audit: How long the reference interpreter tries to refute `holds`: seconds, "full" or False.
+    - profile: Measure which actions and properties take the time, and which variables make the
+      states, for `result.profile`.
+    - swarm: Give a share of a long search's time to the walks of `simulate(swarm=True)`. If the
+      search does not get as far, their counterexample is the result, and `result.swarm` says so.
+    - seed: Of these walks.
+    - early_liveness: Look for lassos during a long search, and after one that was stopped.
+    - progress: Called now and then during the search.
+    - config: For TLA+, the configuration; by default the `.cfg` with the name of the module.
+    - library: For TLA+, folders with further modules.
+    - allow_writes: Let a TLA+ module write files.
+    - on_print: Called with each line that a TLA+ module prints.
+    - depth_first: For TLA+, expand the newest state first, with one thread. A trace
+      spec then reaches the end of its log sooner; a counterexample need not be a shortest one.
+    - pluscal: Check the "algorithm" of a module, or the "translation" in its file (the default).
+    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
+    AuditError if the reference interpreter refutes the verdict.
+    """
+    from spectrace.core.checking.search import check_model
+    from spectrace.core.engines.results import Result, Verdict
+
+    started = perf_counter()
+    arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
+    arguments.check_numbers(1, threads=threads)
+    if depth_first:
+        _validate_depth_first(spec, bool(save or resume))
+        threads, swarm = 1, False
+    if profile and engine == "python":
+        raise UsageError("--profile cannot be combined with --engine python")
+    options = SearchOptions(
+        Limits(max_states, max_depth, max_memory, time_limit),
+        symmetry=symmetry,
+        reduce=reduce,
+        deadlock=deadlock,
+        threads=threads or (1 if ray else choose_threads(max_memory)),
+        all_cores=threads is None,
+        engine=engine,
+        witnesses=tuple(witnesses),
+        watch=tuple(watch),
+        every=every,
+        crosscheck=crosscheck,
+        save=save,
+        resume=resume,
+        disk=disk,
+        ray=ray,
+        audit=parse_budget(audit),
+        profile=profile,
+        swarm=swarm,
+        seed=seed,
+        early_liveness=early_liveness,
+        progress=progress,
+        depth_first=depth_first,
+    )
+    loader = choose_loader(
+        spec,
+        instance,
+        sizes,
+        faults=faults,
+        config=config,
+        library=library,
+        allow_writes=allow_writes,
+        on_print=on_print,
+        pluscal=pluscal,
+        reduce=reduce,
+        witnesses=options.witnesses,
+        crosscheck=crosscheck,
+    )
+    end = find_end(options.limits)
+    try:
+        with loading_within(options.limits, end):
+            model = loader.load_for_search(options)
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        return Result(
+            Verdict.UNKNOWN,
+            exhaustive=False,
+            stopped_by=limit.kind,
+            engine="python" if engine == "python" else "native",
+            reporter=partial(_report_limit, limit),
+        )
+    try:
+        result = check_model(model, options, end)
+    except AuditError as error:
+        from spectrace.core.checking.auditing.disagreement import add_reproducer
+
+        add_reproducer(error, ["check", *model.flags(), *options.flags()])
+        raise
+    result.total = perf_counter() - started
+    return result
+
+
+def _validate_depth_first(spec: object, is_saved: bool) -> None:
+    if not is_tla(spec):
+        raise UsageError("--depth-first is only for TLA+ modules, which end in .tla")
+    if is_saved:
+        raise UsageError("--depth-first does not work with --save or --resume")
+
+
+def _report_limit(limit: Exception, _: Result) -> CommandResult:
+    """The report of a check that has hit a limit while loading."""
+    from spectrace.core.report.failures import failure_from
+
+    return failure_from(limit)
+
+
+@arguments.validate_arguments
+def explore(
+    instance: Instance,
+    limits: Limits | None = None,
+    *,
+    symmetry: bool = True,
+    reduce: bool = False,
+    deadlock: bool = True,
+    threads: int = 1,
+    engine: Literal["native", "python"] = "native",
+    witnesses: Iterable[str] = (),
+    deepest: bool = False,
+    save: str | Path | None = None,
+    resume: str | Path | None = None,
+    disk: str | Path | bool = False,
+    ray: str | None = None,
+    audit: bool | float | str = True,
+    progress: Callable[[Progress], None] | None = None,
+    strict: bool = False,
+) -> Result:
+    """Explores an instance that `bind` made, as `check` does.
+
+        spectrace.explore(spectrace.bind("paxos"), spectrace.Limits(max_states=1000))
+
+    deepest: without a counterexample, `trace` is a shortest path to one of the farthest states
+    (with one thread).
+    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+    """
+    from spectrace.core.checking.search import check_model
+
+    arguments.check_numbers(1, threads=threads)
+    options = SearchOptions(
+        limits or Limits(),
+        symmetry=symmetry,
+        reduce=reduce,
+        deadlock=deadlock,
+        threads=threads,
+        engine=engine,
+        witnesses=tuple(witnesses),
+        deepest=deepest,
+        save=save,
+        resume=resume,
+        disk=disk,
+        ray=ray,
+        audit=parse_budget(audit),
+        progress=progress,
+    )
+    model = choose_loader(instance).load_for_search(options)
+    return check_model(model, options, find_end(options.limits))

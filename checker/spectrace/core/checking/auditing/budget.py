@@ -1,0 +1,97 @@
+"""How much work an audit may do.
+
+A budget is given in seconds but spent in counted work (base/meter.py), so an audit covers
+the same states in every run and on every machine.
+"""
+
+from __future__ import annotations
+
+import math
+
+from spectrace.core.base import arguments
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.language import settings
+from spectrace.core.system.clocks import perf_counter
+
+DEFAULT_SECONDS = 0.05
+DEFAULT_SHARE = 0.05  # of the audited search or proof, if that is more than DEFAULT_SECONDS
+UNITS_PER_SECOND = 1_000_000  # what the reference interpreter does on an ordinary machine
+FINISHING_FACTOR = 2  # the budget is stretched by this much if that completes a comparison
+
+# A single operator can be very slow, such as one that lists all subsets. The clock ends such an
+# audit.
+OVERRUN_FACTOR = 20
+OVERRUN_SECONDS = 3.0
+
+OFF_WORDS = ("off", "none", "no", "false")
+DEFAULT_WORDS = ("default", "on", "true")
+
+
+@dataclass(frozen=True)
+class Budget:
+    """The size of an audit."""
+
+    seconds: float | None = None
+    """The time that the user asked for: infinite for `full`, None for the default."""
+
+    def units(self, audited_seconds: float = 0.0) -> float:
+        """The work allowed.
+
+        `audited_seconds` is the duration of the search or proof, estimated from counts and not
+        measured.
+        """
+        if self.seconds is None:
+            return max(DEFAULT_SECONDS, DEFAULT_SHARE * audited_seconds) * UNITS_PER_SECOND
+        return self.seconds * UNITS_PER_SECOND
+
+    def text(self) -> str | None:
+        """The value of `--audit` for this budget; None for the default."""
+        if self.seconds is None:
+            return None
+        if self.seconds == math.inf:
+            return "full"
+        return f"{self.seconds:f}".rstrip("0").rstrip(".") + "s"
+
+
+def parse_budget(audit: bool | float | str) -> Budget | None:
+    """The budget for the argument `audit`; None if audits are off. Raises UsageError."""
+    if isinstance(audit, str):
+        return _parse_text(audit)
+    if audit is True:
+        return Budget()
+    if not audit:
+        return None
+    if audit == math.inf:
+        return Budget(math.inf)
+    return Budget(arguments.validate_seconds(audit=audit))
+
+
+def _parse_text(text: str) -> Budget | None:
+    word = text.strip().lower()
+    if word in OFF_WORDS or word.rstrip("msh") in ("0", "0.0"):
+        return None
+    if word in DEFAULT_WORDS:
+        return Budget()
+    if word == "full":
+        return Budget(math.inf)
+    try:
+        return Budget(settings.parse_duration(word))
+    except UsageError:
+        raise arguments.InvalidArgumentError(
+            f"--audit {text}: it takes a time such as 10s, `full` or `off`"
+        ) from None
+
+
+def deadline(units: float, end: float | None) -> float | None:
+    """When the clock ends an audit of this size that starts now.
+
+    `end` is the user's time limit.
+    """
+    if units == math.inf:
+        return end
+    allowed = min(
+        OVERRUN_SECONDS + OVERRUN_FACTOR * units / UNITS_PER_SECOND, arguments.MAX_SECONDS
+    )
+    overrun = perf_counter() + allowed
+    return overrun if end is None else min(end, overrun)

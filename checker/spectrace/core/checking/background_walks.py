@@ -1,0 +1,274 @@
+"""Gives swarm walks a share of the time of a long search.
+
+The walks run in a process of their own (walk_process.py). They reach larger values than the
+search, so they need their own capacities and code; and there they cannot disturb its results.
+"""
+
+from __future__ import annotations
+
+import os
+import pickle
+import struct
+import threading
+import time
+from contextlib import suppress
+from dataclasses import replace
+from queue import Empty, SimpleQueue
+from typing import TYPE_CHECKING, Any, Self
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.base.threads import start_thread, wait_for_item
+from spectrace.core.checking.interface import CheckedModel, Discovery
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.reach import (
+    MIN_LEVELS,
+    estimate_seconds_to_depth,
+    estimate_seconds_to_end,
+)
+from spectrace.core.engines.results import Result, SwarmSummary
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.cores import count_cores
+from spectrace.core.system.signals import SIGINT, default_int_handler, handle_signal
+
+if TYPE_CHECKING:
+    from spectrace.core.system.processes import ProcessTree
+
+SWITCH_VARIABLE = "SPECTRACE_SWARM"  # "off" acts like --no-swarm
+START_SECONDS = 2.0  # of both CPU time and real time
+SETUP_SECONDS = 1.0  # of CPU time, to start and to compile
+# The share of the walks in the time of the search's threads, until they have had FIRST_SECONDS and
+# after that. It is less if the search may end within ENDLESS_SECONDS.
+FIRST_SHARE = 0.2
+LATER_SHARE = 0.05
+FIRST_SECONDS = 7.0
+ENDLESS_SECONDS = 30.0  # by an estimate that is often several times too low
+ENDING_FACTOR = 0.3
+NEAR_END_SECONDS = 15.0  # a search that may take less in all needs no walks
+NARROW_LEVEL = 8  # with so few states in a level, as in a trace spec, the search outruns the walks
+HOPELESS_SECONDS = 300.0  # a depth that takes longer is out of reach
+# After a limit other than time, the walks still get this much CPU time in all.
+LEAST_SECONDS = 4.0
+WAIT_SECONDS = 20.0  # for that, at most
+PROCESS_BYTES = 192 << 20  # that the walks need to start
+LIMITS = ("states", "depth", "memory", "disk", "size")
+
+ALLOWANCE = struct.Struct("d")  # the message to the process: the CPU time that it may have used
+CHILD_SCRIPT = """
+from spectrace.core.checking.walk_process import main
+main()
+"""
+
+
+class SearchAbandoned(KeyboardInterrupt):
+    """Ends a search as Ctrl-C does, so that it saves its levels and returns its counts."""
+
+
+@dataclass(frozen=True)
+class Message:
+    """What the process reports."""
+
+    kind: str
+    """"found", "minimised", "waiting" (for a larger allowance) or "ended"."""
+    summary: SwarmSummary | None = None
+    content: Any = None
+    """A failure, or the allowance that is used up."""
+
+
+class BackgroundWalks:
+    """A context manager around one search, which must use `search_options`."""
+
+    def __init__(self, model: CheckedModel[Any], options: SearchOptions, end: float | None) -> None:
+        self.model = model
+        self.options = options
+        self.end = end
+        self.discovery: Discovery | None = None
+        self._summary: SwarmSummary | None = None
+        self._process: ProcessTree | None = None
+        self._messages: SimpleQueue[Message] = SimpleQueue()
+        self._has_job = threading.Event()
+        self._has_ended = False
+        self.is_abandoned = False
+        self._announcement = ""
+        self._allowance = 0.0
+        self._used_up = -1.0  # the last allowance for which the process has waited
+        self._started = perf_counter()
+        self._cpu_started = time.process_time()
+
+    @property
+    def search_options(self) -> SearchOptions:
+        """The options with a progress function that runs the walks, if they are wanted."""
+        options = self.options
+        is_off = os.environ.get(SWITCH_VARIABLE, "").lower() in ("off", "0")
+        if not options.swarm or options.engine == "python" or is_off:
+            return options
+        return replace(options, progress=self.watch)
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        if process := self._process:
+            process.stop()
+            self._listener.join()
+            for pipe in filter(None, (process.stdin, process.stdout)):
+                with suppress(OSError):
+                    pipe.close()
+
+    # during the search
+
+    def watch(self, progress: Progress) -> None:
+        """Raises SearchAbandoned if the search cannot reach the depth of a counterexample."""
+        if not self._has_ended:
+            self._grant_share(progress)
+            if self._process and _measure_spare_memory(progress) < 0:
+                self._process.stop()
+        while not self._messages.empty():
+            self._receive(self._messages.get())
+        if self.options.progress:
+            self.options.progress(replace(progress, found=self._announcement))
+        if self._is_hopeless(progress):
+            self._wait_for_minimisation()
+        if self._has_ended and self._is_hopeless(progress):
+            self.is_abandoned = True
+            raise SearchAbandoned
+
+    def _wait_for_minimisation(self) -> None:
+        """Leaves the cores to it. The search only notes a Ctrl-C, which would not end the wait."""
+        with handle_signal(SIGINT, default_int_handler), suppress(Empty):
+            while not self._has_ended:
+                self._receive(wait_for_item(self._messages, self.end))
+
+    def _grant_share(self, progress: Progress) -> None:
+        seconds = perf_counter() - self._started
+        if min(seconds, time.process_time() - self._cpu_started) < START_SECONDS:
+            return
+        if len(progress.levels) >= MIN_LEVELS and max(progress.levels) <= NARROW_LEVEL:
+            return
+        remaining = estimate_seconds_to_end(progress)
+        if seconds + remaining < NEAR_END_SECONDS:
+            return
+        if self._process is None and _measure_spare_memory(progress) < PROCESS_BYTES:
+            return
+        work = seconds * min(self.options.threads, count_cores())
+        if remaining < ENDLESS_SECONDS:
+            work *= ENDING_FACTOR
+        first_work = min(work, FIRST_SECONDS / FIRST_SHARE)
+        share = FIRST_SHARE * first_work + LATER_SHARE * (work - first_work)
+        self._allow(max(self._allowance, SETUP_SECONDS + share))
+
+    def _is_hopeless(self, progress: Progress) -> bool:
+        if self.discovery is None:
+            return False
+        steps = self.discovery.steps
+        max_depth = self.options.limits.max_depth
+        depth = steps if max_depth is None else min(steps, max_depth)
+        seconds = estimate_seconds_to_depth(progress, depth)
+        return seconds is not None and seconds > max(HOPELESS_SECONDS, 10 * progress.seconds)
+
+    def _receive(self, message: Message) -> None:
+        if message.kind == "waiting":
+            self._used_up = message.content
+            return
+        self._has_ended |= message.kind != "found"
+        if message.kind == "ended" or not (discovery := self.model.confirm_walk(message.content)):
+            return
+        self.discovery = discovery
+        self._summary = message.summary
+        self._announcement = (
+            self._announcement or f"{discovery.claim} after {discovery.steps} steps"
+        )
+
+    # the process
+
+    def _allow(self, seconds: float) -> None:
+        self._allowance = seconds
+        if self._process is None:
+            self._start()
+        elif self._has_job.is_set() and self._process.stdin:
+            with suppress(OSError):  # it has ended
+                os.write(self._process.stdin.fileno(), ALLOWANCE.pack(seconds))
+
+    def _start(self) -> None:
+        import subprocess
+
+        from spectrace.core.base.python_process import python_command
+        from spectrace.core.checking.walk_options import WalkOptions
+        from spectrace.core.system.processes import ProcessTree
+
+        load = self.model.pack()
+        options = self.options
+        walks = WalkOptions(
+            options.seed,
+            deadlock=options.deadlock,
+            limits=Limits(max_memory=options.limits.max_memory),
+            threads=min(options.threads, max(2, options.threads // 4)),
+        )
+        if load is not None:
+            with suppress(OSError):  # the search needs no walks
+                self._process = ProcessTree(
+                    python_command(CHILD_SCRIPT),
+                    stdin=subprocess.PIPE,
+                    stdout=subprocess.PIPE,
+                    stderr=subprocess.DEVNULL,
+                )
+        if self._process is None:
+            self._has_ended = True
+            return
+        job = pickle.dumps((load, walks))
+        self._listener = start_thread(self._listen, job)
+
+    def _listen(self, job: bytes) -> None:
+        process = self._process
+        assert process and process.stdin and process.stdout
+        try:
+            with suppress(OSError, EOFError, pickle.UnpicklingError):
+                process.stdin.write(job + ALLOWANCE.pack(self._allowance))
+                process.stdin.flush()
+                self._has_job.set()
+                while True:
+                    self._messages.put(pickle.load(process.stdout))
+        finally:
+            self._messages.put(Message("ended"))
+
+    # after the search
+
+    def conclude(self, result: Result) -> Discovery | None:
+        """The failure that replaces the search's result, whose other fields are then adapted."""
+        if self._process is None:
+            return None
+        if result.stopped_by in LIMITS:
+            self._wait()
+        while not self._messages.empty():
+            self._receive(self._messages.get())
+        if self.discovery is None or self._summary is None:
+            return None
+        cause = result.stopped_by if result.stopped_by in (*LIMITS, "time", "interrupt") else None
+        if self.is_abandoned:
+            cause = "out_of_reach"
+        remark = result.message if cause else ""
+        result.swarm = replace(self._summary, search_stopped_by=cause, remark=remark)
+        result.stopped_by = "event"
+        result.exhaustive = False
+        result.audit = None
+        result.message = ""
+        result.advice = ""
+        return self.discovery
+
+    def _wait(self) -> None:
+        """Lets the walks use their least time, and minimise what they have found."""
+        end = perf_counter() + WAIT_SECONDS
+        end = min(end, self.end or end)
+        with suppress(KeyboardInterrupt, Empty):
+            self._has_job.wait(max(0.0, end - perf_counter()))
+            self._allow(max(self._allowance, LEAST_SECONDS))
+            while not self._has_ended and (self.discovery or self._used_up < self._allowance):
+                self._receive(wait_for_item(self._messages, end))
+
+
+def _measure_spare_memory(progress: Progress) -> int:
+    """The free bytes that the search will not need soon. Its limit leaves none for the walks."""
+    from spectrace.core.engines.native.searching.memory import UNCOUNTED_BYTES
+    from spectrace.core.system.memory import available_memory
+
+    return available_memory() - max(UNCOUNTED_BYTES, progress.memory // 8)

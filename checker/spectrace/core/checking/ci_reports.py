@@ -1,0 +1,232 @@
+"""Reports of tested specs for other programs: JUnit XML, SARIF and GitHub annotations.
+
+Texts and names come from specs and from the file system, so they are escaped for each format, and
+characters that no format allows are written as escapes (`\\x1b`). Paths are relative to the
+checkout of a CI job, or else to the current folder.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+from urllib.parse import quote
+
+from spectrace.core.base.errors import CODES
+from spectrace.core.base.escaping import printable
+from spectrace.core.base.source import Span
+
+if TYPE_CHECKING:
+    from spectrace.core.checking.testing import Case
+
+# variables in which GitHub and GitLab name the checkout
+CHECKOUTS = ("GITHUB_WORKSPACE", "CI_PROJECT_DIR")
+MAX_ANNOTATION = 30_000  # characters of an annotation; GitHub drops what is longer than 64 kB
+OUTCOMES = {  # status of a case → the id, level and description of its rule
+    "FAIL": ("unexpected", "error", "An instance is not as the spec expects"),
+    "unknown": ("no-verdict", "warning", "A limit was reached before a verdict"),
+}
+CAVEAT = {"caveat": "The result is not for all that the spec says"}
+
+
+@dataclass(frozen=True)
+class CiFinding:
+    """One problem in a spec, and its location.
+
+    rule: an error code, or the id of a rule in OUTCOMES.
+    """
+
+    rule: str
+    level: str
+    title: str
+    text: str
+    file: str
+    span: Span | None
+    steps: Sequence[tuple[str, int | None]] = ()
+
+
+def collect_findings(cases: Iterable[Case]) -> Iterator[CiFinding]:
+    """The errors in the specs, and the instances with an unexpected or unknown result."""
+    for case in cases:
+        for diagnostic in case.diagnostics:
+            lines = [diagnostic.message]
+            if diagnostic.expected:
+                lines.append(f"expected: {diagnostic.expected}")
+            if diagnostic.hint:
+                lines.append(f"hint: {diagnostic.hint}")
+            yield CiFinding(
+                diagnostic.code,
+                "error",
+                case.title,
+                "\n".join(lines),
+                diagnostic.source.name,
+                diagnostic.span,
+            )
+        if case.status in OUTCOMES and not case.diagnostics:
+            rule, level, _ = OUTCOMES[case.status]
+            span = Span(case.line, 1, case.line, 1) if case.line else None
+            yield CiFinding(rule, level, case.title, case.text, case.file, span, case.steps)
+        if case.caveat:
+            yield CiFinding(
+                "caveat", "warning", case.title, _describe_caveat(case), case.file, None
+            )
+
+
+def _describe_caveat(case: Case) -> str:
+    return f"{case.found}: {case.caveat}"
+
+
+def relative(file: str) -> str:
+    """The path from the checkout, or the absolute path if the file lies elsewhere."""
+    path = os.path.abspath(file)
+    for root in (*(os.environ.get(name) for name in CHECKOUTS), os.getcwd()):
+        if root and Path(path).is_relative_to(os.path.abspath(root)):
+            return Path(path).relative_to(os.path.abspath(root)).as_posix()
+    return path
+
+
+# JUnit
+
+
+def junit(cases: Sequence[Case]) -> str:
+    """A JUnit report: a suite for each spec, a test for each instance."""
+    from xml.etree import ElementTree as xml
+
+    root = xml.Element("testsuites", name="spectrace")
+    for file, spec in dict.fromkeys((c.file, c.spec) for c in cases):
+        suite_cases = [c for c in cases if (c.file, c.spec) == (file, spec)]
+        name = printable(spec)
+        counts = {
+            "tests": len(suite_cases),
+            "failures": sum(c.status == "FAIL" for c in suite_cases),
+            "errors": sum(c.status == "unknown" for c in suite_cases),
+            "skipped": sum(c.status == "skipped" for c in suite_cases),
+        }
+        seconds = f"{sum(c.seconds for c in suite_cases):.3f}"
+        suite = xml.SubElement(
+            root,
+            "testsuite",
+            {"name": name, "time": seconds, **{k: str(n) for k, n in counts.items()}},
+        )
+        for c in suite_cases:
+            location = {"file": printable(relative(file))} if file else {}
+            location |= {"line": str(c.line)} if c.line else {}
+            attributes = {
+                "classname": name,
+                "name": c.instance or "(the spec)",
+                "time": f"{c.seconds:.3f}",
+                **location,
+            }
+            case = xml.SubElement(suite, "testcase", attributes)
+            if c.status in OUTCOMES:
+                kind = "failure" if c.status == "FAIL" else "error"
+                message = printable(c.problems[0]) if c.problems else "failed"
+                xml.SubElement(case, kind, message=message).text = printable(c.text)
+            if c.status == "skipped":
+                xml.SubElement(case, "skipped", message="slow")
+            if c.caveat:
+                xml.SubElement(case, "system-out").text = printable(_describe_caveat(c))
+    xml.indent(root)
+    return (
+        '<?xml version="1.0" encoding="UTF-8"?>\n' + xml.tostring(root, encoding="unicode") + "\n"
+    )
+
+
+# SARIF
+
+
+def sarif(cases: Sequence[Case]) -> str:
+    """A SARIF 2.1.0 log.
+
+    The steps of a counterexample are a code flow, which viewers show beside the spec.
+    """
+    import json
+
+    all_findings = list(collect_findings(cases))
+    texts = {rule: text for rule, _, text in OUTCOMES.values()} | CAVEAT | CODES
+    rules = [
+        {"id": rule, "shortDescription": _sarif_message(texts[rule])}
+        for rule in dict.fromkeys(finding.rule for finding in all_findings)
+    ]
+    log = {
+        "$schema": "https://json.schemastore.org/sarif-2.1.0.json",
+        "version": "2.1.0",
+        "runs": [
+            {
+                "tool": {"driver": {"name": "spectrace", "rules": rules}},
+                "columnKind": "unicodeCodePoints",
+                "results": [_sarif_result(finding) for finding in all_findings],
+            }
+        ],
+    }
+    return json.dumps(log, indent=1) + "\n"
+
+
+def _sarif_result(finding: CiFinding) -> dict[str, Any]:
+    result: dict[str, Any] = {
+        "ruleId": finding.rule,
+        "level": finding.level,
+        "message": _sarif_message(f"{finding.title}: {finding.text}"),
+    }
+    if finding.file:
+        result["locations"] = [_sarif_location(finding.file, finding.span)]
+    if finding.steps and finding.file:
+        steps = []
+        for label, line in finding.steps:
+            span = Span(line, 1, line, 1) if line else None
+            location = _sarif_location(finding.file, span)
+            steps.append({"location": {**location, "message": _sarif_message(label)}})
+        result["codeFlows"] = [{"threadFlows": [{"locations": steps}]}]
+    return result
+
+
+def _sarif_message(text: str) -> dict[str, str]:
+    """A SARIF message. Single braces would be placeholders (section 3.11.5)."""
+    return {"text": printable(text).replace("{", "{{").replace("}", "}}")}
+
+
+def _sarif_location(file: str, span: Span | None) -> dict[str, Any]:
+    region = {"startLine": span.line if span else 1}
+    if span and (span.line, span.column) < (span.end_line, span.end_column):
+        region |= {
+            "startColumn": span.column,
+            "endLine": span.end_line,
+            "endColumn": span.end_column,
+        }
+    path = relative(file)
+    uri = Path(path).as_uri() if os.path.isabs(path) else quote(os.fsencode(path))
+    return {
+        "physicalLocation": {
+            "artifactLocation": {"uri": uri},
+            "region": region,
+        }
+    }
+
+
+# GitHub
+
+
+def github(cases: Iterable[Case]) -> str:
+    """Workflow commands, one per line, that make GitHub show errors in a pull request."""
+    return "".join(_annotation(finding) + "\n" for finding in collect_findings(cases))
+
+
+def _annotation(finding: CiFinding) -> str:
+    location = {"file": relative(finding.file)} if finding.file else {}
+    location |= {"line": str(finding.span.line)} if finding.span else {}
+    values = {**location, "title": f"spectrace: {finding.title}"}
+    text = (
+        finding.text if len(finding.text) <= MAX_ANNOTATION else finding.text[:MAX_ANNOTATION] + "…"
+    )
+    properties = ",".join(f"{name}={_escape_property(value)}" for name, value in values.items())
+    return f"::{finding.level} {properties}::{_escape_message(text)}"
+
+
+def _escape_message(text: str) -> str:
+    return printable(text.replace("%", "%25")).replace("\n", "%0A")
+
+
+def _escape_property(text: str) -> str:
+    return _escape_message(text).replace(":", "%3A").replace(",", "%2C")

@@ -1,0 +1,164 @@
+"""Looks for lassos during a long search, and after one that was stopped.
+
+Each check searches the first states again, with one thread, and looks for a fair cycle among them.
+So it cannot disturb the search, and it does not matter how that stores or merges its states. The
+clock decides when a check runs, but not which states it has.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext, suppress
+from dataclasses import replace
+from typing import Generic
+
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.checking.background_walks import LIMITS, SearchAbandoned
+from spectrace.core.checking.interface import C, CheckedModel
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.reach import estimate_seconds_to_end
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.signals import SIGINT, default_int_handler, getsignal, handle_signal
+
+SHARE = 0.15  # of the time of a search, or of walks
+START_SECONDS = 5.0
+NEAR_END_SECONDS = 30.0  # a search that may take less in all is left alone
+FIRST_STATES = 2_000
+GROWTH = 5  # of the states from one check to the next
+OVERRUN = 3  # a check is given up after this many times the time that is available
+LAST_SECONDS = 20.0  # for the checks after a limit; as long as the search took, if that is more
+GRACE_SECONDS = 2.0  # for those after the time limit, Ctrl-C, or the spec's own request
+
+
+class TimeShare:
+    """Accounts for work that may take SHARE of the time from now on."""
+
+    def __init__(self) -> None:
+        self.spent = 0.0
+        self._started = perf_counter()
+        self._cpu_started = time.process_time()
+
+    @property
+    def elapsed(self) -> float:
+        """On a busy machine the clock would overrate it, and with threads the CPU time."""
+        return min(perf_counter() - self._started, time.process_time() - self._cpu_started)
+
+    @property
+    def available(self) -> float:
+        return SHARE * self.elapsed - self.spent
+
+    @contextmanager
+    def spending(self) -> Iterator[None]:
+        block = TimeShare()
+        try:
+            yield
+        finally:
+            self.spent += block.elapsed
+
+
+def shorten_end(end: float | None, seconds: float) -> float:
+    """The earlier of a time limit and `seconds` from now."""
+    later = perf_counter() + seconds
+    return later if end is None else min(end, later)
+
+
+class EarlyLiveness(Generic[C]):
+    """Belongs to one search, which must use `search_options`."""
+
+    def __init__(self, model: CheckedModel[C], options: SearchOptions, end: float | None) -> None:
+        self.model = model
+        self.options = options
+        self.end = end
+        self.found: C | None = None
+        self._is_wanted = options.early_liveness and model.has_liveness
+        self._share = TimeShare()
+        self._checked = 0  # the states of the last check
+        self._cost = 0.0  # its seconds
+        self._expected = 0.0  # those of the next
+
+    @property
+    def search_options(self) -> SearchOptions:
+        return replace(self.options, progress=self.watch) if self._is_wanted else self.options
+
+    @property
+    def _next_states(self) -> int:
+        return GROWTH * self._checked or FIRST_STATES
+
+    def watch(self, progress: Progress) -> None:
+        """Raises SearchAbandoned if there is a lasso."""
+        if self.options.progress:
+            self.options.progress(progress)
+        if not self._is_due(progress):
+            return
+        memory = self.options.limits.max_memory
+        if memory is not None:
+            memory -= progress.memory
+            if memory < progress.memory // GROWTH:
+                return
+        end = shorten_end(self.end, OVERRUN * self._share.available)
+        # The search only notes a Ctrl-C, which would not end the check.
+        is_heeded = callable(getsignal(SIGINT))
+        with handle_signal(SIGINT, default_int_handler) if is_heeded else nullcontext():
+            self._check(self._next_states, memory, self.options.engine == "python", end)
+        if self.found:
+            raise SearchAbandoned
+
+    def _is_due(self, progress: Progress) -> bool:
+        seconds = self._share.elapsed
+        if seconds < START_SECONDS or progress.distinct < self._next_states:
+            return False
+        if progress.found:  # a violation of safety comes first
+            return False
+        is_long = seconds + estimate_seconds_to_end(progress) >= NEAR_END_SECONDS
+        return is_long and self._share.available > self._expected
+
+    def _check(self, states: int, memory: int | None, is_python: bool, end: float) -> None:
+        limits = Limits(states, self.options.limits.max_depth, memory)
+        options = SearchOptions(
+            limits, self.options.symmetry, engine="python" if is_python else "native"
+        )
+        before = self._share.spent
+        try:
+            with self._share.spending():
+                self.found = self.model.find_lasso(options, end)
+        except (TimeLimitExceeded, MemoryLimitExceeded):
+            self._expected = 2 * max(self._expected, self._share.spent - before)
+            return
+        cost = self._share.spent - before
+        # Compiling costs the same each time, and only the rest grows.
+        self._expected = cost + GROWTH * max(0.0, cost - self._cost) if self._checked else cost
+        self._cost = cost
+        self._checked = states
+
+    def conclude(self, conclusion: C) -> C:
+        """The conclusion of the search, with a lasso if it has no verdict and there is one."""
+        result = conclusion.result
+        cause = result.stopped_by
+        if not self._is_wanted or cause not in (*LIMITS, "time", "interrupt", "exit"):
+            return conclusion
+        if not self.found:
+            with suppress(KeyboardInterrupt):  # the search has its result
+                self._check_rest(result.distinct_states, result.engine == "python", cause in LIMITS)
+        if not self.found:
+            return conclusion
+        remarks = ["found before the search was complete, so other properties may be violated too"]
+        if result.message.startswith("--resume"):
+            remarks.append(result.message)
+        conclusion.result = result.with_(
+            stopped_by="event", exhaustive=False, message="", advice="; ".join(remarks)
+        )
+        return self.model.adopt_lasso(conclusion, self.found)
+
+    def _check_rest(self, distinct: int, is_python: bool, has_time: bool) -> None:
+        end = shorten_end(None, GRACE_SECONDS)
+        if has_time:
+            end = shorten_end(self.end, max(LAST_SECONDS, self._share.elapsed))
+        while not self.found and self._checked < distinct:
+            if self._checked and perf_counter() + self._expected > end:
+                return
+            states = min(self._next_states, distinct)
+            self._check(states, self.options.limits.max_memory, is_python, end)
+            if self._checked < states:
+                return

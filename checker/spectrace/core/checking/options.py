@@ -1,0 +1,131 @@
+"""The options of a search, and its time limit."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import field, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Literal
+
+from spectrace.core.base.deadline import enforce_limits, memory_limit, seconds_left
+from spectrace.core.base.exits import require_posix
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.checking.auditing.budget import Budget
+from spectrace.core.system.clocks import perf_counter
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.profiles import ActionCounts
+
+
+@dataclass(frozen=True)
+class SearchOptions:
+    """How an instance is explored. `spectrace.check` documents each option for users."""
+
+    limits: Limits = field(default_factory=Limits)
+    symmetry: bool = True
+    reduce: bool = False
+    deadlock: bool = True
+    threads: int = 1
+    all_cores: bool = False
+    """The number of threads was not given, but taken from the machine."""
+
+    engine: Literal["native", "compiled", "python"] = "native"
+    """Only TLA+ has "compiled": machine code even if the reference evaluator would end sooner."""
+
+    witnesses: tuple[str, ...] = ()
+    """The `reachable` properties whose traces are wanted."""
+
+    watch: tuple[str, ...] = ()
+    """Expressions whose values are shown along traces."""
+
+    every: bool = False
+    """Continue after the first violation."""
+
+    crosscheck: bool = False
+
+    deepest: bool = False
+    """Without a counterexample, return a trace to one of the farthest states."""
+
+    save: str | Path | None = None
+    resume: str | Path | None = None
+
+    disk: str | Path | bool = False
+    """Where the search continues when memory is full: a folder, or True for the cache."""
+
+    disk_parent: Path | None = None
+    """The folder that takes the place of the cache for that."""
+
+    ray: str | None = None
+    """The address of a Ray cluster."""
+
+    audit: Budget | None = None
+    """The size of the audit of `holds`; None for no audit."""
+
+    profile: bool = False
+    """Measure the parts of the spec after the search."""
+
+    swarm: bool = False
+    """Give random walks a share of the time, if the search is long."""
+
+    seed: int = 0
+    """Of these walks."""
+
+    progress: Callable[[Progress], None] | None = None
+
+    depth_first: bool = False
+    """Only for TLA+."""
+
+    early_liveness: bool = False
+    """Look for lassos during a long search, and after one that was stopped."""
+
+    on_actions: Callable[[ActionCounts], None] | None = None
+    """Only for TLA+ in machine code: called with each `progress`, and at the end of the search.
+
+    States then take up to twice the memory.
+    """
+
+    def __post_init__(self) -> None:
+        if self.ray:
+            require_posix("check --ray")
+
+    def flags(self) -> list[str]:
+        """The flags of `spectrace check` that repeat this search."""
+        switches = {
+            "--no-symmetry": not self.symmetry,
+            "--reduce": self.reduce,
+            "--no-deadlock": not self.deadlock,
+            "--all": self.every,
+            "--depth-first": self.depth_first,
+        }
+        values = {
+            "--threads": self.threads if self.threads > 1 else None,
+            "--max-memory": self.limits.max_memory,
+            "--resume": self.resume,
+            "--ray": self.ray,
+            "--audit": self.audit and self.audit.text(),
+        }
+        words = [flag for flag, is_set in switches.items() if is_set]
+        for flag, value in values.items():
+            if value is not None:
+                words += [flag, str(value)]
+        return words
+
+
+def find_end(limits: Limits) -> float | None:
+    """The time limit as a time of `perf_counter`, counted from now."""
+    return None if limits.time_limit is None else perf_counter() + limits.time_limit
+
+
+def shorten_limits(limits: Limits, end: float | None) -> Limits:
+    """The limits with the time that is left."""
+    return limits if end is None else replace(limits, time_limit=max(0, end - perf_counter()))
+
+
+@contextmanager
+def loading_within(limits: Limits, end: float | None) -> Iterator[None]:
+    """Raises the error of a limit that is hit in a block, or if no time is left after it."""
+    with enforce_limits(end, memory_limit(limits.setup_memory)):
+        yield
+    seconds_left(end)

@@ -1,0 +1,111 @@
+"""Prepares the folders in which a search saves checkpoints or spills to disk.
+
+Each records the spec and the settings, so that a different search cannot resume from it.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.version import __version__
+
+if TYPE_CHECKING:
+    from spectrace.core.checking.options import SearchOptions
+    from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+
+SPEC_HASH = "the text of the spec"  # a stored key
+
+
+def hash_text(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()
+
+
+def open_folders(
+    name: str, text: str, describe: Callable[[], dict[str, Any]], options: SearchOptions
+) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
+    """The checkpoint folder, and a function that returns the folder for spilling to disk.
+
+    name, text: of the spec. describe: returns the settings that must be the same to resume.
+
+    Each is None if it is not wanted. Raises UsageError, CheckpointError.
+    """
+    from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+
+    save = options.save
+    resume = options.resume
+    disk = options.disk
+    native = options.engine != "python"
+    saved_in = save if resume is None else resume
+    if save is not None and resume is not None and Path(save) != Path(resume):
+        raise UsageError(
+            "--save and --resume name different folders", "--resume FOLDER also saves there"
+        )
+    if saved_in is not None and not isinstance(disk, bool) and Path(saved_in) != Path(disk):
+        raise UsageError(
+            "--disk names another folder",
+            "a saved search continues on disk in its own folder",
+        )
+    if saved_in is not None and (options.reduce or not native):
+        raise UsageError("only the search of the native engine, without --reduce, can be saved")
+    if not native and not isinstance(disk, bool):
+        raise UsageError("only the native engine can continue on disk")
+    if not native or (saved_in is None and disk is False):
+        return None, None
+    must_match = {SPEC_HASH: hash_text(text)}
+    if saved_in is not None:
+        from spectrace.core.engines.native.searching.temporary import is_temporary
+
+        is_spilled = save is None and is_temporary(Path(saved_in))
+        folder = SearchFolder(
+            Path(saved_in),
+            resume is not None,
+            describe(),
+            must_match,
+            __version__,
+            temporary=is_spilled,
+            owns_folder=is_spilled,
+            shared=options.ray is not None,
+        )
+        return folder, (lambda: folder) if disk else None
+    if isinstance(disk, bool):
+        parent = options.disk_parent
+
+        def make_folder() -> SearchFolder:
+            from spectrace.core.engines.native.searching.temporary import make_temporary_folder
+
+            folder = make_temporary_folder(name, describe(), must_match, __version__, parent)
+            return replace(folder, resumable=not options.reduce)
+
+        return None, make_folder
+    spill_folder = SearchFolder(
+        Path(disk),
+        False,
+        describe(),
+        must_match,
+        __version__,
+        temporary=True,
+        owns_folder=not Path(disk).exists(),
+        resumable=not options.reduce,
+    )
+    spill_folder.check_unused()
+    spill_folder.hold()()  # lock and release, to fail now and not when memory is full
+    spill_folder.remove()
+    return None, lambda: spill_folder
+
+
+def join_settings(
+    names: dict[str, str], sizes: Mapping[str, Any], options: SearchOptions, **more: str
+) -> dict[str, Any]:
+    """The settings that must be the same to resume. They are stored: keep their text.
+
+    An entry that another of its name replaces is also stored as a flag.
+    """
+    flags = {**more, "symmetry": options.symmetry, "deadlocks": options.deadlock}
+    lost = {f"--{name}": value for name, value in names.items() if name in sizes}
+    lost |= {f"-D {name}": value for name, value in sizes.items() if name in flags}
+    return {**names, **sizes, **flags, **lost}

@@ -1,0 +1,57 @@
+"""Searches a model of any language, with random walks and early liveness checks beside it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from spectrace.core.checking.background_walks import BackgroundWalks
+from spectrace.core.checking.early_liveness import EarlyLiveness
+from spectrace.core.checking.interface import C, CheckedModel
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.engines.results import Result, Verdict
+
+
+def check_model(model: CheckedModel[C], options: SearchOptions, end: float | None) -> Result:
+    """The result with its report. `end` is the time limit. Raises UsageError, AuditError."""
+    conclusion, was_interrupted = _search(model, options, end)
+    result = model.report(conclusion, options)
+    if options.every and not was_interrupted:
+        result.others = tuple(_find_further_failures(model, conclusion, result, options, end))
+    return result
+
+
+def _search(model: CheckedModel[C], options: SearchOptions, end: float | None) -> tuple[C, bool]:
+    """The conclusion, and whether Ctrl-C has ended the search. There may still be a failure."""
+    liveness = EarlyLiveness(model, options, end)
+    with BackgroundWalks(model, liveness.search_options, end) as walks:
+        conclusion = model.search(walks.search_options, end)
+        is_abandoned = walks.is_abandoned or liveness.found is not None
+        was_interrupted = conclusion.result.stopped_by == "interrupt" and not is_abandoned
+        is_decided = conclusion.has_safety_failure or liveness.found is not None
+        discovery = None if is_decided else walks.conclude(conclusion.result)
+    if discovery:
+        conclusion = model.adopt_walk(conclusion, discovery)
+    return model.complete(liveness.conclude(conclusion), options, end), was_interrupted
+
+
+def _find_further_failures(
+    model: CheckedModel[C], conclusion: C, result: Result, options: SearchOptions, end: float | None
+) -> Iterator[Result]:
+    """Searches again without what is known to fail, until nothing is found."""
+    disk = options.disk is not False  # the given folder may be in use by the first search
+    options = replace(options, save=None, resume=None, disk=disk)
+    options = replace(options, witnesses=(), profile=False, crosscheck=False)
+    errors = result.internal_errors
+    was_interrupted = False
+    # An evaluation error would only come again.
+    while result.verdict in (Verdict.VIOLATED, Verdict.DEADLOCK) and not was_interrupted:
+        if result.verdict is Verdict.DEADLOCK:
+            options = replace(options, deadlock=False)
+        model = model.drop_failure(conclusion)
+        conclusion, was_interrupted = _search(model, options, end)
+        result = model.report(conclusion, options)
+        errors.update(result.internal_errors)
+        result.internal_errors = errors  # shared, since its explanation comes later
+        if result.verdict is not Verdict.HOLDS:
+            yield result

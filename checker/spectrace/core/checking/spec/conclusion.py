@@ -1,0 +1,55 @@
+"""What a search or random walks have found in an instance, and its report."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.checking.interface import Conclusion
+from spectrace.core.engines.results import Limits, Result
+
+if TYPE_CHECKING:
+    from spectrace.core.base.command_result import CommandResult
+    from spectrace.core.report.crosscheck import CrossCheck
+    from spectrace.core.report.watch import WatchedExpressions
+    from spectrace.core.spec.typed.instance import Instance
+
+
+@dataclass
+class SpecConclusion(Conclusion):
+    instance: Instance
+    """With the capacities that were needed."""
+    shown: Instance | None = None
+    """That of the counterexample, if it needs other capacities or hidden ghosts."""
+    end: float | None = None
+    """The time limit, which also applies to the explanation."""
+
+    @property
+    def has_safety_failure(self) -> bool:
+        return self.result.trace is not None and self.result.trace.loop is None
+
+
+def copy_failure(result: Result, failure: Result) -> Result:
+    """The counts of one result, with the verdict and the counterexample of another."""
+    names = ("verdict", "property", "message", "place", "error_kind", "trace")
+    return result.with_(**{name: getattr(failure, name) for name in names})
+
+
+@dataclass(frozen=True)
+class SpecReporter:
+    """Makes the report of a result when it is first read: the explanation may take a while."""
+
+    instance: Instance
+    deadlock: bool
+    threads: int
+    limits: Limits
+    witnesses: tuple[str, ...]
+    end: float | None
+    cross: CrossCheck | None
+    watched: WatchedExpressions | None
+
+    def __call__(self, result: Result) -> CommandResult:
+        from spectrace.core.report.spec import SpecReport
+
+        settings = {name: getattr(self, name) for name in self.__dataclass_fields__}
+        return SpecReport(result=result, **settings)

@@ -1,0 +1,116 @@
+"""Confirms that liveness holds although an instance hides ghosts that fair actions write.
+
+A step that changes only such a ghost satisfies the fairness of its action, so the full protocol may
+have fair behaviours that the instance lacks. First every step of these actions is counted as taken,
+which at most doubles the states. Only if that gives a counterexample are the ghosts explored.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.spec.conclusion import SpecConclusion
+from spectrace.core.checking.spec.search import run_search
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.traversal import assigned_variables
+from spectrace.core.system.clocks import perf_counter
+
+# A hidden ghost may have no bound, so the search with it needs a limit.
+MIN_STATE_LIMIT = 200_000
+STATE_LIMIT_FACTOR = 100  # times the states without the ghost
+
+
+def confirm_with_ghosts(
+    instance: Instance, conclusion: SpecConclusion, options: SearchOptions
+) -> SpecConclusion:
+    """The conclusion of a search of the instance, unless its hidden ghosts contradict it."""
+    result = conclusion.result
+    end = conclusion.end
+    whole = instance.unhidden
+    if whole is None or result.verdict is not Verdict.HOLDS:
+        return conclusion
+    written = _ghosts_of_fair_actions(instance, whole)
+    if not written:
+        return conclusion
+
+    # The binder is imported only here, since a cached check does not need it.
+    from spectrace.core.spec.instantiate.hiding import with_dependencies, with_toggle
+
+    options = replace(
+        options, witnesses=(), deepest=False, save=None, resume=None, disk=False, reduce=False
+    )
+    toggled = with_toggle(conclusion.instance.model, written.keys())
+    _, optimistic = _check_fair_behaviours(instance, toggled, options, None, end)
+    result.internal_errors |= optimistic.internal_errors
+    if optimistic.verdict is Verdict.HOLDS:
+        return conclusion
+
+    ghosts = set[str]().union(*written.values())
+    max_states = options.limits.max_states or max(
+        MIN_STATE_LIMIT, STATE_LIMIT_FACTOR * result.distinct_states
+    )
+    shown = _with_ghosts(whole, instance.name, with_dependencies(whole, ghosts))
+    full, exact = _check_fair_behaviours(instance, shown, options, max_states, end)
+    exact.internal_errors = result.internal_errors = result.internal_errors | exact.internal_errors
+    if exact.verdict is Verdict.HOLDS:
+        return conclusion
+    if exact.verdict is Verdict.UNKNOWN:
+        names = ", ".join(f"`{name}`" for name in sorted(ghosts))
+        message = (
+            f"in a second search with the hidden {names}: a step that changes only a ghost counts "
+            "for fairness"
+        )
+        undecided = result.with_(
+            verdict=Verdict.UNKNOWN, exhaustive=False, stopped_by=exact.stopped_by, message=message
+        )
+        return replace(conclusion, result=undecided)
+    return replace(conclusion, result=exact, shown=replace(full, expect=instance.expect))
+
+
+def _ghosts_of_fair_actions(instance: Instance, whole: Model) -> dict[int, set[str]]:
+    """The hidden ghosts that each fair action writes; empty if no verdict depends on fairness."""
+    if not instance.refines_fairly and all(t.kind == "recoverable" for t in instance.temporal):
+        return {}
+    hidden = whole.vars.keys() - instance.model.vars.keys()
+    written = {
+        i: hidden & assigned_variables(a.body)
+        for i, a in enumerate(whole.actions)
+        if instance.actions[i].fair
+    }
+    return {i: ghosts for i, ghosts in written.items() if ghosts}
+
+
+def _with_ghosts(whole: Model, name: str, ghosts: set[str]) -> Model:
+    """The model whose instance of this name does not hide these ghosts."""
+    declared = whole.instances[name]
+    hidden = tuple(ghost for ghost in declared.hidden if ghost not in ghosts)
+    return replace(whole, instances={**whole.instances, name: replace(declared, hidden=hidden)})
+
+
+def _check_fair_behaviours(
+    instance: Instance,
+    model: Model,
+    options: SearchOptions,
+    max_states: int | None,
+    end: float | None,
+) -> tuple[Instance, Result]:
+    """Checks the liveness properties and refinements of an instance on another model."""
+    from spectrace.core.spec.instantiate.bind import bind
+
+    if end is not None and perf_counter() >= end:
+        return instance, Result(Verdict.UNKNOWN, exhaustive=False, stopped_by="time")
+    other = bind(model, instance.name, instance.sizes)
+    names = {t.name for t in instance.temporal} | {r.name for r in instance.refinements}
+    other = replace(
+        other,
+        properties=(),
+        temporal=tuple(t for t in other.temporal if t.name in names),
+        refinements=tuple(r for r in other.refinements if r.name in names),
+        scenarios=(),
+    )
+    limits = replace(options.limits, max_states=max_states, max_depth=None)
+    conclusion = run_search(other, replace(options, limits=limits), end)
+    return conclusion.instance, conclusion.result

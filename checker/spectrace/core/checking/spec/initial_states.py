@@ -1,0 +1,32 @@
+"""Random initial states of an instance, within its bound."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+from itertools import islice
+from random import Random
+
+from spectrace.core.models.machine import State
+from spectrace.core.models.spec.machine import SpecMachine
+from spectrace.core.spec.typed.instance import Instance
+
+MAX_LISTED = 10_000  # with more initial states, each is built from random choices
+SAMPLE_SIZE = 1_000
+
+
+def sample_initial(instance: Instance, seed: int) -> list[State]:
+    """The initial states for machine code, where it cannot list them."""
+    return list(islice(draw_initial(SpecMachine(instance), Random(seed)), SAMPLE_SIZE))
+
+
+def draw_initial(machine: SpecMachine, random: Random) -> Iterator[State]:
+    """There is no end of them, unless there is none."""
+    is_within = partial(machine.is_within_bound, None)
+    states = list(islice(machine.initial_states(), MAX_LISTED + 1))
+    if len(states) > MAX_LISTED and any(map(is_within, machine.initial_states())):
+        while True:
+            yield from filter(is_within, machine.initial_states(random))
+    states = list(filter(is_within, states))
+    while states:
+        yield random.choice(states)

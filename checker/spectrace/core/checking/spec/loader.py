@@ -1,0 +1,159 @@
+"""The `ModelLoader` of `.spec` files.
+
+What a plain check does not need is imported on demand, to keep start-up fast.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.checking.interface import ModelLoader, ModelTest
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.spec.model import SpecModel
+from spectrace.core.engines.results import Limits
+from spectrace.core.models.loading.api import bind_within, model_of
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Expect, InstanceDecl, Model, Scenario
+
+if TYPE_CHECKING:
+    from spectrace.core.checking.walk_options import WalkOptions
+    from spectrace.core.models.outcomes import ScenarioOutcome
+    from spectrace.core.models.presenter import Presenter
+
+
+class SpecLoader(ModelLoader):
+    def __init__(
+        self,
+        spec: str | Path | Model | Instance,
+        instance: str | None = None,
+        sizes: Mapping[str, int | bool | str] | None = None,
+        faults: str | Sequence[str] = "",
+    ) -> None:
+        self.spec = spec
+        self.instance = instance
+        self.sizes = sizes
+        self.faults = faults
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Leaves out the cached attributes of a model."""
+        return SpecLoader, (replace(self._load()), self.instance, self.sizes, self.faults)
+
+    def _load(self) -> Model:
+        if isinstance(self.spec, Instance):
+            return self.spec.model
+        self.spec = model_of(self.spec)  # standard input can be read only once
+        return self.spec
+
+    def _bind(self, released: Model | None = None) -> Instance:
+        spec = released or self.spec
+        return bind_within(spec, self.instance, self.sizes, Limits(), self.faults)[0]
+
+    def load_for_search(self, options: SearchOptions) -> SpecModel:
+        released = None
+        if options.resume is not None and not isinstance(self.spec, Instance):
+            from spectrace.core.checking.spec.search import find_saved_model
+
+            released = find_saved_model(model_of(self.spec), options.resume)
+        instance = self._bind(released)
+        for name in options.witnesses:
+            _check_witness(instance, name)
+        model = SpecModel(instance, self.sizes, self.faults)
+        if options.watch:  # parsed before the search, so that errors show early
+            from spectrace.core.report.watch import parse_watched
+
+            model.watched = parse_watched(instance, options.watch)
+        if self.sizes:
+            model.warnings += _warn_about_removed_sizes(instance.model, self.sizes)
+        if released:
+            model.warnings.append(
+                f"{options.resume} was saved with an earlier release's text of {released.name}, "
+                "so the result is for that text"
+            )
+        return model
+
+    def load_for_walks(self, options: WalkOptions) -> SpecModel:
+        return SpecModel(self._bind())
+
+    def open_presenter(self, compiled: bool = False) -> Presenter:
+        from spectrace.core.models.spec.presenter import present_instance
+
+        return present_instance(self._bind(), compiled)
+
+    def load_outline(self) -> dict[str, Any]:
+        from spectrace.core.report.outline import Outline
+
+        return Outline(self._load()).data()
+
+    def read_expectation(self) -> Expect | None:
+        from spectrace.core.spec.instantiate.sizes import find_declaration
+
+        return find_declaration(self._load(), self.instance).expect
+
+    def list_tests(self) -> list[ModelTest]:
+        model = self._load()
+        return [make_test(model, declaration) for declaration in model.instances.values()]
+
+    def follow_declared(self, name: str, limits: Limits) -> list[tuple[Presenter, ScenarioOutcome]]:
+        from spectrace.core.models.loading.instances import locating_errors
+        from spectrace.core.models.spec.presenter import present_instance
+        from spectrace.core.models.spec.scenarios import follow_scenario
+
+        model = self._load()
+        results: list[tuple[Presenter, ScenarioOutcome]] = []
+        for scenario in model.scenarios:
+            if name not in ("", scenario.name):
+                continue
+            declared = () if self.instance else scenario.instances
+            for instance in declared or [self.instance]:
+                shown = _with_ghosts_of(scenario, model, instance)
+                bound, remaining = bind_within(shown, instance, self.sizes, limits, self.faults)
+                with locating_errors(model, bool(self.sizes or self.instance)):
+                    outcome = follow_scenario(bound, scenario, remaining)
+                    results.append((present_instance(bound), outcome))
+        return results
+
+
+def make_test(model: Model, declaration: InstanceDecl) -> ModelTest:
+    """An instance without `expect` should hold."""
+    return ModelTest(
+        SpecLoader(model, declaration.name),
+        model.name,
+        declaration.name,
+        declaration.expect or Expect("holds"),
+        declaration.slow,
+        model.source.name,
+        declaration.span.line if declaration.span else None,
+    )
+
+
+def _check_witness(instance: Instance, name: str) -> None:
+    """Raises UsageError if there is no `reachable` property of this name."""
+    names = [p.name for p in instance.properties if p.kind == "reachable"]
+    if name not in names:
+        hint = suggest_name(name, names) or f"it has {', '.join(names) or 'none'}"
+        raise UsageError(f"{instance.model.name} has no `reachable {name}`", hint)
+
+
+def _warn_about_removed_sizes(model: Model, sizes: Mapping[str, object]) -> list[str]:
+    from spectrace.core.spec.typed.removed_params import removed_sizes
+
+    return [
+        f"{model.name} has no `{name}` any more: capacities grow as needed"
+        for name in sizes
+        if name in removed_sizes(model)
+    ]
+
+
+def _with_ghosts_of(scenario: Scenario, model: Model, instance: str | None) -> Model:
+    """The model, in which the instance hides nothing if the scenario reads what it hides."""
+    from spectrace.core.spec.instantiate.hiding import hide_ghosts
+
+    decl = model.instances.get(instance or next(iter(model.instances), ""))
+    if decl is None or any(s is scenario for s in hide_ghosts(model, decl.hidden).scenarios):
+        return model
+    return replace(model, instances={**model.instances, decl.name: replace(decl, hidden=())})

@@ -1,0 +1,200 @@
+"""An instance of a `.spec` file as a `CheckedModel`.
+
+The search and the walks are imported on demand, to keep start-up fast.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.deadline import (
+    enforce_limits,
+    memory_limit,
+    raise_if_stopped,
+)
+from spectrace.core.base.errors import AuditError
+from spectrace.core.base.stops import STOPS, name_stop
+from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
+from spectrace.core.checking.options import SearchOptions, shorten_limits
+from spectrace.core.checking.spec.conclusion import SpecConclusion, SpecReporter, copy_failure
+from spectrace.core.engines.results import Limits, Result, Trace, Verdict
+from spectrace.core.report.names import TraceNamer
+from spectrace.core.report.text import format_faults
+from spectrace.core.report.text.verdicts import claim_failure
+from spectrace.core.spec.language.model_cache import pickle_spec, unpickle_spec
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import ErrorKind
+
+if TYPE_CHECKING:
+    from spectrace.core.checking.walk_options import WalkOptions
+    from spectrace.core.engines.native.swarm.crew import Pace
+    from spectrace.core.report.watch import WatchedExpressions
+
+
+class SpecModel(CheckedModel[SpecConclusion]):
+    """sizes, faults: those that the user has given beside the instance's own."""
+
+    def __init__(
+        self,
+        instance: Instance,
+        sizes: Mapping[str, int | bool | str] | None = None,
+        faults: str | Sequence[str] = "",
+    ) -> None:
+        self.instance = instance
+        self._given = sizes, faults
+        self.name = instance.model.name
+        self.actions = {action.name for action in instance.actions}
+        self.faults = format_faults(instance)
+        self.has_view = bool(instance.view)
+        self.is_reducible = not (instance.view or instance.model.limited)
+        self.has_liveness = any(prop.kind != "recoverable" for prop in instance.temporal)
+        self._for_lassos: Instance | None = None  # with the capacities that `find_lasso` has needed
+        self.watched: WatchedExpressions | None = None
+        self.warnings: list[str] = []
+        self._removes_messages = False
+
+    def flags(self) -> list[str]:
+        from spectrace.core.checking.spec.audit_reference import instance_flags
+
+        return instance_flags(self.instance, *self._given)
+
+    # ── search ──
+
+    def search(self, options: SearchOptions, end: float | None) -> SpecConclusion:
+        from spectrace.core.checking.spec.search import run_search
+
+        is_reduced = options.reduce and not (self.instance.temporal or self.instance.refinements)
+        self._removes_messages = is_reduced and self.instance.network == "set"
+        return run_search(self.instance, options, end)
+
+    def complete(
+        self, conclusion: SpecConclusion, options: SearchOptions, end: float | None
+    ) -> SpecConclusion:
+        from spectrace.core.checking.spec.hidden_ghosts import confirm_with_ghosts
+        from spectrace.core.engines.order import nothing_failed
+
+        conclusion = confirm_with_ghosts(self.instance, conclusion, options)
+        result = conclusion.result
+        if conclusion.instance.scenarios and nothing_failed(result):
+            from spectrace.core.models.spec.scenarios import check_scenarios
+
+            limits = shorten_limits(options.limits, end)
+            try:
+                with enforce_limits(end, memory_limit(limits.max_memory)):
+                    result = check_scenarios(conclusion.instance, result, limits)
+            except STOPS as stop:
+                result = result.with_(verdict=Verdict.UNKNOWN, stopped_by=name_stop(stop))
+        if result.stopped_by:
+            result.audit = None  # it says nothing about a failed scenario
+        return replace(conclusion, result=result)
+
+    def drop_failure(self, conclusion: SpecConclusion) -> SpecModel:
+        name = conclusion.result.property or ""  # a deadlock has none
+        model = SpecModel(conclusion.instance.without(name))
+        model.watched = self.watched
+        return model
+
+    def report(self, conclusion: SpecConclusion, options: SearchOptions) -> Result:
+        instance = conclusion.shown or conclusion.instance
+        result = conclusion.result
+        cross = None
+        if options.crosscheck:
+            from spectrace.proofs.crosscheck import crosscheck
+
+            cross = crosscheck(instance)
+        reporter = SpecReporter(
+            instance,
+            options.deadlock,
+            result.threads if options.all_cores else options.threads,
+            options.limits,
+            options.witnesses,
+            conclusion.end,
+            cross,
+            self.watched,
+        )
+        namer = TraceNamer(instance)
+        return result.with_(
+            trace=namer.trace(result.trace),
+            witness_traces={name: namer.trace(t) for name, t in result.witness_traces.items()},
+            warnings=[*result.warnings, *self.warnings],
+            reporter=reporter,
+        )
+
+    # ── lassos before a search is complete ──
+
+    def find_lasso(self, options: SearchOptions, end: float) -> SpecConclusion | None:
+        """The reference interpreter has no check for a part of the graph."""
+        if options.engine == "python":
+            return None
+        from spectrace.core.checking.spec.search import search_for_lasso
+
+        self._for_lassos, result = search_for_lasso(self._for_lassos or self.instance, options, end)
+        raise_if_stopped(result.stopped_by)
+        is_lasso = result.trace is not None and result.trace.loop is not None
+        return SpecConclusion(result, self._for_lassos) if is_lasso else None
+
+    def adopt_lasso(self, conclusion: SpecConclusion, found: SpecConclusion) -> SpecConclusion:
+        result = copy_failure(conclusion.result, found.result).with_(growing={})
+        return replace(conclusion, result=result, shown=found.instance)
+
+    # ── random walks ──
+
+    def walk_natively(
+        self, options: WalkOptions, end: float | None
+    ) -> tuple[SpecConclusion, Sequence[Trace]] | None:
+        from spectrace.core.checking.spec.walks import walk_natively
+
+        return walk_natively(self.instance, options, end)
+
+    def walk_with_reference(
+        self, options: WalkOptions, end: float | None
+    ) -> tuple[SpecConclusion, Sequence[Trace]]:
+        from spectrace.core.checking.spec.walks import walk_with_reference
+
+        return walk_with_reference(self.instance, options, end)
+
+    # ── the walks beside a search ──
+
+    def pack(self) -> Callable[[], SpecModel]:
+        return partial(_unpack, pickle_spec(replace(self.instance)))
+
+    def run_swarm(
+        self, options: WalkOptions, pace: Pace, on_draft: Callable[[SwarmFailure], None]
+    ) -> SwarmFailure | None:
+        from spectrace.core.checking.spec.swarm import InstanceSwarm
+
+        # The limit on memory is for states, and compiling is not counted in the search either.
+        swarm = InstanceSwarm(self.instance, replace(options, limits=Limits()), pace)
+
+        def pack_failure(result: Result) -> SwarmFailure:
+            return SwarmFailure(result.swarm, pickle_spec((replace(swarm.instance), result)))
+
+        result = swarm.run(lambda draft: on_draft(pack_failure(draft)))
+        return None if result.trace is None else pack_failure(result)
+
+    def confirm_walk(self, content: bytes) -> Discovery | None:
+        """The process of the walks has replayed it in the reference interpreter."""
+        instance, result = unpickle_spec(content)
+        # The walks keep the messages that a reduction removes, so their network is fuller.
+        if self._removes_messages and result.error_kind is ErrorKind.NETWORK_FULL:
+            return None
+        return Discovery((instance, result), claim_failure(result), len(result.trace))
+
+    def adopt_walk(self, conclusion: SpecConclusion, discovery: Discovery) -> SpecConclusion:
+        result = conclusion.result
+        assert result.swarm
+        if result.swarm.search_stopped_by is None and not result.viewed:
+            raise AuditError(
+                f"the search has missed what a random walk found: {discovery.claim}; this is a bug "
+                f"in spectrace, and `simulate --swarm --seed {result.swarm.seed}` shows it"
+            )
+        widened, failure = discovery.failure
+        result = copy_failure(result, failure).with_(growing={})
+        return replace(conclusion, result=result, shown=widened)
+
+
+def _unpack(data: bytes) -> SpecModel:
+    return SpecModel(unpickle_spec(data))

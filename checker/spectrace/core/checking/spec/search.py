@@ -1,0 +1,361 @@
+"""Searches one instance: chooses the engine, widens capacities as needed, and audits `holds`.
+
+Each run of an engine with fixed capacities is an *attempt*. A check that needs the stored states of
+the native engine belongs in `NativeSearch._conclude`, after which they are freed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import AbstractContextManager, closing, nullcontext
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.errors import Disagreement, UsageError
+from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
+from spectrace.core.checking.options import SearchOptions, shorten_limits
+from spectrace.core.checking.paging import repeat_with_paging
+from spectrace.core.checking.saving import SPEC_HASH, hash_text, join_settings, open_folders
+from spectrace.core.checking.spec.conclusion import SpecConclusion
+from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.report.text import format_faults
+from spectrace.core.sizing import widening
+from spectrace.core.sizing.exploring import reporting_unsupported
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.carry import PreviousSearch
+    from spectrace.core.engines.native.run import Exploration
+    from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+    from spectrace.core.spec.typed.instance import Instance
+    from spectrace.core.spec.typed.model import Model
+    from spectrace.distributed.cluster import RayCluster
+
+ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
+RESUMABLE_STOPS = ("states", "depth", "memory", "time", "disk", "interrupt")
+
+
+def find_saved_model(model: Model, folder: str | Path) -> Model | None:
+    """The released version of a shipped spec, if the search in this folder was saved with it.
+
+    States are only valid for the text that reached them, so the search must go on with that text.
+    """
+    from spectrace.core.engines.native.searching.checkpoint import read_input_hashes
+    from spectrace.core.models.loading.released import RELEASES, find_released_text, load_released
+
+    saved = read_input_hashes(Path(folder)).get(SPEC_HASH)
+    if saved == hash_text(model.source.whole):
+        return None
+    for release in RELEASES:
+        text = find_released_text(model, release)
+        if text is not None and saved == hash_text(text):
+            return load_released(model, release)
+    return None
+
+
+def run_search(instance: Instance, options: SearchOptions, end: float | None) -> SpecConclusion:
+    """Searches in memory, then on disk, and then in mapped files. `end` is the deadline."""
+    spilled: SearchFolder | None = None
+
+    def search(options: SearchOptions) -> SpecConclusion:
+        nonlocal spilled
+        if spilled and spilled.file.exists():  # the successors of one state have filled the memory
+            options = replace(options, resume=spilled.path)
+        conclusion, folder = _search_once(instance, options, end)
+        spilled = spilled or folder
+        return conclusion
+
+    try:
+        conclusion = repeat_with_paging(search(options), search, options, needs_all_states=True)
+    except Disagreement:
+        # A trace keeps the messages that the reduction removes, so they may overflow a capacity.
+        if not (options.reduce and instance.model.limited):
+            raise
+        conclusion = run_search(instance, replace(options, reduce=False), end)
+        result = conclusion.result
+        if result.verdict not in (Verdict.SPEC_FAULT, Verdict.UNKNOWN):
+            raise
+        result.warnings.append("searched without --reduce, whose trace does not fit the network")
+    stopped_by = conclusion.result.stopped_by
+    if spilled and spilled.temporary and stopped_by not in RESUMABLE_STOPS:
+        spilled.remove()
+    if options.engine != "python" and stopped_by != "size":
+        widening.cache_capacities(conclusion.instance)
+    return conclusion
+
+
+def _search_once(
+    instance: Instance, options: SearchOptions, end: float | None
+) -> tuple[SpecConclusion, SearchFolder | None]:
+    """Also returns the folder of the search, if it has one."""
+    _reject_conflicts(instance, options)
+    warnings = []
+    if instance.view:
+        options = replace(options, disk=False)
+    if options.resume is not None:
+        from spectrace.core.engines.native.searching.checkpoint import lacks_checksums
+
+        instance = widening.with_saved_capacities(instance, Path(options.resume))
+        if lacks_checksums(Path(options.resume)):
+            warnings.append(
+                f"{options.resume} was saved without checksums, "
+                "so damage to its files could go unnoticed"
+            )
+    checkpoints = spill = None
+    if options.save is not None or options.resume is not None or options.disk is not False:
+        model = instance.model
+        describe = partial(_describe_settings, instance, options)
+        checkpoints, spill = open_folders(model.name, model.source.whole, describe, options)
+
+    with _connect(options) as cluster:
+        limits = shorten_limits(options.limits, end)  # connecting may have taken a while
+        native = NativeSearch(options, cluster, checkpoints, spill)
+        attempt: widening.Explore = native.attempt
+        if options.engine == "python":
+            instance = widening.with_unlimited_capacities(instance)
+            attempt = PythonSearch(options).attempt
+        instance, result = widening.explore_with_widening(
+            instance, limits, attempt, small=checkpoints is None
+        )
+    result.warnings += warnings
+    return SpecConclusion(result, instance, end=end), native.checkpoints
+
+
+def search_for_lasso(
+    instance: Instance, options: SearchOptions, end: float
+) -> tuple[Instance, Result]:
+    """As `run_search`, but it checks liveness on the states that it expands within the limits."""
+    from spectrace.core.engines.native.liveness.properties import check_liveness
+    from spectrace.core.engines.native.run import Exploration
+
+    def attempt(instance: Instance, limits: Limits, _restarted: bool) -> Result:
+        with (
+            reporting_unsupported(),
+            closing(Exploration(instance, options.symmetry, False)) as exploration,
+        ):
+            result = exploration.run(limits)
+            if result.stopped_by not in (None, "states", "depth"):
+                return result
+            assert exploration.search
+            has_expanded = exploration.search.partition.source > 0
+            return check_liveness(exploration, result) if has_expanded else result
+
+    # A way back may lie beyond the limits.
+    temporal = tuple(prop for prop in instance.temporal if prop.kind != "recoverable")
+    limits = shorten_limits(options.limits, end)
+    return widening.explore_with_widening(replace(instance, temporal=temporal), limits, attempt)
+
+
+def _describe_settings(instance: Instance, options: SearchOptions) -> dict[str, object]:
+    from spectrace.core.report.trace import JsonEncoder  # slow to import, and rarely needed
+
+    encoder = JsonEncoder(instance)
+    sizes = {name: encoder.value(value) for name, value in instance.sizes.items()}
+    names = {"spec": instance.model.name, "instance": instance.name}
+    settings = join_settings(
+        names, sizes, options, faults=", ".join(format_faults(instance)) or "none"
+    )
+    for refinement in instance.model.refinements:  # its types decide whether a mapping has errors
+        digest = hash_text(refinement.spec.source.whole)[:16]
+        settings[f"- the hash of the abstract spec {refinement.name}"] = digest
+    return settings
+
+
+def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
+    """Raises UsageError for options that cannot be combined."""
+    names_disk = not isinstance(options.disk, bool)
+    if options.ray is not None and (options.engine == "python" or options.reduce or names_disk):
+        raise UsageError("--ray cannot be combined with --reduce, --disk or --engine python")
+    if not instance.view:
+        return
+    flags = {
+        "reduce": options.reduce,
+        "ray": options.ray,
+        "save": options.save,
+        "resume": options.resume,
+        "disk": names_disk,
+    }
+    for flag, is_set in flags.items():
+        if is_set:
+            hint = "a search with a view runs in memory, and merges nothing else"
+            raise UsageError(
+                f"--{flag} cannot be combined with the `view` of the instance {instance.name}", hint
+            )
+
+
+def _connect(options: SearchOptions) -> AbstractContextManager[RayCluster | None]:
+    if options.ray is None:
+        return nullcontext()
+    from spectrace.distributed.cluster import connect
+
+    return connect(options.ray, options.threads)
+
+
+def _interrupt(result: Result) -> Result:
+    """The result of a search after which Ctrl-C has ended the remaining checks."""
+    if result.trace is not None and not widening.has_overflowed(result):
+        return result
+    message = "" if result.verdict is not Verdict.UNKNOWN else result.message
+    return widening.give_up(result, "interrupt", {}).with_(property=None, message=message)
+
+
+class PythonSearch:
+    """A search by the reference interpreter, which needs no audit."""
+
+    def __init__(self, options: SearchOptions) -> None:
+        self.options = options
+
+    def attempt(self, instance: Instance, limits: Limits, _restarted: bool) -> Result:
+        from spectrace.core.engines.python.explore import ReferenceSearch
+        from spectrace.core.engines.python.graph_checks import check_graph
+
+        explorer = ReferenceSearch(instance, limits, self.options.deadlock, viewed=True)
+        result = check_graph(instance, explorer.run(), limits)
+        if self.options.deepest and explorer.states and result.trace is None:
+            return result.with_(trace=explorer.trace(next(reversed(explorer.states))))
+        return result
+
+
+class NativeSearch:
+    """A search by machine code. It makes another attempt whenever a capacity overflows."""
+
+    def __init__(
+        self,
+        options: SearchOptions,
+        cluster: RayCluster | None,
+        checkpoints: SearchFolder | None,
+        spill: Callable[[], SearchFolder] | None,
+    ) -> None:
+        """`spill` returns the folder in which the search continues when memory is full."""
+        self.options = options
+        self.cluster = cluster
+        self.checkpoints = checkpoints
+        self.spill = spill
+        # the finished levels of the attempt that overflowed
+        self._earlier: PreviousSearch | None = None
+        self._is_long = False  # what the last attempt predicts for the next
+        self._has_searched = False
+
+    def attempt(self, instance: Instance, limits: Limits, _restarted: bool) -> Result:
+        try:
+            with reporting_unsupported():
+                exploration, result = self._explore(instance, limits)
+                try:
+                    return self._conclude(instance, exploration, result, limits)
+                except KeyboardInterrupt:
+                    return _interrupt(result)
+                finally:
+                    exploration.close()
+        except STOPS as stop:
+            # before the search began, as in the analysis for `reduce`
+            return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=name_stop(stop))
+
+    def _explore(self, instance: Instance, limits: Limits) -> tuple[Exploration, Result]:
+        options = self.options
+        checkpoints, spill = self._adapt_folders(instance)
+        if instance.refinements:
+            from spectrace.core.engines.native import refinement
+
+            refinement.KERNELS.load()  # load now, outside the time limit
+        if options.reduce:
+            from spectrace.core.engines.reduction.explore import explore_reduced
+
+            return explore_reduced(
+                instance,
+                limits,
+                options.symmetry,
+                options.deadlock,
+                options.threads,
+                options.progress,
+                spill,
+            )
+        exploration = self._make_exploration(instance)
+        exploration.earlier = self._earlier
+        exploration.is_long = self._is_long
+        self._earlier = None
+        result = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
+        self.checkpoints = self.checkpoints or exploration.disk_folder
+        self._has_searched = True
+        return exploration, result
+
+    def _adapt_folders(
+        self, instance: Instance
+    ) -> tuple[SearchFolder | None, Callable[[], SearchFolder] | None]:
+        """The folders for an attempt with the capacities of this instance."""
+        from spectrace.core.engines.native.searching.checkpoint import REPLACEMENT
+
+        capacities = dict(instance.model.capacities)
+        checkpoints = self.checkpoints
+        if checkpoints:
+            checkpoints = replace(checkpoints, capacities=capacities)
+        if checkpoints and self._has_searched:  # its levels have another layout
+            checkpoints = replace(
+                checkpoints,
+                path=checkpoints.path / REPLACEMENT,
+                resumes=False,
+                temporary=False,
+                replaces=checkpoints,
+            )
+        spill = self.spill
+        if spill is None:
+            return checkpoints, None
+        return checkpoints, lambda: checkpoints or replace(spill(), capacities=capacities)
+
+    def _make_exploration(self, instance: Instance) -> Exploration:
+        from spectrace.core.engines.native.run import Exploration
+
+        symmetry = self.options.symmetry
+        deadlock = self.options.deadlock
+        if instance.view:
+            from spectrace.core.engines.native.viewed import ViewExploration
+
+            return ViewExploration(instance, symmetry, deadlock)
+        if self.cluster:
+            from spectrace.distributed.exploration import DistributedExploration
+
+            return DistributedExploration(instance, self.cluster, symmetry, deadlock)
+        return Exploration(instance, symmetry, deadlock)
+
+    def _conclude(
+        self, instance: Instance, exploration: Exploration, result: Result, limits: Limits
+    ) -> Result:
+        """Completes the result with everything that needs the stored states."""
+        from spectrace.core.engines.native.graph_checks import check_graph
+
+        options = self.options
+        # not even the initial states fit
+        if widening.has_overflowed(result) and result.trace is None:
+            return result
+        self._is_long = exploration.predicts_long_search()
+        if exploration.in_memory:
+            with recording_bugs(result.internal_errors, "hint"):
+                result.needed, result.growing = widening.measure_usage(exploration, result)
+        was_slow = result.seconds["explore"] > ADVICE_AFTER_SECONDS
+        if was_slow and not (options.reduce or instance.view or widening.has_overflowed(result)):
+            from spectrace.core.engines.reduction.explore import estimate_gain
+
+            with recording_bugs(result.internal_errors, "hint"):
+                result.advice = estimate_gain(exploration)
+        result.witness_traces = {
+            name: exploration.witness(name)
+            for name in options.witnesses
+            if name in result.witnesses
+        }
+        result = check_graph(exploration, result, limits)
+        is_unreached = result.verdict is Verdict.VIOLATED and result.trace is None
+        if options.audit and (result.verdict is Verdict.HOLDS or is_unreached):
+            from spectrace.core.checking.spec.audit import audit_instance
+
+            with recording_bugs(result.internal_errors, "audit"):
+                result = audit_instance(instance, exploration, result, options.audit, limits)
+        if options.profile and not widening.has_overflowed(result):
+            from spectrace.core.engines.native.profiling import measure_profile
+
+            with recording_bugs(result.internal_errors, "profile"):
+                result.profile = measure_profile(exploration, result)
+        if options.deepest and result.trace is None and result.distinct_states:
+            result.trace = exploration.trace(result.distinct_states - 1)
+        if widening.has_overflowed(result) and not options.reduce and not self.cluster:
+            self._earlier = exploration.finished_levels()
+        return result

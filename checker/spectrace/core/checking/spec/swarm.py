@@ -1,0 +1,168 @@
+"""Swarm walks through an instance: compiles it, widens capacities, and replays what they find."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import closing
+from dataclasses import replace
+from functools import partial
+
+from spectrace.core.base.deadline import (
+    enforce_limits,
+    memory_limit,
+)
+from spectrace.core.base.stops import STOPS, name_stop
+from spectrace.core.checking.spec.initial_states import sample_initial
+from spectrace.core.checking.walk_options import NO_START, WalkOptions
+from spectrace.core.engines.native.kernels.walks import swarm_fields as f
+from spectrace.core.engines.native.random_walks import NativeWalker, WalkingExploration
+from spectrace.core.engines.native.swarm.bits import BitSpace
+from spectrace.core.engines.native.swarm.crew import Pace
+from spectrace.core.engines.native.swarm.hunt import Hunt
+from spectrace.core.engines.native.swarm.shortening import FailingPath
+from spectrace.core.engines.native.swarm.walker import WalkSettings
+from spectrace.core.engines.results import Result, Trace, Verdict
+from spectrace.core.sizing import widening
+from spectrace.core.sizing.exploring import reporting_unsupported
+from spectrace.core.spec.semantics.initial import InitialOverflowError
+from spectrace.core.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, enlarge_capacities
+from spectrace.core.spec.typed.instance import Instance
+
+# A walk may fill a collection without end. These limit how often and how far capacities grow.
+MAX_WIDENINGS = 12
+MAX_ELEMENTS = 256
+CUT_REMARK = "some walks were ended because their values grew very large"
+
+
+class InstanceSwarm:
+    """Call `run` once. `instance` then has the capacities that were needed."""
+
+    def __init__(self, instance: Instance, options: WalkOptions, pace: Pace) -> None:
+        self.instance = instance
+        self.options = options
+        self.hunt = options.make_hunt(pace)
+        self.space: BitSpace | None = None
+        self._result = Result(Verdict.UNKNOWN, exhaustive=False)
+        self._widenings = 0
+
+    def run(self, on_draft: Callable[[Result], None] | None = None) -> Result:
+        """Raises UnsupportedError, and the errors of limits that are hit before the first walk.
+
+        on_draft: gets the result before its counterexample is fully minimised.
+        """
+        if self.instance.model.capacities:  # the walks must not depend on those of earlier runs
+            self.instance = widening.rebind(self.instance, {})
+        try:
+            return self._find_failure(on_draft)
+        except STOPS as stop:  # while compiling
+            if self.space is None:
+                raise
+            self.instance = self.space.exploration.instance
+            return self._result.with_(stopped_by=name_stop(stop))
+        finally:
+            if self.space:
+                self.space.close()
+
+    def build_sample(self) -> Trace:
+        """A long one among the walks, if `hunt.deepest` has one."""
+        assert self.space and self.hunt.deepest is not None
+        return self.space.exploration.replay(self.hunt.deepest)
+
+    def _find_failure(self, on_draft: Callable[[Result], None] | None) -> Result:
+        hunt = self.hunt
+        space = self.space = self._compile()
+        while len(space.initial):
+            path = hunt.search(space)
+            self._record(space)
+            if path is None:
+                return self._result.with_(stopped_by=hunt.stopped_by)
+            result = self._report(space, path, on_draft)
+            if not widening.has_overflowed(result):
+                return space.exploration.shorten(result) if not hunt.stopped_by else result
+            if self._widen(widening.needed_capacities(self.instance, result)):
+                space.close()
+                space = self.space = self._compile()
+                hunt.tally.registers[:] = 0  # the same states now have other rows
+                hunt.tally.least_steps[:] = f.NEVER  # and the predicates other bits
+            elif hunt.settings.skips_overflows:  # the kernel cannot tell it from a failure
+                hunt.finished_runs += 1
+            else:
+                hunt.settings = replace(hunt.settings, skips_overflows=True)
+        return self._result.with_(message=NO_START)
+
+    def _compile(self) -> BitSpace:
+        options = self.options
+        max_memory = memory_limit(options.limits.setup_memory)
+        with enforce_limits(self.hunt.pace.end, max_memory), reporting_unsupported():
+            while True:
+                try:
+                    sample = partial(sample_initial, self.instance, options.seed)
+                    return BitSpace(WalkingExploration(self.instance, options.deadlock, sample))
+                except InitialOverflowError as overflow:
+                    self._enlarge(overflow.needs)
+
+    def _widen(self, needed: dict[str, int]) -> bool:
+        """Enlarges the capacities, unless they have grown enough."""
+        for name, size in needed.items():
+            is_number = name.startswith((LOWER_PREFIX, UPPER_PREFIX))
+            if abs(size) > (widening.MAX_MAGNITUDE >> 2 if is_number else MAX_ELEMENTS):
+                return False
+        if self._widenings == MAX_WIDENINGS:
+            return False
+        self._widenings += 1
+        self._enlarge(needed)
+        return True
+
+    def _enlarge(self, needed: dict[str, int]) -> None:
+        """The search must not inherit these capacities, so they are not cached."""
+        instance = self.instance
+        capacities = {**instance.model.capacities, **widening.capacities_of(instance)}
+        for name, size in needed.items():
+            is_number = name.startswith((LOWER_PREFIX, UPPER_PREFIX))
+            times = max(2, min(abs(size), (widening.MAX_MAGNITUDE >> 1) // abs(size or 1)))
+            capacities = enlarge_capacities(capacities, {name: size}, times if is_number else 2)
+        self.instance = widening.rebind(instance, capacities)
+
+    def _record(self, space: BitSpace) -> None:
+        """Puts the statistics into the result."""
+        tally = self.hunt.tally
+        witnesses = self._result.witnesses
+        for bit, name in space.watched.items():
+            if (steps := int(tally.least_steps[bit])) < witnesses.get(name, f.NEVER):
+                witnesses[name] = steps
+        self._result = tally.describe(self._result, space.actions, self.options.seed)
+        reachable = [p.name for p in self.instance.properties if p.kind == "reachable"]
+        remark = CUT_REMARK if self.hunt.settings.skips_overflows else ""
+        assert self._result.swarm
+        unwatched = tuple(name for name in reachable if name not in space.watched.values())
+        self._result.swarm = replace(self._result.swarm, unwatched=unwatched, remark=remark)
+
+    def _report(
+        self, space: BitSpace, path: FailingPath, on_draft: Callable[[Result], None] | None
+    ) -> Result:
+        """The result for an overflow, or with a minimised counterexample."""
+        assert self._result.swarm
+        result = self._result.with_(swarm=replace(self._result.swarm, found_steps=path.steps))
+
+        def report_draft(draft: FailingPath) -> None:
+            if on_draft and not widening.has_overflowed(reported := space.report(result, draft)):
+                on_draft(reported)
+
+        if not path.is_overflow:
+            path = self.hunt.minimise(space, path, report_draft)
+        return space.report(result, path)
+
+
+def minimise(walker: NativeWalker, result: Result, end: float | None) -> Result:
+    """The result of plain walks with a shorter counterexample, if local search finds one."""
+    assert walker.failing_rows is not None
+    space = BitSpace(walker)
+    path = FailingPath(walker.failing_rows, f.STEP, 0)  # any path that is found replaces this one
+    hunt = Hunt(WalkSettings(walker.seed, walker.depth, walker.weights), Pace(end=end))
+    with closing(space):
+        shorter = hunt.minimise(space, path)
+    if shorter is path or result.trace is None or shorter.steps >= len(result.trace):
+        return result
+    cleared = result.with_(property=None, message="", place=None, error_kind=None)
+    minimised = space.report(cleared, shorter)
+    return result if widening.has_overflowed(minimised) else minimised

@@ -1,0 +1,122 @@
+"""Random walks through an instance, which are repeated with larger capacities after an overflow."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from functools import partial
+
+from spectrace.core.base.deadline import enforce_limits, memory_limit
+from spectrace.core.base.errors import UnsupportedError
+from spectrace.core.checking.options import shorten_limits
+from spectrace.core.checking.reference_walks import RandomWalks, WalkFailure, remove_cycles
+from spectrace.core.checking.simulation_result import Walks
+from spectrace.core.checking.spec.conclusion import SpecConclusion
+from spectrace.core.checking.spec.initial_states import draw_initial, sample_initial
+from spectrace.core.checking.walk_options import NO_START, WalkOptions
+from spectrace.core.engines.results import Limits, Result, Trace, Verdict
+from spectrace.core.models.spec.machine import SpecMachine
+from spectrace.core.report.names import TraceNamer
+from spectrace.core.sizing.exploring import reporting_unsupported
+from spectrace.core.sizing.widening import explore_with_widening, has_overflowed
+from spectrace.core.spec.typed.instance import Instance
+
+Walked = tuple[SpecConclusion, Sequence[Trace]]
+Attempt = Callable[[Instance, WalkOptions, float | None], tuple[Result, Sequence[Trace]]]
+
+
+def walk_natively(instance: Instance, options: WalkOptions, end: float | None) -> Walked | None:
+    """Raises UnsupportedError for a swarm that machine code cannot represent."""
+    if options.swarm:
+        return _run_swarm(instance, options, end)
+    with suppress(UnsupportedError):
+        return _repeat_with_widening(_attempt_natively, instance, options, end)
+    return None
+
+
+def walk_with_reference(instance: Instance, options: WalkOptions, end: float | None) -> Walked:
+    return _repeat_with_widening(_attempt_with_reference, instance, options, end)
+
+
+def _run_swarm(instance: Instance, options: WalkOptions, end: float | None) -> Walked:
+    """Its only trace is a long one among the walks."""
+    from spectrace.core.checking.spec.swarm import InstanceSwarm
+    from spectrace.core.engines.native.swarm.crew import Pace
+
+    swarm = InstanceSwarm(instance, options, Pace(options.threads, end))
+    result = swarm.run()
+    samples = Walks(int(swarm.hunt.deepest is not None), lambda _: swarm.build_sample())
+    return _conclude(swarm.instance, result, samples)
+
+
+def _repeat_with_widening(
+    attempt: Attempt, instance: Instance, options: WalkOptions, end: float | None
+) -> Walked:
+    traces: Sequence[Trace] = ()
+
+    def walk(instance: Instance, _limits: Limits, _restarted: bool) -> Result:
+        nonlocal traces
+        result, traces = attempt(instance, options, end)
+        return result
+
+    instance, result = explore_with_widening(instance, shorten_limits(options.limits, end), walk)
+    return _conclude(instance, result, traces)
+
+
+def _conclude(instance: Instance, result: Result, traces: Sequence[Trace]) -> Walked:
+    namer = TraceNamer(instance)
+    return SpecConclusion(result, instance), Walks(len(traces), lambda n: namer.trace(traces[n]))
+
+
+def _attempt_natively(
+    instance: Instance, options: WalkOptions, end: float | None
+) -> tuple[Result, Sequence[Trace]]:
+    from spectrace.core.engines.native.random_walks import NativeWalker
+
+    assert options.traces is not None
+    with reporting_unsupported():
+        sample = partial(sample_initial, instance, options.seed)
+        walker = NativeWalker(
+            instance, options.seed, options.depth, options.deadlock, options.weights, sample
+        )
+        result, count = walker.explore(options.traces, shorten_limits(options.limits, end))
+        if not len(walker.initial):
+            result.message = NO_START
+        if result.trace and not walker.is_shortest and not has_overflowed(result):
+            from spectrace.core.checking.spec.swarm import minimise
+
+            result = minimise(walker, result, end)
+    return result, Walks(count, walker.walk)
+
+
+def _attempt_with_reference(
+    instance: Instance, options: WalkOptions, end: float | None
+) -> tuple[Result, Sequence[Trace]]:
+    from spectrace.core.models.spec.presenter import SpecPresenter
+
+    machine = SpecMachine(instance)
+    machine.conditions = [*machine.bounds, *machine.conditions]  # a bound must have a value, too
+    make_trace = SpecPresenter(machine).make_trace
+    walker = RandomWalks(machine, options)
+    result = walker.result
+    conclusion = SpecConclusion(result, instance)
+    with conclusion.catch_limits(), enforce_limits(end, memory_limit(options.limits.max_memory)):
+        try:
+            walker.run(draw_initial(machine, walker.random))
+        except WalkFailure as failure:
+            trace = make_trace(remove_cycles(machine, failure.path))
+            conclusion.result = _add_failure(result.with_(trace=trace), failure)
+    return conclusion.result, Walks(len(walker.walks), lambda n: make_trace(walker.walks[n]))
+
+
+def _add_failure(result: Result, failure: WalkFailure) -> Result:
+    name = failure.property.name if failure.property else None
+    error = failure.error
+    if error is None:
+        return result.with_(verdict=Verdict.VIOLATED if name else Verdict.DEADLOCK, property=name)
+    return result.with_(
+        verdict=Verdict.SPEC_FAULT,
+        message=f"{name}: {error.message}" if name else error.message,
+        place=error.where,
+        error_kind=error.cause.kind,
+    )

@@ -1,0 +1,225 @@
+"""`spectrace test`: checks every instance of specs against what it expects."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Any
+
+from rich.text import Text
+
+from spectrace.core.base import arguments, spec_files
+from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.escaping import one_line
+from spectrace.core.base.exits import Exit
+from spectrace.core.checking import ci_reports
+from spectrace.core.checking.loading import PlusCalChoice
+from spectrace.core.checking.testing import Case, run_cases
+from spectrace.core.engines.results import Limits, Progress
+from spectrace.core.report.text import BAD, DIM, DOUBT, GOOD, format_count
+from spectrace.core.system.clocks import perf_counter
+
+COLOURS = {"ok": GOOD, "FAIL": BAD, "unknown": DOUBT}
+
+
+class Tests(CommandResult):
+    """The expected and the actual result of each instance.
+
+    verdict: "as_expected", "unexpected", "unknown" (a limit was hit) or "interrupted".
+    others: the files in the given folders that end in `.spec` but belong to other programs.
+    unmatched: the configurations there that were not tested, as they are named after no module.
+    """
+
+    __test__ = False  # keeps pytest from collecting this class
+
+    def __init__(
+        self,
+        cases: Sequence[Case],
+        others: Sequence[str] = (),
+        seconds: float = 0.0,
+        unmatched: Sequence[str] = (),
+    ) -> None:
+        self.cases = list(cases)
+        self.others = list(others)
+        self.unmatched = list(unmatched)
+        self.total = seconds
+
+    def _count(self, status: str) -> int:
+        return sum(c.status == status for c in self.cases)
+
+    @property
+    def verdict(self) -> str:  # type: ignore[override]
+        if any(c.interrupted for c in self.cases):
+            return "interrupted"
+        if self._count("FAIL"):
+            return "unexpected"
+        return "unknown" if self._count("unknown") else "as_expected"
+
+    @property
+    def verdict_exit(self) -> int:
+        if any(case.refuted for case in self.cases):
+            return Exit.DISAGREE
+        if any(case.has_crashed for case in self.cases):
+            return Exit.BUG
+        codes = {"interrupted": Exit.INTERRUPTED, "unexpected": Exit.USAGE, "unknown": Exit.UNKNOWN}
+        return codes.get(self.verdict, Exit.OK)
+
+    def lines(self) -> list[str]:
+        return self._format(verbose=False)
+
+    def verbose(self) -> list[str]:
+        return self._format(verbose=True)
+
+    def _format(self, verbose: bool) -> list[str]:
+        rows = [line for case in self.cases for line in format_case(case, verbose)]
+        return to_lines(rows + self.summary())
+
+    def summary(self) -> list[Text]:
+        counts = [
+            Text(f"{n} {status}", COLOURS.get(status, DIM))
+            for status in ("ok", "FAIL", "unknown", "skipped")
+            if (n := self._count(status))
+        ]
+        lines = [Text("")]
+        if self.others:
+            files = format_count(len(self.others), "file")
+            verb = "does" if len(self.others) == 1 else "do"
+            example = one_line(self.others[0])
+            lines.append(
+                Text(f"left out: {files} that {verb} not begin with `protocol`, such as {example}")
+            )
+        for config in map(one_line, self.unmatched):
+            lines.append(Text(f"not tested: {config}; its name must begin with that of its module"))
+        return [*lines, Text(", ").join([*counts, Text(f"{self.total:.1f} s")])]
+
+    def data(self) -> dict[str, Any]:
+        return {
+            "verdict": self.verdict,
+            "ok": not self.exit,
+            "instances": [case.data() for case in self.cases],
+            "left_out": self.others,
+            "unmatched": self.unmatched,
+            "seconds": self.total,
+        }
+
+    def junit(self) -> str:
+        """The text of a JUnit report."""
+        return ci_reports.junit(self.cases)
+
+    def sarif(self) -> str:
+        """The text of a SARIF log."""
+        return ci_reports.sarif(self.cases)
+
+    def github(self) -> str:
+        """The annotations for GitHub, which a workflow prints."""
+        return ci_reports.github(self.cases)
+
+
+@arguments.validate_arguments
+def test(
+    specs: str | Path | Sequence[str | Path] = (),
+    *,
+    slow: bool = False,
+    threads: int = 1,
+    max_memory: int | None = None,
+    time_limit: float | None = None,
+    ray: str | None = None,
+    progress: Callable[[Progress], None] | None = None,
+    pluscal: PlusCalChoice | None = None,
+    strict: bool = False,
+) -> Tests:
+    """Checks every instance of specs against what it expects.
+
+        tests = spectrace.test("two_phase_commit")
+        assert tests.verdict == "as_expected", tests
+
+    - specs: Files, folders and names of shipped protocols; by default all shipped protocols.
+    - slow: Include the instances that are marked slow.
+    - max_memory, time_limit: Limits for each instance, in bytes and seconds.
+    - ray: The address of a Ray cluster that checks several instances at a time, or "local".
+    - pluscal: For the TLA+ modules, as for `check`.
+    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The result's `junit()`, `sarif()` and `github()` return the reports for CI. Raises UsageError
+    if a file is missing; a spec with errors is a failing case.
+    """
+    started = perf_counter()
+    names = arguments.validate_paths(specs=specs) if specs else []
+    arguments.check_numbers(1, arguments.MAX_THREADS, threads=threads)
+    arguments.check_numbers(0, max_memory=max_memory)
+    limits = Limits(
+        None, None, max_memory, arguments.validate_seconds(over=True, time_limit=time_limit)
+    )
+    tests = run_tests(names, slow, threads, limits, ray, progress, pluscal=pluscal)
+    tests.total = perf_counter() - started
+    return tests
+
+
+def run_tests(
+    specs: Sequence[str],
+    slow: bool,
+    threads: int,
+    limits: Limits,
+    ray: str | None,
+    progress: Callable[[Progress], None] | None,
+    on_case: Callable[[Case], None] = lambda case: None,
+    pluscal: PlusCalChoice | None = None,
+) -> Tests:
+    """Runs `test` with validated arguments, and calls `on_case` as each instance finishes."""
+    selection = spec_files.specs_to_test(list(specs))
+    cases = []
+    for case in run_cases(selection.specs, slow, threads, progress, limits, ray, pluscal):
+        cases.append(case)
+        on_case(case)
+        if case.interrupted:
+            break
+    return Tests(cases, selection.others, unmatched=selection.unmatched)
+
+
+setattr(test, "__test__", False)  # else pytest runs it in files that import it
+
+
+def format_case(case: Case, verbose: bool = False) -> list[Text]:
+    """The table row of a case, followed by its scope, or by its problems and counterexample."""
+    is_skipped = case.status == "skipped"
+    row = Text.assemble(
+        (f"{case.status:<8}", COLOURS.get(case.status, DIM)),
+        f"{one_line(case.title):<34}",
+        f"{case.seconds:8.2f} s" if verbose else "",
+        f"  {case.expected if is_skipped else case.found}",
+        (f"  {'slow' if is_skipped else _format_counts(case)}", DIM),
+    )
+    row.rstrip()
+    details = [one_line(problem) for problem in case.problems]
+    if case.found == "holds" and (scope := _format_scope(case)):
+        details.insert(0, scope)
+    if case.caveat:
+        details.insert(0, case.caveat)
+    if case.status == "FAIL" and case.file and case.line and not case.diagnostics:
+        details.append(f"--> {one_line(case.file)}:{case.line}")
+    if case.counterexample:
+        details += ["", *case.counterexample, ""]
+    return [row, *(Text(f"        {line}".rstrip()) for line in details)]
+
+
+def _format_counts(case: Case) -> str:
+    parts = []
+    if case.states:
+        parts.append(format_count(case.states, "state"))
+    if case.orbits is not None:
+        parts.append(format_count(case.orbits, "orbit"))
+    return ", ".join(parts)
+
+
+def _format_scope(case: Case) -> str:
+    """The faults, bound and view under which an instance holds."""
+    parts = []
+    if case.faults:
+        parts.append(f"under {', '.join(case.faults)}")
+    if case.bound:
+        parts.append(f"within the bound {case.bound}")
+        if case.cut:
+            parts.append(f"which cut {case.cut:,}")
+    if case.view:
+        parts.append(f"with the view {case.view}")
+    return ", ".join(parts)

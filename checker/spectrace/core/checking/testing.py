@@ -1,0 +1,324 @@
+"""Checks every instance of specs against what it expects, for `spectrace test` and for pytest.
+
+An instance without `expect` should hold. `states` and `transitions` are counted without symmetry,
+`orbits` with it, so an instance may be explored twice. An instance that reaches the time or memory
+limit neither passes nor fails: it is unknown.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
+from spectrace.core.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
+from spectrace.core.base.spec_files import is_tla
+from spectrace.core.base.stops import STOPS, format_bugs
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.checking.auditing.budget import Budget
+from spectrace.core.checking.interface import CheckedModel, ModelTest, make_report
+from spectrace.core.checking.loading import PlusCalChoice, choose_loader
+from spectrace.core.checking.options import SearchOptions, find_end, loading_within
+from spectrace.core.checking.search import check_model
+from spectrace.core.engines.results import Limits, Progress, Result, Verdict
+from spectrace.core.report import text as report
+from spectrace.core.report.expectations import find_mismatches, verdict_of
+from spectrace.core.report.failures import failure_from
+from spectrace.core.report.search import SearchReport
+from spectrace.core.system.clocks import perf_counter
+
+if TYPE_CHECKING:
+    from spectrace.core.spec.typed.model import Expect
+    from spectrace.distributed.calls import CallFailure
+
+ProgressCallback = Callable[[Progress], None]
+MIN_STATES_TO_REDUCE = 1 << 18  # from this many states on, `reduce` pays off
+LIMIT_ERRORS = (TimeLimitExceeded, MemoryLimitExceeded)
+NOT_IN_JSON = ("interrupted", "refuted", "has_crashed", "diagnostics", "steps")  # fields of a Case
+
+
+@dataclass
+class Case:
+    """The result of testing one instance."""
+
+    spec: str
+    instance: str
+    """Empty if the spec does not load."""
+    status: str = "ok"
+    """One of "ok", "FAIL", "unknown" and "skipped"."""
+    expected: str = ""
+    """The expected verdict, as text."""
+    found: str = ""
+    """The actual verdict, as text."""
+    problems: list[str] = field(default_factory=list)
+    """Why the status is not "ok"."""
+    states: int = 0
+    """The number of states without symmetry; 0 if they were not counted."""
+    orbits: int | None = None
+    """The number of states with symmetry."""
+    transitions: int = 0
+    seconds: float = 0.0
+    cut: int = 0
+    """The number of transitions that the bound left out."""
+    faults: list[str] = field(default_factory=list)
+    bound: str | None = None
+    file: str = ""
+    """With `line`, the location to report."""
+    line: int | None = None
+    counterexample: list[str] = field(default_factory=list)
+    """Its text and explanation, if the result is unexpected."""
+    interrupted: bool = False
+    diagnostics: list[Diagnostic] = field(default_factory=list)
+    """The errors of a spec that does not load."""
+    steps: list[tuple[str, int | None]] = field(default_factory=list)
+    """The label of each step of the counterexample, with the line of its action."""
+    view: str | None = None
+    refuted: bool = False
+    """Does the audit contradict the search?"""
+    caveat: str | None = None
+    """What the result is for, if that is not what the user may take it for."""
+    has_crashed: bool = False
+    """Has spectrace had an internal error?"""
+
+    @property
+    def title(self) -> str:
+        return f"{self.spec} · {self.instance}" if self.instance else self.spec
+
+    @property
+    def text(self) -> str:
+        """The problems, and the counterexample."""
+        lines = list(self.problems)
+        if self.counterexample:
+            lines += ["", *self.counterexample]
+        return "\n".join(lines)
+
+    def data(self) -> dict[str, Any]:
+        return {n: getattr(self, n) for n in self.__dataclass_fields__ if n not in NOT_IN_JSON}
+
+
+def run_cases(
+    specs: Iterable[str],
+    slow: bool,
+    threads: int,
+    progress: ProgressCallback | None,
+    limits: Limits,
+    ray: str | None,
+    pluscal: PlusCalChoice | None = None,
+) -> Iterator[Case]:
+    """Checks every instance of the specs, in order. A spec with errors is one failing case.
+
+    ray: the address of a cluster that checks several instances at a time.
+    """
+    loaded = (load_tests(spec, limits, ray, pluscal) for spec in specs)
+    if ray is not None:
+        yield from _run_remotely(list(loaded), slow, threads, limits, ray)
+        return
+    for tests in loaded:
+        if isinstance(tests, Case):
+            yield tests
+        else:
+            yield from (run_case(test, slow, threads, progress, limits) for test in tests)
+
+
+def load_tests(
+    spec: str, limits: Limits, ray: str | None = None, pluscal: PlusCalChoice | None = None
+) -> list[ModelTest] | Case:
+    """The instances of a spec, or a case that says why it has none. Raises UsageError for `ray`."""
+    loader = choose_loader(spec, ray=ray, pluscal=pluscal if is_tla(spec) else None)
+    case = Case(spec, "", "FAIL", file="" if spec == "-" else spec)
+    try:
+        with loading_within(limits, find_end(limits)):
+            tests = loader.list_tests()
+    except UsageError as error:
+        case.problems = [error.text]
+    except (Exception, KeyboardInterrupt) as error:  # the other specs are still tested
+        _record_error(case, error)
+    else:
+        if tests:
+            return tests
+        outline = loader.load_outline()
+        problems = ["it has no instance to check"]
+        return Case(outline["spec"], "", "FAIL", problems=problems, file=outline["file"], line=1)
+    return case
+
+
+def _run_remotely(
+    loaded: list[list[ModelTest] | Case], slow: bool, threads: int, limits: Limits, ray: str
+) -> Iterator[Case]:
+    from spectrace.distributed.calls import CallFailure, CallPool, RemoteCall
+    from spectrace.distributed.cluster import connect
+    from spectrace.distributed.serialization import serialize
+
+    with connect(ray, threads) as cluster:
+        items: list[ModelTest | Case] = []  # each test becomes a case when it is finished
+        calls = []
+        for tests in loaded:
+            if isinstance(tests, Case):
+                items.append(tests)
+                continue
+            uploaded = cluster.ray.put(serialize(tests))
+            for number, test in enumerate(tests):
+                args = (uploaded, number, slow, threads, limits)
+                calls.append(RemoteCall(len(items), _run_serialized, args, limits.time_limit))
+                items.append(test)
+        results = CallPool(cluster, max(1, cluster.threads // threads)).results(calls)
+        for position in range(len(items)):
+            while not isinstance(case := items[position], Case):
+                index, reply = next(results)
+                has_failed = isinstance(reply, CallFailure)
+                items[index] = _describe_call_failure(items[index], reply) if has_failed else reply
+            yield case
+
+
+def _run_serialized(tests: bytes, number: int, slow: bool, threads: int, limits: Limits) -> Case:
+    from spectrace.distributed.serialization import deserialize
+
+    return run_case(with_deep_stack(deserialize)(tests)[number], slow, threads, None, limits)
+
+
+def _describe_call_failure(test: ModelTest | Case, failure: CallFailure) -> Case:
+    """The case for a remote check that timed out or failed."""
+    return Case(
+        test.spec,
+        test.instance,
+        "unknown" if failure.late else "FAIL",
+        found="unknown" if failure.late else "",
+        problems=[failure.why],
+        seconds=failure.seconds,
+        file=test.file,
+    )
+
+
+@with_deep_stack
+def run_case(
+    test: ModelTest,
+    slow: bool = False,
+    threads: int = 1,
+    progress: ProgressCallback | None = None,
+    limits: Limits | None = None,
+) -> Case:
+    """Checks one instance. slow: also if it is marked slow."""
+    expect = test.expect
+    case = Case(
+        test.spec,
+        test.instance,
+        expected=f"{expect.verdict} {expect.property}" if expect.property else expect.verdict,
+        file=test.file,
+        line=expect.span.line if expect.span else test.line,
+    )
+    if test.is_slow and not slow:
+        case.status = "skipped"
+        return case
+    started = perf_counter()
+    options = SearchOptions(limits or Limits(), threads=threads, audit=Budget(), progress=progress)
+    end = find_end(options.limits)
+    try:
+        with loading_within(options.limits, end):
+            model = test.loader.load_for_search(options)
+        case.faults = list(model.faults)
+        for symmetry in symmetry_settings(expect, model.has_view):
+            seconds_left(end)
+            result = _search_for_test(model, expect, replace(options, symmetry=symmetry), end)
+            _record_result(case, expect, make_report(result))
+            if case.interrupted or case.status == "unknown":
+                break
+    except (Exception, KeyboardInterrupt) as error:  # the other instances are still tested
+        if not (case.problems and isinstance(error, LIMIT_ERRORS)):
+            _record_error(case, error)
+    case.seconds = perf_counter() - started
+    return case
+
+
+def _search_for_test(
+    model: CheckedModel[Any], expect: Expect, options: SearchOptions, end: float | None
+) -> Result:
+    """A large search for an expected counterexample restarts with `reduce`, unless counts matter.
+
+    An expected `holds` gets the search of `check`, whose walks may find what a view hides.
+    """
+    if expect.verdict == "holds":
+        return check_model(model, replace(options, swarm=True, early_liveness=True), end)
+    is_small = (options.limits.max_states or math.inf) <= MIN_STATES_TO_REDUCE
+    if is_small or not model.is_reducible or expect.counts.keys() - {"length"}:
+        return check_model(model, options, end)
+    trial_limits = replace(options.limits, max_states=MIN_STATES_TO_REDUCE)
+    result = check_model(model, replace(options, limits=trial_limits), end)
+    if result.stopped_by != "states":
+        return result
+    return check_model(model, replace(options, reduce=True), end)
+
+
+def symmetry_settings(expect: Expect, has_view: bool = False) -> list[bool]:
+    """One item for each exploration that the expected counts need: whether it uses symmetry.
+
+    What a view hides depends on the symmetry, which `check` uses.
+    """
+    needs_plain_counts = bool(expect.counts.keys() & {"states", "transitions"})
+    if not needs_plain_counts:
+        return [True]
+    return [False, True] if "orbits" in expect.counts or has_view else [False]
+
+
+def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
+    """Compares the result of a search with what is expected."""
+    result = checked.result
+    case.found = verdict_of(result)
+    case.cut = result.cut
+    case.bound = checked.bound
+    case.view = checked.view
+    case.caveat = checked.caveat
+    if result.reduced:
+        case.orbits = None
+    elif result.symmetry:
+        case.orbits = result.distinct_states
+    else:
+        case.states = result.distinct_states
+        case.transitions = result.transitions
+    case.interrupted = result.stopped_by == "interrupt"
+    if (
+        result.verdict is Verdict.UNKNOWN
+        and result.stopped_by in ("time", "memory", "interrupt")
+        and not case.problems
+    ):
+        case.status = "unknown"
+        case.problems = [report.format_unknown(result, checked.format_states())]
+        return
+    case.problems += [p for p in find_mismatches(expect, result) if p not in case.problems]
+    if result.verdict is Verdict.UNKNOWN and result.stopped_by is None:
+        case.problems.append(report.format_unknown(result, checked.format_states()))
+    if case.problems or result.internal_errors:
+        case.status = "FAIL"
+        _explain(case, checked)
+        case.problems += format_bugs(result.internal_errors)
+        case.has_crashed |= bool(result.internal_errors)
+
+
+def _explain(case: Case, checked: SearchReport) -> None:
+    """Records the counterexample, and the line of the violated property."""
+    result = checked.result
+    file, line = checked.locate()
+    if line and (result.place or (result.property and case.found != case.expected)):
+        case.file = file
+        case.line = line
+    if result.trace is not None and not case.counterexample:
+        case.counterexample = [x.plain.rstrip() for x in (*checked.behaviour(), *checked.why())]
+        case.steps = checked.list_steps()
+
+
+def _record_error(case: Case, error: BaseException) -> None:
+    """Records an error or a limit that has prevented a result."""
+    failure = failure_from(error)
+    case.status = "FAIL"
+    case.refuted = isinstance(error, AuditError)
+    summary, *case.counterexample = failure.message.splitlines()
+    case.problems = [f"{failure.place}: {summary}" if failure.place else summary]
+    case.interrupted = isinstance(error, KeyboardInterrupt)
+    if isinstance(error, STOPS):
+        case.status = case.found = "unknown"
+    if isinstance(error, SpecErrors):
+        case.diagnostics = error.diagnostics
+        case.problems = [f"{d.source.name}:{d.span.line}: {d.message}" for d in error.diagnostics]
+        case.file = error.diagnostics[0].source.name
+        case.line = error.diagnostics[0].span.line

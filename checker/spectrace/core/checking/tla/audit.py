@@ -1,0 +1,164 @@
+"""The native search of a TLA+ model, as the audit sees it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from functools import partial
+from random import Random
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from spectrace.core.base.meter import Meter
+from spectrace.core.checking.auditing.budget import Budget
+from spectrace.core.checking.auditing.division import make_audit
+from spectrace.core.checking.auditing.interface import AuditedModel, Refuted
+from spectrace.core.checking.tla.liveness import confirm_liveness
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching.worker import Rows
+from spectrace.core.engines.native.tla.heap import STEPS
+from spectrace.core.engines.results import Limits, Result
+from spectrace.core.models.machine import ModelError, State
+from spectrace.core.models.search import Path
+from spectrace.core.models.tla.machine import TlaMachine
+from spectrace.core.tla.replay import Inspector, rehearse
+from spectrace.core.tla.semantics.symmetry import permute
+from spectrace.core.tla.semantics.terms import Kind
+from spectrace.core.tla.semantics.values import Function, Value
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.tla.run import TlaExploration
+
+# The duration of the search is estimated, so that each run audits the same states. This is a
+# quarter of the usual one, since a unit of work takes this evaluator four times as long as planned.
+SECONDS_PER_TRANSITION = 1e-7
+UNITS_PER_FALLBACK = 30  # for each time that the machine code calls the reference evaluator
+
+
+def audit_model(
+    inspector: Inspector,
+    exploration: TlaExploration,
+    result: Result,
+    budget: Budget,
+    limits: Limits,
+) -> Result:
+    """Audits `holds`. Raises AuditError."""
+    meter = Meter(budget.units(result.transitions * SECONDS_PER_TRANSITION))
+    reference = TlaMachine(inspector.evaluator)
+    check_temporal = partial(confirm_liveness, inspector.evaluator, None, result.depth_first)
+    model = AuditedModel(
+        reference,
+        inspector.model.check_deadlock,
+        has_lower_limits=True,
+        lists_all_steps=True,
+        check_temporal=check_temporal,
+    )
+    engine = TlaEngine(exploration, inspector, reference, meter)
+    with rehearse(reference.evaluator):
+        return make_audit(model, engine, result, meter).run(exploration.end, limits.max_memory)
+
+
+class TlaEngine:
+    """An `Engine` of the audit. Its only flag says that some invariant is not true."""
+
+    def __init__(
+        self, exploration: TlaExploration, inspector: Inspector, reference: TlaMachine, meter: Meter
+    ) -> None:
+        assert exploration.search
+        self.search = exploration.search
+        self._exploration = exploration
+        self._machine = machine = exploration.machine
+        self._model = model = inspector.model
+        self._evaluator = inspector.evaluator
+        self._meter = meter
+        self._reference = reference
+        self._permutations = machine.canonicalizer.permutations
+        # Recursion may take exponential time without memos, so it gets empty ones.
+        is_recursive = any(term.kind is Kind.CALL for term in inspector.walk_terms())
+        self._context = machine.make_context(has_memos=is_recursive)
+
+        self.flag_names = ["an invariant"]
+        self.error_flags = 0
+        self.min_flag_units = 0.2  # the code runs without its memos
+        self.goals: list[str] = []
+        self.witnesses: list[Rows] = []
+        # Unless the spec is truly symmetric, it matters which state of an orbit comes first.
+        self.hider = "the VIEW" if model.view else "the SYMMETRY" if model.symmetry else None
+        self.keeps_first = bool(self.hider or machine.has_level)
+        if machine.has_level:  # a walk reaches a state at other levels than TLC does
+            self.hider = None
+
+    def encode(self, path: Path) -> Rows:
+        row = self._machine.encode_row(self._reference.key(path.state), path.level)
+        if row is None:
+            self.search.check_halt(True)
+            raise Refuted("the VIEW has no value", path)
+        return row
+
+    def decode(self, row: Rows) -> Path:
+        search = self._exploration.ordered_search
+        depth = search.depth_of(search.find(row) or 0) if search else 0
+        state = self._reference.make_state(self._machine.decode_row(row))
+        return Path(state, depth=depth, from_start=False)
+
+    def expand(self, row: Rows) -> Rows | None:
+        with self._charging_fallbacks():
+            rows = self._exploration.expand_row(row, self._context)
+        words = self._context.words
+        is_deadlock = self._model.check_deadlock and not words[h.GENERATED]
+        return None if is_deadlock or words[h.VIOLATED] else rows
+
+    def evaluate(self, rows: Rows, wanted: int) -> int:
+        states = np.arange(len(rows), dtype=np.int32)
+        no_steps = np.zeros(0, np.int64)
+        holds = np.zeros(len(rows), np.bool_)  # it stays false from an evaluation error on
+        unit = self._machine.heap.words[h.INVARIANT]
+        with self._charging_fallbacks():
+            context = self._context.address
+            STEPS.evaluate_formula(context, unit, rows, states, no_steps, holds)
+            self._machine.raise_error()
+        return wanted & (not holds.all())
+
+    def predict(self, path: Path) -> int | None:
+        invariants = [prop for prop in self._reference.properties if prop.kind == "invariant"]
+        try:
+            return int(not all(prop.holds(None, path.state, path.level) for prop in invariants))
+        except ModelError:  # the machine code leaves errors to the evaluator
+            return None
+
+    def is_equivalent(self, path: Path, stored: Path) -> bool:
+        self._meter.spend(len(self._permutations) * len(path.state))
+        keys = []
+        for each in (path, stored):
+            self._evaluator.level = each.depth + 1
+            keys.append(self._machine.canonicalizer.key(self._reference.key(each.state)))
+        return keys[0] == keys[1]
+
+    def rename(self, state: State, random: Random) -> State:
+        if not self._permutations:
+            return state
+        permutation = random.choice(self._permutations)
+        return {name: permute(value, permutation, {}) for name, value in state.items()}
+
+    def splice(self, first: State, second: State, random: Random) -> State:
+        def mix(one: Value, other: Value) -> Value:
+            if type(one) is type(other) and random.random() < 0.5:
+                if type(one) is Function and one.keys() == other.keys():
+                    return Function({key: mix(value, other[key]) for key, value in one.items()})
+                if type(one) is tuple and len(one) == len(other):
+                    return tuple(map(mix, one, other))
+                if type(one) is frozenset:
+                    return one | other
+            return random.choice((one, other))
+
+        second = self.rename(second, random)
+        return {name: mix(value, second[name]) for name, value in first.items()}
+
+    @contextmanager
+    def _charging_fallbacks(self) -> Iterator[None]:
+        fallback = self._machine.fallback
+        before = fallback.evaluations + fallback.expansions
+        yield
+        calls = fallback.evaluations + fallback.expansions - before
+        self._meter.spend(UNITS_PER_FALLBACK * calls)

@@ -1,0 +1,104 @@
+"""Decides in plain Python whether a graph has a behaviour that satisfies a temporal formula.
+
+It shares the tableau with the native search for fair cycles, and nothing else.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import cache
+
+from spectrace.core.base.meter import Meter
+from spectrace.core.base.temporal.evaluation import holds_on_lasso
+from spectrace.core.base.temporal.formulas import Atom, Formula
+from spectrace.core.base.temporal.normal_form import conjoin, normalize, split_violations
+from spectrace.core.base.temporal.tableau import Ending, Letter, Tableau
+from spectrace.core.spec.semantics.liveness import reachable_from, strong_components
+
+UNITS_PER_EDGE = 4  # the work of following one, or of evaluating a proposition on it
+
+Edge = tuple[int, int]  # the source and the target; equal for a stuttering step
+
+
+class BehaviourSearch:
+    """Looks for behaviours in a graph whose states can all stutter.
+
+    targets: the successors of each state.
+    truth: the value of an atom on an edge. That of a state atom is its value in the source.
+    """
+
+    def __init__(
+        self,
+        initial: Sequence[int],
+        targets: Sequence[Sequence[int]],
+        truth: Callable[[Atom, Edge], bool],
+        meter: Meter,
+    ) -> None:
+        self._initial = initial
+        self._edges = [[(n, target) for target in (n, *row)] for n, row in enumerate(targets)]
+        self._cached_truth = cache(truth)
+        self._meter = meter
+
+    def is_violated(self, formula: Formula, fairness: Formula) -> bool:
+        """Does a behaviour that satisfies `fairness` violate the formula?"""
+        for violation in split_violations(formula):
+            tableau = Tableau(conjoin([violation, normalize(fairness)]))
+            pairs = self._find_stems(tableau)
+            for ending, nodes in tableau.endings().items():
+                entries = {state for node, state in pairs if node in nodes}
+                if self._has_cycle(ending, entries):
+                    return True
+        return False
+
+    def _find_stems(self, tableau: Tableau) -> set[tuple[int, int]]:
+        """The nodes of the tableau and the states in which a stem can end."""
+
+        def read(atoms: Sequence[Atom], edge: Edge) -> Letter:
+            return frozenset(atom for atom in atoms if self._truth(atom, edge))
+
+        def list_following(pair: tuple[int, int]) -> list[tuple[int, int]]:
+            node, state = pair
+            self._meter.spend(UNITS_PER_EDGE * len(self._edges[state]))
+            return [
+                (following, edge[1])
+                for edge in self._edges[state]
+                for following in tableau.step(node, read(tableau.stem_atoms, edge))
+            ]
+
+        starts = [
+            (node, state)
+            for state in self._initial
+            for node in tableau.start(read(tableau.initial_atoms, (state, state)))
+        ]
+        return reachable_from(starts, list_following)
+
+    def _has_cycle(self, ending: Ending, entries: set[int]) -> bool:
+        """Does a cycle through one of the entries satisfy the ending?"""
+        targets = [[e[1] for e in edges if self._holds(ending.stay, e)] for edges in self._edges]
+        todo = [set(range(len(targets)))]
+        while todo:
+            for part in strong_components(todo.pop(), targets.__getitem__):
+                inner = [(n, target) for n in part for target in targets[n] if target in part]
+                if not (inner and part & entries):
+                    continue
+                if not all(self._holds_on_some(visit, inner) for visit in ending.visits):
+                    continue
+                untaken = [p for p in ending.pairs if not self._holds_on_some(p.taken, inner)]
+                unfair = {n for n in part for p in untaken if self._truth(p.enabled, (n, n))}
+                if not unfair:
+                    return True
+                todo.append(part - unfair)
+        return False
+
+    def _holds_on_some(self, proposition: Formula, edges: Sequence[Edge]) -> bool:
+        return any(self._holds(proposition, edge) for edge in edges)
+
+    def _holds(self, proposition: Formula, edge: Edge) -> bool:
+        self._meter.spend(UNITS_PER_EDGE)
+        return holds_on_lasso(proposition, 1, 0, lambda atom, _: self._truth(atom, edge))
+
+    def _truth(self, atom: Atom, edge: Edge) -> bool:
+        source, target = edge
+        if not atom.is_action:
+            return self._cached_truth(atom, (source, source))
+        return source != target and self._cached_truth(atom, edge)

@@ -1,0 +1,235 @@
+"""Looks for lassos in a part of the graph of a TLA+ model: its first states, or random walks.
+
+Fairness is a formula over ENABLED, which is evaluated on the spec and not on the edges. So a lasso
+in a part of the graph is one of the whole graph. Finding none says nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import nullcontext, suppress
+from dataclasses import replace
+from itertools import pairwise
+
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, raise_if_stopped
+from spectrace.core.base.errors import BindError, Disagreement
+from spectrace.core.base.limits import Limits
+from spectrace.core.base.temporal.tableau import FormulaTooLarge
+from spectrace.core.checking.early_liveness import GRACE_SECONDS, OVERRUN, TimeShare, shorten_end
+from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.checking.tla.graphs import ModelGraph, PartialGraph, ReferenceGraph
+from spectrace.core.checking.tla.temporal import StepChooser, TemporalCheck, TemporalOutcome
+from spectrace.core.checking.walk_options import WalkOptions
+from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
+from spectrace.core.engines.python.tla import TlaSearchResult
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.report.units import format_count
+from spectrace.core.tla.replay import OUTPUT_OPERATORS, Behaviour, Inspector, ReplayError
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator, Step
+from spectrace.core.tla.semantics.terms import Kind, walk
+from spectrace.core.tla.semantics.values import State
+
+BATCH_STATES = 5_000  # of the walks that are joined into one graph
+LEAST_SECONDS = 3.0  # that the checks of walks may take in all, however short these are
+DUE_SECONDS = 0.5  # for less, walks are not paused
+
+TakeWalk = Callable[[], Behaviour | None]  # returns a further walk, if any
+
+
+class PartialCheck(TemporalCheck):
+    """Its searches raise TimeLimitExceeded, MemoryLimitExceeded and KeyboardInterrupt.
+
+    Unless it `reports_errors`, those in properties are left to the check of the whole graph.
+    """
+
+    accepted_stops = ("states", "depth", "exit")
+
+    def __init__(
+        self, evaluator: Evaluator, limits: Limits, end: float | None, reports_errors: bool = False
+    ) -> None:
+        super().__init__(evaluator, limits, threads=1)
+        self.end = end
+        self._reports_errors = reports_errors
+        self.is_possible = False
+        """Are the formulas valid, and do they and the steps depend only on the states?"""
+        self.has_pure_formulas = False
+        """The same, whatever the steps depend on."""
+        inspector = Inspector(self.model, self.evaluator)
+        self._has_effects = any(term.kind is Kind.EFFECT for term in inspector.walk_terms())
+        with (
+            nullcontext() if reports_errors else suppress(BindError),
+            suppress(EvaluationError, TimeLimitExceeded, MemoryLimitExceeded),
+            self._within_limits(),
+            self.evaluator.session(),
+        ):
+            self._fairness, self._properties = self._translate_all()
+            atoms = walk([*self.translator.state_terms, *self.translator.action_terms])
+            effects = [term.data for term in atoms if term.kind is Kind.EFFECT]
+            self.has_pure_formulas = all(name.endswith(OUTPUT_OPERATORS) for name in effects)
+            self.is_possible = self.has_pure_formulas and inspector.is_repeatable()
+
+    def search_first_states(self, may_compile: bool) -> TlaConclusion | None:
+        """A lasso within the limits on states and depth."""
+
+        def search() -> TemporalOutcome:
+            if may_compile:
+                from spectrace.core.engines.native.tla.heap import NotCompilable
+
+                with suppress(NotCompilable):
+                    return self._find_lasso(self._build_native_graph(None))
+            return self._find_lasso(self._build_reference_graph(None))
+
+        return self._conclude(search) if self.is_possible else None
+
+    def search_walks(self, walks: Sequence[Behaviour]) -> TlaConclusion | None:
+        """A lasso that takes only steps of these walks."""
+        return self._conclude(
+            lambda: self._find_lasso(ReferenceGraph(self._connect(walks), self.translator))
+        )
+
+    def _connect(self, walks: Sequence[Behaviour]) -> TlaSearchResult:
+        return _join_walks([walk.states for walk in walks])
+
+    def _conclude(self, search: Callable[[], TemporalOutcome]) -> TlaConclusion | None:
+        outcome = self.catch_stops(search)
+        raise_if_stopped(outcome.stopped_by)
+        if not self._is_reported(outcome):
+            return None
+        return TlaConclusion(
+            Result(Verdict.UNKNOWN),
+            outcome.failure,
+            caveats=outcome.caveats,
+            fairness=outcome.reasons,
+        )
+
+    def _is_reported(self, outcome: TemporalOutcome) -> bool:
+        failure = outcome.failure
+        return failure is not None and (self._reports_errors or failure.kind == "temporal_property")
+
+    def _find_lasso(self, built: ModelGraph) -> TemporalOutcome:
+        graph = PartialGraph(built, self.translator)
+        finder = FormulaSearch(graph, self._fairness)
+        for each, formula in self._properties:
+            self.current = each
+            try:
+                with suppress(FormulaTooLarge, EvaluationError), self._within_limits():
+                    outcome = self._check(graph, finder, self._fairness, formula)
+                    if outcome and self._is_reported(outcome):
+                        return outcome
+            except ReplayError as error:
+                if not (self.model.view or self._has_effects):  # such as reading the level
+                    raise Disagreement(f"a lasso is wrong: {error}") from None
+        return TemporalOutcome()
+
+
+class StutteringCheck(PartialCheck):
+    """Looks only for a start of one walk that is followed by stuttering.
+
+    Steps that depend on chance or registers cannot be replayed, repeated or joined to other walks.
+    """
+
+    def _connect(self, walks: Sequence[Behaviour]) -> TlaSearchResult:
+        self._walks = walks
+        graph = TlaSearchResult(states=[], parents=[], edges=[])
+        for each in walks:
+            first = len(graph.states)
+            graph.states += each.states
+            graph.parents += [-1, *range(first, first + len(each.steps))]
+            graph.edges += [[edge] for edge in enumerate(each.steps, first + 1)] + [[]]
+        return graph
+
+    def _replay(self, stored: list[State], loop: int | None, chooser: StepChooser) -> Behaviour:
+        for each in self._walks:
+            if each.states[: len(stored)] == stored:
+                return Behaviour(each.initial, each.steps[: len(stored) - 1], loop)
+        raise ReplayError("no walk takes its steps")
+
+
+def _join_walks(walks: Sequence[Sequence[State]]) -> TlaSearchResult:
+    """The graph of their steps."""
+    initial = dict.fromkeys(states[0] for states in walks)
+    visited = list(initial | dict.fromkeys(state for states in walks for state in states))
+    numbers = {state: number for number, state in enumerate(visited)}
+    edges: list[list[tuple[int, Step]]] = [[] for _ in visited]
+    for states in walks:
+        for before, after in pairwise(states):
+            edges[numbers[before]].append((numbers[after], Step(after)))
+    # Only `TLCGet` would read which the parents are.
+    parents = [-1 if state in initial else 0 for state in visited]
+    return TlaSearchResult(states=visited, parents=parents, edges=edges)
+
+
+class WalkLiveness:
+    """Checks the walks of a simulation, in batches, as far as its share of the time goes."""
+
+    def __init__(self, evaluator: Evaluator, options: WalkOptions, end: float | None) -> None:
+        evaluator = evaluator.copy(quiet=True)
+        evaluator.model = replace(evaluator.model, view=None)  # walks have whole states
+        self.end = end
+        self.found: TlaConclusion | None = None
+        self.is_interrupted = False
+        self._share = TimeShare()
+        first_end = shorten_end(end, OVERRUN * LEAST_SECONDS)
+        is_repeatable = Inspector(evaluator.model, evaluator).is_repeatable()
+        kind = PartialCheck if is_repeatable else StutteringCheck
+        self._check = kind(evaluator, options.limits, first_end, options.full_liveness)
+        self._is_active = self._check.has_pure_formulas and (is_repeatable or options.full_liveness)
+        self.checks_all = options.full_liveness and options.traces is not None
+        self._checked = 0  # walks
+
+    def is_due(self) -> bool:
+        return self._is_active and self._share.available >= DUE_SECONDS
+
+    def pause(self, take: TakeWalk) -> bool:
+        """Checks some of the walks so far. Returns whether the walks should end."""
+        self._check_walks(take, self.end, is_last=False)
+        return self.found is not None or self.is_interrupted
+
+    def conclude(self, conclusion: TlaConclusion, take: TakeWalk) -> None:
+        """Adds a lasso to the conclusion of the walks, or says how many were checked."""
+        if conclusion.failure or not self._is_active:
+            return
+        result = conclusion.result
+        if not self.is_interrupted:
+            is_late = result.stopped_by in ("time", "interrupt")
+            end = shorten_end(None, GRACE_SECONDS) if is_late else self.end
+            self._check_walks(take, end, is_last=True)
+        if self.found:
+            result.stopped_by = None
+            conclusion.adopt_lasso(self.found)
+            return
+        if self.is_interrupted:
+            result.stopped_by = "interrupt"
+        names = dict.fromkeys(each.name for each in self._check.model.temporal_properties)
+        walks = format_count(self._checked, "walk")
+        conclusion.caveats = (f"{', '.join(names)}: no lasso in {walks}",)
+
+    def _check_walks(self, take: TakeWalk, end: float | None, is_last: bool) -> None:
+        share = self._share
+        try:
+            while not self.found:
+                seconds = max(share.available, LEAST_SECONDS - share.spent)
+                if seconds <= 0 and not (self.checks_all and is_last):
+                    return
+                batch_end = shorten_end(end, OVERRUN * max(seconds, LEAST_SECONDS))
+                self._check.end = end if self.checks_all else batch_end
+                with share.spending():
+                    walks = self._take_batch(take)
+                    if not walks:
+                        return
+                    self.found = self._check.search_walks(walks)
+                self._checked += len(walks)
+        except (TimeLimitExceeded, MemoryLimitExceeded):
+            return
+        except KeyboardInterrupt:
+            self.is_interrupted = True
+
+    def _take_batch(self, take: TakeWalk) -> list[Behaviour]:
+        """The first batches are small, since the evaluator may be slow on this model."""
+        walks: list[Behaviour] = []
+        states = 0
+        while states < BATCH_STATES and len(walks) <= 3 * self._checked and (taken := take()):
+            walks.append(taken)
+            states += taken.level
+        return walks

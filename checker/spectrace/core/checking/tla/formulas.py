@@ -1,0 +1,184 @@
+"""Translates the temporal terms of a TLA+ model to formulas over atoms (base/temporal/)."""
+
+from __future__ import annotations
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.temporal import formulas
+from spectrace.core.base.temporal.formulas import (
+    Always,
+    And,
+    Atom,
+    Eventually,
+    Fair,
+    Formula,
+    Not,
+    Or,
+)
+from spectrace.core.tla.language.constants import quote_value
+from spectrace.core.tla.semantics import terms
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.printing import show
+from spectrace.core.tla.semantics.terms import Kind, Level, Location, Term, make
+from spectrace.core.tla.semantics.values import Value
+
+ACTION_HINT = "write `[][A]_v` or `<><<A>>_v`"
+
+Bindings = tuple[tuple[str, Value], ...]  # the names of the quantifiers around a term, with values
+
+
+class Translator:
+    """Translates terms, and numbers their atoms. Raises BindError and EvaluationError."""
+
+    def __init__(self, evaluator: Evaluator) -> None:
+        self.evaluator = evaluator
+        self.state_terms: list[Term] = []
+        """The term of each state atom. It has no free bound names."""
+        self.action_terms: list[Term] = []
+        """The same for the action atoms."""
+        self.descriptions: dict[Fair, str] = {}
+        """Each WF and SF as it is written, with the values of the quantifiers around it."""
+        self._atoms: dict[Term, Atom] = {}
+        self._strip = terms.location_stripper()
+
+    def term_of(self, atom: Atom) -> Term:
+        return (self.action_terms if atom.is_action else self.state_terms)[atom.number]
+
+    def translate(self, term: Term, location: Location, bindings: Bindings = ()) -> Formula:
+        """`location` is that of the nearest term that has one."""
+        location = term.location or location
+        if term.level is Level.CONSTANT:
+            return formulas.TRUE if self.evaluator.holds(term) else formulas.FALSE
+        if term.level is Level.STATE:
+            return self._number(term, is_action=False)
+        if term.level is Level.ACTION:
+            raise _refuse(location, "an action is used as a temporal formula", ACTION_HINT)
+
+        def part(operand: Term) -> Formula:
+            return self.translate(operand, location, bindings)
+
+        match term.kind, term.operands:
+            case Kind.NOT, [body]:
+                return Not(part(body))
+            case Kind.AND, operands:
+                return And(tuple(map(part, operands)))
+            case Kind.OR, operands:
+                return Or(tuple(map(part, operands)))
+            case Kind.IMPLIES, [premise, conclusion]:
+                return self._choose(premise, conclusion, terms.TRUE, location, bindings)
+            case Kind.IF, [condition, then, otherwise]:
+                return self._choose(condition, then, otherwise, location, bindings)
+            case Kind.EQUIVALENT, [left, right]:
+                return _if(part(left), part(right), Not(part(right)))
+            case Kind.FORALL | Kind.EXISTS, _:
+                return self._expand_quantifier(term, location, bindings)
+            case Kind.ALWAYS, [body] if body.level is Level.ACTION:
+                forbidden = make(Kind.NOT, body, location=location)
+                return Not(Eventually(self._number_step(forbidden, location)))
+            case Kind.EVENTUALLY, [body] if body.level is Level.ACTION:
+                return Eventually(self._number_step(body, location))
+            case Kind.ALWAYS, [body]:
+                return Always(part(body))
+            case Kind.EVENTUALLY, [body]:
+                return Eventually(part(body))
+            case Kind.WEAK_FAIRNESS | Kind.STRONG_FAIRNESS, _:
+                return self._translate_fairness(term, location, bindings)
+        raise _refuse(
+            location,
+            "a temporal formula is used as a value, or inside a recursive definition",
+            "only Boolean operators, IF and quantifiers over constant sets can contain one",
+        )
+
+    def _number(self, term: Term, is_action: bool) -> Atom:
+        key = self._strip(make(Kind.TUPLE, term, terms.TRUE if is_action else terms.FALSE))
+        if key not in self._atoms:
+            numbered = self.action_terms if is_action else self.state_terms
+            self._atoms[key] = Atom(len(numbered), is_action)
+            numbered.append(term)
+        return self._atoms[key]
+
+    def _number_step(self, term: Term, location: Location) -> Atom:
+        """The atom for an action that a stuttering step must not satisfy."""
+        if _on_stuttering(term) is not False:
+            raise _refuse(location, "`[]` or `<>` is applied to a plain action", ACTION_HINT)
+        return self._number(term, is_action=True)
+
+    def _choose(
+        self, condition: Term, then: Term, otherwise: Term, location: Location, bindings: Bindings
+    ) -> Formula:
+        """IF. A constant condition may guard a branch that has no value."""
+        test = self.translate(condition, location, bindings)
+        if test in (formulas.TRUE, formulas.FALSE):
+            return self.translate(then if test == formulas.TRUE else otherwise, location, bindings)
+        consequence = self.translate(then, location, bindings)
+        if otherwise is terms.TRUE:
+            return formulas.implies(test, consequence)
+        return _if(test, consequence, self.translate(otherwise, location, bindings))
+
+    def _expand_quantifier(self, term: Term, location: Location, bindings: Bindings) -> Formula:
+        domain, body = term.operands
+        if any(name.kind is not Kind.BOUND for name in domain.free):
+            raise _refuse(
+                location,
+                "the set of a quantifier around a temporal formula depends on a variable",
+                "quantify over a constant set, and test membership in the body",
+            )
+        parts = []
+        for value in self.evaluator.elements(self.evaluator.evaluate(domain)):
+            case = terms.substitute(body, {term.data: quote_value(value, self.evaluator, location)})
+            parts.append(self.translate(case, location, (*bindings, (term.data.data.text, value))))
+        return And(tuple(parts)) if term.kind is Kind.FORALL else Or(tuple(parts))
+
+    def _translate_fairness(self, term: Term, location: Location, bindings: Bindings) -> Fair:
+        enabled, taken = term.operands
+        fair = Fair(
+            self._number(enabled, is_action=False),
+            self._number(taken, is_action=True),
+            strong=term.kind is Kind.STRONG_FAIRNESS,
+        )
+        order = self.evaluator.order
+        values = ", ".join(f"{name} = {show(value, order)}" for name, value in bindings)
+        description = f"{location.text} for {values}" if values else location.text
+        self.descriptions.setdefault(fair, description)
+        return fair
+
+
+def _if(test: Formula, then: Formula, otherwise: Formula) -> Formula:
+    return And((formulas.implies(test, then), Or((test, otherwise))))
+
+
+def _on_stuttering(term: Term) -> bool | None:
+    """The value of an action on every stuttering step; None if its form does not tell."""
+    if term.kind is Kind.BOOLEAN:
+        return bool(term.data)
+    if term.kind is Kind.EQUAL:
+        return _are_equal_unprimed(*term.operands) or None
+    if term.kind not in (Kind.NOT, Kind.AND, Kind.OR):
+        return None
+    values = [_on_stuttering(operand) for operand in term.operands]
+    if term.kind is Kind.NOT:
+        return None if values[0] is None else not values[0]
+    decisive = term.kind is Kind.OR
+    if decisive in values:
+        return decisive
+    return None if None in values else not decisive
+
+
+def _are_equal_unprimed(first: Term, second: Term) -> bool:
+    """Do two terms differ only in primes?"""
+    if first is second:
+        return True
+    if {first.kind, second.kind} == {Kind.VARIABLE, Kind.NEXT}:
+        return first.data is second.data
+    if first.kind is not second.kind or len(first.operands) != len(second.operands):
+        return False
+    # a recursive definition has a copy for the next state
+    has_same_data = first.data == second.data or (
+        first.kind is Kind.CALL and first.data.name == second.data.name
+    )
+    return has_same_data and all(map(_are_equal_unprimed, first.operands, second.operands))
+
+
+def _refuse(location: Location, text: str, hint: str) -> BindError:
+    error = BindError(text, location.span, hint)
+    error.source = location.source
+    return error

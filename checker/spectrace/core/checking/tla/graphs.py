@@ -1,0 +1,226 @@
+"""The state graph of a TLA+ model from either search, for checking temporal formulas."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from bisect import bisect_right
+from collections.abc import Callable
+from contextlib import suppress
+from itertools import accumulate
+from typing import TYPE_CHECKING, Protocol
+
+import numpy as np
+
+from spectrace.core.base.temporal.formulas import Always, And, Atom, Eventually, Formula, Not, Or
+from spectrace.core.checking.tla.formulas import Translator
+from spectrace.core.engines.native.liveness.graph import Array, StateGraph
+from spectrace.core.engines.python.tla import TlaSearchResult
+from spectrace.core.spec.semantics.lasso import shortest_paths
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.values import State
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.tla.graph import TlaGraph
+
+
+class ModelGraph(StateGraph, Protocol):
+    def state(self, number: int) -> State:
+        """The state that was stored. With a VIEW it stands for others, too."""
+
+
+class EvaluatedGraph(ABC):
+    """A graph whose atoms the reference evaluator gives, with the `TLCGet` of TLC's search.
+
+    parents: as in `TlaSearchResult`.
+    """
+
+    ends: Array
+    targets: Array
+    initial: Array
+
+    def __init__(self, translator: Translator, parents: list[int]) -> None:
+        self.translator = translator
+        self._sorted_parents = sorted(parents)
+        self._levels: list[int] = []
+        for parent in parents:
+            self._levels.append(1 if parent < 0 else self._levels[parent] + 1)
+
+    @abstractmethod
+    def _read_state(self, number: int) -> State: ...
+
+    @abstractmethod
+    def _read_successor(self, edge: int) -> State: ...
+
+    def state(self, number: int) -> State:
+        """Also lets `TLCGet` give what it does when TLC has just expanded the state.
+
+        Trace specs ask for the length of the queue in a temporal property.
+        """
+        evaluator = self.translator.evaluator
+        evaluator.level = self._levels[number]
+        evaluator.statistics.distinct = bisect_right(self._sorted_parents, number)
+        evaluator.statistics.queue = evaluator.statistics.distinct - number - 1
+        return self._read_state(number)
+
+    def state_truth(self, atom: int, states: Array) -> Array:
+        holds = self.translator.evaluator.holds
+        term = self.translator.state_terms[atom]
+        return np.array([holds(term, self.state(state)) for state in states.tolist()])
+
+    def step_truth(self, atom: int, sources: Array, edges: Array) -> Array:
+        holds = self.translator.evaluator.holds
+        term = self.translator.action_terms[atom]
+        steps = zip(sources.tolist(), edges.tolist(), strict=True)
+        return np.array([holds(term, self.state(n), self._read_successor(e)) for n, e in steps])
+
+
+class ReferenceGraph(EvaluatedGraph):
+    """The graph of a reference search with `keep_graph`. States not expanded have no edges."""
+
+    def __init__(self, searched: TlaSearchResult, translator: Translator) -> None:
+        super().__init__(translator, searched.parents)
+        self._states = searched.states
+        # With the level in the VIEW, even a step that changes nothing leads to another node.
+        edges = [
+            dict.fromkeys(
+                (target, step.state)
+                for target, step in steps
+                if target != source or step.state != searched.states[source]
+            )
+            for source, steps in enumerate(searched.edges)
+        ]
+        edges += [{}] * (searched.distinct - len(edges))
+        self.ends = np.array([0, *accumulate(map(len, edges))], np.int64)
+        self.targets = np.array([target for row in edges for target, _ in row], np.int32)
+        self.initial = np.array(searched.initial, np.int32)
+        self._successors = [state for row in edges for _, state in row]
+
+    def _read_state(self, number: int) -> State:
+        return self._states[number]
+
+    def _read_successor(self, edge: int) -> State:
+        return self._successors[edge]
+
+
+class MixedGraph(EvaluatedGraph):
+    """The graph of a native search. Only atoms with effects are not compiled."""
+
+    def __init__(self, native: TlaGraph, translator: Translator) -> None:
+        super().__init__(translator, native.list_parents())
+        self._native = native
+        self.ends = native.ends
+        self.targets = native.targets
+        self.initial = native.initial
+
+    def _read_state(self, number: int) -> State:
+        return self._native.state(number)
+
+    def _read_successor(self, edge: int) -> State:
+        return self._native.successor(edge)
+
+    def state_truth(self, atom: int, states: Array) -> Array:
+        if self.translator.state_terms[atom].has_effects:
+            return super().state_truth(atom, states)
+        return self._native.state_truth(atom, states)
+
+    def step_truth(self, atom: int, sources: Array, edges: Array) -> Array:
+        if self.translator.action_terms[atom].has_effects:
+            return super().step_truth(atom, sources, edges)
+        return self._native.step_truth(atom, sources, edges)
+
+
+class UndefinedAtom(Exception):
+    """An atom has no value in a state, or on a step."""
+
+    def __init__(self, error: EvaluationError, source: int, target: int | None = None) -> None:
+        super().__init__(error)
+        self.error = error
+        self.source = source
+        self.target = target
+
+
+class PartialGraph:
+    """A graph whose atoms may have no value. It raises UndefinedAtom where they have none.
+
+    In `x \\in DOMAIN f ~> f[x] = 1` the right side needs no value until the left side is true.
+    `strengthen` gives a formula for which that is no error.
+    """
+
+    def __init__(self, graph: ModelGraph, translator: Translator) -> None:
+        self.graph = graph
+        self.translator = translator
+        self.ends = graph.ends
+        self.targets = graph.targets
+        self.initial = graph.initial
+        self.state = graph.state
+        # Two further atoms say that a state atom is false, and that it is true, without an error.
+        self._first_total = len(translator.state_terms)
+
+    def strengthen(self, formula: Formula, is_positive: bool = True) -> Formula:
+        """A formula that implies this one, whatever values its undefined state atoms had."""
+        match formula:
+            case Atom(number, is_action=False):
+                has_value = Atom(self._first_total + 2 * number + is_positive)
+                return has_value if is_positive else Not(has_value)
+            case Not(body):
+                return Not(self.strengthen(body, not is_positive))
+            case Always(body) | Eventually(body):
+                return type(formula)(self.strengthen(body, is_positive))
+            case And(operands) | Or(operands):
+                return type(formula)(tuple(self.strengthen(part, is_positive) for part in operands))
+        return formula
+
+    def state_truth(self, atom: int, states: Array) -> Array:
+        if atom >= self._first_total:
+            number, wanted = divmod(atom - self._first_total, 2)
+            return self._has_value(number, states, bool(wanted))
+        try:
+            return self.graph.state_truth(atom, states)
+        except EvaluationError as error:
+            index = _find_error(len(states), lambda at: self.graph.state_truth(atom, states[at]))
+            raise UndefinedAtom(error, int(states[index])) from None
+
+    def step_truth(self, atom: int, sources: Array, edges: Array) -> Array:
+        def evaluate(at: slice) -> Array:
+            return self.graph.step_truth(atom, sources[at], edges[at])
+
+        try:
+            return evaluate(slice(None))
+        except EvaluationError as error:
+            index = _find_error(len(edges), evaluate)
+            target = int(self.targets[edges[index]])
+            raise UndefinedAtom(error, int(sources[index]), target) from None
+
+    def _has_value(self, atom: int, states: Array, wanted: bool) -> Array:
+        term = self.translator.state_terms[atom]
+        with suppress(EvaluationError):
+            values: Array = self.graph.state_truth(atom, states) == wanted
+            return values
+        values = np.zeros(len(states), bool)
+        for index, state in enumerate(states.tolist()):
+            with suppress(EvaluationError):
+                values[index] = self.translator.evaluator.holds(term, self.state(state)) == wanted
+        return values
+
+    def find_path(self, goal: int) -> list[int]:
+        """A shortest path from an initial state to this one."""
+
+        def list_targets(state: int) -> list[int]:
+            return list(self.targets[self.ends[state] : self.ends[state + 1]].tolist())
+
+        return next(shortest_paths(self.initial.tolist(), list_targets, goal.__eq__))
+
+
+def _find_error(count: int, evaluate: Callable[[slice], Array]) -> int:
+    """The first of `count` places at which an evaluation fails, by bisection."""
+    low = 0
+    high = count
+    while high - low > 1:
+        middle = (low + high) // 2
+        try:
+            evaluate(slice(low, middle))
+        except EvaluationError:
+            high = middle
+        else:
+            low = middle
+    return low

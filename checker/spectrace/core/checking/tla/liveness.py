@@ -1,0 +1,116 @@
+"""Adds the verdict on temporal properties to that of a complete search, and audits it."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
+from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.stops import recording_bugs
+from spectrace.core.checking.auditing.budget import FINISHING_FACTOR, deadline
+from spectrace.core.checking.auditing.disagreement import report_bug
+from spectrace.core.checking.auditing.interface import Refuted
+from spectrace.core.checking.options import SearchOptions, shorten_limits
+from spectrace.core.checking.paging import may_page
+from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.engines.results import AuditSummary
+from spectrace.core.tla.replay import Inspector, ReplayError, rehearse
+from spectrace.core.tla.semantics.evaluator import Evaluator
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.tla.run import TlaExploration
+    from spectrace.core.engines.python.tla import TlaSearchResult
+
+
+def check_liveness(
+    evaluator: Evaluator,
+    searched: TlaExploration | TlaSearchResult,
+    conclusion: TlaConclusion,
+    options: SearchOptions,
+    end: float | None,
+) -> None:
+    """Updates the conclusion. Raises BindError for a formula that TLC refuses, and AuditError."""
+    if not evaluator.model.temporal_properties:
+        return
+    from spectrace.core.checking.tla.temporal import check_temporal
+
+    limits = shorten_limits(options.limits, end)
+    if limits.max_memory is None and may_page(options):  # or the system would end the process
+        from spectrace.core.engines.native.searching.search import memory_budget
+
+        limits = replace(limits, max_memory=memory_budget(limits))
+    try:
+        with rehearse(evaluator):
+            may_compile = options.engine != "python"
+            outcome = check_temporal(evaluator, searched, limits, options.threads, may_compile)
+    except ReplayError as error:
+        raise Disagreement(f"a lasso is wrong: {error}") from None
+    conclusion.failure = outcome.failure
+    conclusion.caveats = outcome.caveats
+    conclusion.fairness = outcome.reasons
+    if outcome.stopped_by:
+        conclusion.stop(outcome.stopped_by)
+        conclusion.result.message = "while checking temporal properties"
+
+
+def confirm_liveness(
+    evaluator: Evaluator, searched: TlaSearchResult | None, depth_first: bool = False
+) -> bool:
+    """Whether plain Python finds that the temporal properties hold. Raises Refuted.
+
+    A VIEW changes their meaning, so they are not compared then.
+    """
+    if not evaluator.model.temporal_properties or evaluator.model.view:
+        return False
+    from spectrace.core.checking.tla.temporal import confirm_temporal
+
+    return confirm_temporal(evaluator, searched, depth_first)
+
+
+def audit_liveness(
+    evaluator: Evaluator,
+    searched: TlaSearchResult,
+    conclusion: TlaConclusion,
+    options: SearchOptions,
+    end: float | None,
+) -> None:
+    """Audits what was machine code after a reference search: the search for fair cycles."""
+    if not (options.audit and conclusion.holds and evaluator.model.temporal_properties):
+        return
+    if not Inspector(evaluator.model, evaluator).is_repeatable():
+        return
+    with recording_bugs(conclusion.result.internal_errors, "audit"):
+        _audit_cycles(evaluator, searched, conclusion, options, end)
+
+
+def _audit_cycles(
+    evaluator: Evaluator,
+    searched: TlaSearchResult,
+    conclusion: TlaConclusion,
+    options: SearchOptions,
+    end: float | None,
+) -> None:
+    assert options.audit
+    units = FINISHING_FACTOR * options.audit.units()
+    try:
+        with (
+            conclusion.catch_limits(),
+            suppress(WorkLimitExceeded, TimeLimitExceeded, MemoryLimitExceeded),
+            enforce_limits(deadline(units, end), memory_limit(options.limits.max_memory)),
+            rehearse(evaluator),
+            Meter(units).running(),
+        ):
+            if confirm_liveness(evaluator, searched):
+                conclusion.result.audit = AuditSummary(
+                    searched.distinct, searched.depth, 0, 0, complete=True, liveness=True
+                )
+    except Refuted as refuted:
+        raise report_bug(evaluator.model.name, "the search", refuted.finding, []) from None

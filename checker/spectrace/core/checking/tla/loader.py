@@ -1,0 +1,120 @@
+"""The `ModelLoader` of TLA+.
+
+A model should hold, unless a comment in its configuration expects something else.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base import arguments
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.source import decode_text
+from spectrace.core.base.spec_files import find_configs, load_bytes
+from spectrace.core.checking.interface import ModelLoader, ModelTest
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.tla.assumptions import check_assumptions
+from spectrace.core.checking.tla.model import TlaModel
+from spectrace.core.checking.walk_options import WalkOptions
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.report.tla.display import TlaDisplay
+from spectrace.core.spec.typed.model import Expect
+from spectrace.core.tla.replay import silence
+
+if TYPE_CHECKING:
+    from spectrace.core.models.tla.presenter import TlaPresenter
+
+EXPECT_LINE = re.compile(r"^\s*\\\*\s*expect\s+(holds|deadlock|fault|violates\s+\S+)\s*$", re.M)
+SLOW_LINE = re.compile(r"^\s*\\\*\s*slow\s*$", re.M)
+UNRECORDED_DATA = (
+    "the saved search does not record the data files and environment variables that the spec has "
+    "read: the verdict is valid only if they have not changed"
+)
+
+
+class TlaLoader(ModelLoader):
+    has_parallel_walks = True
+
+    def __init__(self, options: TlaOptions) -> None:
+        self.options = options
+
+    def open_model(self, **settings: Any) -> OpenModel:
+        """The model for a search or for walks, before its assumptions are checked."""
+        return OpenModel(self.options, **settings)
+
+    def load_for_search(self, options: SearchOptions) -> TlaModel:
+        arguments.check_numbers(1, arguments.MAX_THREADS, threads=options.threads)
+        opened = self.open_model(symmetry=options.symmetry, deadlock=options.deadlock)
+        watched = {text: opened.parse(text) for text in options.watch}
+        if options.resume is not None and opened.model.may_read_data:
+            _adapt_to_released(opened, Path(options.resume))
+        check_assumptions(opened, options.limits, may_compile=options.engine != "python")
+        return TlaModel(opened, watched)
+
+    def load_for_walks(self, options: WalkOptions) -> TlaModel:
+        opened = self.open_model(symmetry=False, deadlock=options.deadlock, seed=options.seed)
+        opened.evaluator.statistics.mode = "simulate"
+        check_assumptions(opened, options.limits, options.may_compile)
+        if options.swarm:  # its steps are too many, and are repeated
+            silence(opened.evaluator)
+        return TlaModel(opened, {})
+
+    def open_presenter(self, compiled: bool = False) -> TlaPresenter:
+        from spectrace.core.models.tla.presenter import present_module  # a check does not need it
+
+        return present_module(self.options)
+
+    def load_outline(self) -> dict[str, Any]:
+        return self.open_presenter().outline()
+
+    def read_expectation(self) -> Expect:
+        opened = OpenModel(self.options)  # only loading finds the file of the configuration
+        config = TlaDisplay(opened.model, opened.evaluator.order).config_file
+        return _parse_expectation(_read_config(Path(config)))
+
+    def list_tests(self) -> list[ModelTest]:
+        module = self.options.module
+        configs = [self.options.config] if self.options.config else find_configs(module)
+        return [self._make_test(config) for config in configs or [module.with_suffix(".cfg")]]
+
+    def _make_test(self, config: Path) -> ModelTest:
+        text = _read_config(config)
+        return ModelTest(
+            TlaLoader(replace(self.options, config=config)),
+            self.options.module.stem,
+            config.name,
+            _parse_expectation(text),
+            is_slow=SLOW_LINE.search(text) is not None,
+            file=str(config),
+            line=1,
+        )
+
+
+def _adapt_to_released(opened: OpenModel, folder: Path) -> None:
+    """Earlier releases recorded no data, and gave every string of the environment a rank."""
+    from spectrace.core.engines.native.tla.saving import read_released_texts
+
+    texts = read_released_texts(folder)
+    if texts is None:
+        return
+    for text in texts:
+        opened.evaluator.order.rank(text)
+    opened.model = replace(opened.model, warnings=(*opened.model.warnings, UNRECORDED_DATA))
+
+
+def _read_config(config: Path) -> str:
+    try:
+        return decode_text(load_bytes(config), errors="replace")
+    except UsageError:
+        return ""  # the check reports it
+
+
+def _parse_expectation(config: str) -> Expect:
+    """What a comment such as `\\* expect violates Safe` says; by default `holds`."""
+    comment = EXPECT_LINE.search(config)
+    verdict, *names = comment[1].split() if comment else ["holds"]
+    return Expect(verdict, names[0] if names else None)

@@ -1,0 +1,216 @@
+"""A TLA+ module with its configuration as a `CheckedModel`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from copy import copy
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING
+
+from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.checking.tla.periodic import PeriodicCheck
+from spectrace.core.checking.tla.search import ModelSearch, complete_search
+from spectrace.core.checking.walk_options import WalkOptions
+from spectrace.core.engines.results import Result, Trace, Verdict
+from spectrace.core.models.loading.tla import OpenModel, reject_unsupported
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.report.tla.check import TlaReport
+from spectrace.core.report.tla.traces import ShownBehaviour
+from spectrace.core.tla.replay import Inspector, ReplayError, is_level, rehearse, silence
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.terms import Term, walk
+from spectrace.core.tla.semantics.values import State
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.swarm.crew import Pace
+
+
+class TlaModel(CheckedModel[TlaConclusion]):
+    """Its assumptions hold. It is searched or walked only once, since that sets its registers.
+
+    dropped: the properties that `opened` lacks because they are known to fail.
+    """
+
+    def __init__(
+        self, opened: OpenModel, watched: Mapping[str, Term], dropped: tuple[str, ...] = ()
+    ) -> None:
+        self.opened = opened
+        self.watched = watched
+        self.name = opened.model.name
+        self.actions = {action.name for action in opened.model.actions}
+        self.has_liveness = bool(opened.model.temporal_properties)
+        self._dropped = dropped
+        self._inspector = Inspector(opened.model, opened.evaluator)
+        self._pristine = opened.evaluator.copy(quiet=True)
+
+    def flags(self) -> list[str]:
+        return [*self.opened.options.flags(), "--engine", "compiled"]
+
+    # ── search ──
+
+    def search(self, options: SearchOptions, end: float | None) -> TlaConclusion:
+        def run(options: SearchOptions) -> TlaConclusion:
+            return ModelSearch(self.opened, options, end).run()
+
+        if self.opened.model.periodic is None:
+            return run(options)
+        return PeriodicCheck(self.opened.evaluator).accompany(run, options)
+
+    def complete(
+        self, conclusion: TlaConclusion, options: SearchOptions, end: float | None
+    ) -> TlaConclusion:
+        if self.opened.model.init is not None:
+            complete_search(self.opened.evaluator, conclusion, options.limits, end)
+        if conclusion.holds and not conclusion.result.depth:
+            self.opened.check_constant_conditions()
+        return conclusion
+
+    def drop_failure(self, conclusion: TlaConclusion) -> TlaModel:
+        assert conclusion.failure
+        formula = conclusion.failure.formula
+        dropped = (*self._dropped, formula.name) if formula else self._dropped
+        model = _drop_properties(self.opened.model, dropped)
+        return self._restart(model if formula else replace(model, check_deadlock=False), dropped)
+
+    def drop_safety(self, name: str) -> TlaModel:
+        """Like `drop_failure`, but a property keeps its conjuncts that need a lasso."""
+        model = _drop_properties(self.opened.model, [name])
+        model = replace(model, temporal_properties=self.opened.model.temporal_properties)
+        return self._restart(model, (*self._dropped, name))
+
+    def _restart(self, model: Model, dropped: tuple[str, ...]) -> TlaModel:
+        opened = copy(self.opened)
+        opened.model = self._pristine.model = model
+        opened.evaluator = self._pristine.copy()
+        return TlaModel(opened, self.watched, dropped)
+
+    def report(self, conclusion: TlaConclusion, options: SearchOptions) -> Result:
+        """Raises BindError for an unsupported operator."""
+        model = self.opened.model
+        evaluator = silence(self.opened.evaluator)
+        reporter = partial(
+            TlaReport,
+            model,
+            evaluator,
+            failure=conclusion.failure,
+            threads=conclusion.threads,
+            limits=options.limits,
+            watched=self.watched,
+            caveats=conclusion.caveats,
+            fairness=conclusion.fairness,
+            deepest=conclusion.deepest,
+        )
+        warnings = [*model.warnings, *conclusion.result.warnings]
+        result = conclusion.result.with_(
+            reporter=reporter, warnings=warnings, printed=self.opened.printed
+        )
+        failure = conclusion.failure
+        if failure is None:
+            return result
+        result.verdict = Verdict.DEADLOCK if failure.kind == "deadlock" else Verdict.VIOLATED
+        result.audit = None
+        if failure.error:
+            reject_unsupported(failure.error)
+            result.verdict = Verdict.SPEC_FAULT
+            result.message = failure.error.text
+            result.place = failure.error.place
+        elif failure.formula:
+            result.property = failure.formula.name
+        if failure.behaviour:
+            shown = ShownBehaviour(model, evaluator, failure.behaviour)
+            result.trace = shown.trace(failure.error.text if failure.error else None)
+        return result
+
+    # ── lassos before a search is complete ──
+
+    def find_lasso(self, options: SearchOptions, end: float) -> TlaConclusion | None:
+        from spectrace.core.checking.tla.early_liveness import PartialCheck
+
+        check = PartialCheck(self._pristine, options.limits, end)
+        return check.search_first_states(may_compile=options.engine != "python")
+
+    def adopt_lasso(self, conclusion: TlaConclusion, found: TlaConclusion) -> TlaConclusion:
+        conclusion.adopt_lasso(found)
+        return conclusion
+
+    # ── random walks ──
+
+    def walk_natively(
+        self, options: WalkOptions, end: float | None
+    ) -> tuple[TlaConclusion, Sequence[Trace]] | None:
+        from spectrace.core.checking.tla.walks import walk_natively
+
+        return walk_natively(self._inspector, options, end)
+
+    def walk_with_reference(
+        self, options: WalkOptions, end: float | None
+    ) -> tuple[TlaConclusion, Sequence[Trace]]:
+        from spectrace.core.checking.tla.walks import walk_with_reference
+
+        return walk_with_reference(self._inspector, options, end)
+
+    # ── the walks beside a search ──
+
+    def pack(self) -> Callable[[], TlaModel] | None:
+        """None if its steps write files, or depend on chance or registers."""
+        if self.opened.options.allow_writes or not self._inspector.is_repeatable():
+            return None
+        model = self.opened.model
+        properties = [each.term for each in (*model.invariants, *model.action_properties)]
+        if any(map(is_level, walk(properties))):  # a walk reaches a state later than the search
+            return None
+        options = replace(self.opened.options, on_print=None)
+        return partial(_reload, options, model.check_deadlock, self._dropped)
+
+    def run_swarm(
+        self, options: WalkOptions, pace: Pace, on_draft: Callable[[SwarmFailure], None]
+    ) -> SwarmFailure | None:
+        from spectrace.core.checking.tla.swarm import ModelSwarm
+
+        walks = ModelSwarm(self.opened.model, silence(self.opened.evaluator), options, pace)
+        states = walks.run(lambda draft: on_draft(SwarmFailure(walks.result.swarm, draft)))
+        return SwarmFailure(walks.result.swarm, states) if states else None
+
+    def confirm_walk(self, content: Sequence[State]) -> Discovery | None:
+        """The replay may fail: the files may have changed since the search read them."""
+        model = self.opened.model
+        evaluator = Evaluator(model)  # that of the search is in use
+        try:
+            with rehearse(evaluator):
+                failure = Inspector(model, evaluator).find_failure(content)
+        except ReplayError:
+            return None
+        claim = "no action is enabled"
+        if failure.error:
+            claim = failure.error.text
+        elif failure.formula:
+            claim = f"{failure.formula.name} is violated"
+        return Discovery(failure, claim, len(failure.behaviour.steps) if failure.behaviour else 0)
+
+    def adopt_walk(self, conclusion: TlaConclusion, discovery: Discovery) -> TlaConclusion:
+        return TlaConclusion(conclusion.result, discovery.failure, conclusion.threads)
+
+
+def _reload(options: TlaOptions, deadlock: bool, dropped: Collection[str]) -> TlaModel:
+    opened = OpenModel(options, symmetry=False, deadlock=deadlock)
+    opened.model = _drop_properties(opened.model, dropped)
+    return TlaModel(opened, {})
+
+
+def _drop_properties(model: Model, names: Collection[str]) -> Model:
+    def keep_others(formulas: tuple[Formula, ...]) -> tuple[Formula, ...]:
+        return tuple(formula for formula in formulas if formula.name not in names)
+
+    return replace(
+        model,
+        invariants=keep_others(model.invariants),
+        initial_properties=keep_others(model.initial_properties),
+        action_properties=keep_others(model.action_properties),
+        temporal_properties=keep_others(model.temporal_properties),
+        postconditions=keep_others(model.postconditions),
+        constant_conditions=(),  # a false one would hide the failures that have been found
+    )

@@ -1,0 +1,189 @@
+"""Searches a TLA+ model with machine code, and has the reference evaluator confirm the answer."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import replace
+
+from spectrace.core.base.deadline import seconds_left
+from spectrace.core.base.errors import Disagreement
+from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.tla.audit import audit_model
+from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.checking.tla.liveness import check_liveness
+from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+from spectrace.core.engines.native.tla.heap import TOO_MANY_ATOMS
+from spectrace.core.engines.native.tla.run import NotCompilable as NotCompilable
+from spectrace.core.engines.native.tla.run import TlaExploration, TlaOutcome
+from spectrace.core.engines.native.tla.slowness import describe_slowness
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
+from spectrace.core.system.memory import UNLIMITED, address_space_left
+from spectrace.core.tla.replay import Failure, Inspector, ReplayError, rehearse
+from spectrace.core.tla.semantics.errors import EvaluationError
+
+ORDER_WARNING = "one thread was used: with output or registers, the order of evaluation matters"
+NOT_REPEATABLE = "its counterexample depends on registers or chance"
+AFTER_EXIT = 'its counterexample may come after `TLCSet("exit", TRUE)`'
+ADDRESS_WARNING = "fewer threads were used: each needs 600 MB of what `ulimit -v` allows"
+
+
+class NativeModelSearch:
+    """`end` is the deadline."""
+
+    def __init__(self, inspector: Inspector, options: SearchOptions, end: float | None) -> None:
+        self.inspector = inspector
+        self.model = inspector.model
+        self.evaluator = inspector.evaluator
+        self.options = options
+        self.end = end
+        self.needs_paging = False  # if memory has ended it; known after `run`
+        self.overflowed: SearchFolder | None = None
+        """The folder of a search on disk in which the steps of one state have filled the memory."""
+
+    def run(
+        self,
+        exploration: TlaExploration,
+        checkpoints: SearchFolder | None,
+        spill: Callable[[], SearchFolder] | None,
+    ) -> TlaConclusion:
+        """Raises UsageError, AuditError, and NotCompilable if it needs the reference search."""
+        options = self.options
+        exploration.on_actions = options.on_actions
+        exploration.depth_first = options.depth_first
+        conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0))
+        try:
+            limits = options.limits
+            if self.end is not None:
+                limits = replace(limits, time_limit=seconds_left(self.end))
+            outcome = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
+            conclusion = self._record(outcome, exploration)
+            conclusion.result.advice = describe_slowness(
+                exploration.machine, outcome.search.cpu_seconds
+            )
+            is_full = conclusion.result.stopped_by == "memory"
+            self.needs_paging = is_full or exploration.disk_obstacle is not None
+            if is_full and exploration.machine.heap.has_too_many_atoms:  # files cannot help
+                self.needs_paging = False
+                conclusion.result.advice = TOO_MANY_ATOMS
+            elif is_full and outcome.resumable:
+                self.overflowed = exploration.disk_folder
+            self._confirm(exploration, outcome, conclusion)
+            if options.profile:
+                from spectrace.core.engines.native.tla.profiling import measure_profile
+
+                errors = conclusion.result.internal_errors
+                with recording_bugs(errors, "profile"), rehearse(self.evaluator):
+                    conclusion.result.profile = measure_profile(exploration, conclusion.result)
+        except STOPS as stop:  # while compiling
+            conclusion.stop(name_stop(stop))
+        except EvaluationError as error:  # in the SYMMETRY
+            conclusion.failure = Failure("error", error=error)
+            conclusion.result.stopped_by = "event"
+        finally:
+            exploration.close()
+        return conclusion
+
+    def _record(self, outcome: TlaOutcome, exploration: TlaExploration) -> TlaConclusion:
+        search = outcome.search
+        fired: Counter[str] = Counter()
+        for action, times in zip(self.model.actions, outcome.fired, strict=True):
+            fired[action.name] += times
+        result = Result(
+            Verdict.UNKNOWN if search.stopped_by or outcome.kind else Verdict.HOLDS,
+            distinct_states=search.distinct,
+            generated_states=outcome.generated,
+            transitions=search.transitions,
+            depth=search.depth,
+            cut=search.cut,
+            excluded=search.outside,
+            stopped_by="event" if outcome.kind else search.stopped_by,
+            fired=dict(fired),
+            seconds={"compile": outcome.compile_seconds, "explore": search.seconds},
+            cpu_seconds=search.cpu_seconds,
+            peak_memory_bytes=search.peak_memory_bytes,
+            bytes_per_state=round(search.bytes_per_state),
+            levels=[] if self.options.depth_first else list(outcome.levels),
+            depth_first=self.options.depth_first,
+        )
+        if result.stopped_by not in (None, "event") and outcome.resumable:
+            result.message = f"--resume {outcome.resumable} continues the search"
+        elif result.stopped_by == "memory" and (obstacle := exploration.disk_obstacle):
+            result.message = f"{obstacle} needs all states in memory"
+        result.threads = search.threads
+        if outcome.threads < self.options.threads and not self.options.all_cores:
+            is_confined = address_space_left() < UNLIMITED
+            result.warnings.append(ADDRESS_WARNING if is_confined else ORDER_WARNING)
+        statistics = self.evaluator.statistics
+        statistics.generated = outcome.generated
+        statistics.distinct = search.distinct
+        statistics.initial = outcome.initial_generated
+        statistics.diameter = search.depth + 1 if search.distinct else 0
+        statistics.distinct_initial = sum(outcome.levels[:1])
+        if not exploration.is_sequential:
+            statistics.queue = sum(outcome.levels[-1:]) if result.stopped_by else 0  # at least
+        threads = search.threads if self.options.all_cores else outcome.threads
+        return TlaConclusion(result, threads=threads)
+
+    def _confirm(
+        self, exploration: TlaExploration, outcome: TlaOutcome, conclusion: TlaConclusion
+    ) -> None:
+        """Replays a counterexample; or else checks the temporal properties, and audits `holds`."""
+        has_exited = self.evaluator.context.exit_requested and not exploration.is_sequential
+        if outcome.kind and has_exited and self.inspector.is_repeatable():
+            raise NotCompilable(AFTER_EXIT)
+        if outcome.kind:
+            with conclusion.catch_limits():  # no limit hides what has been found
+                conclusion.failure = self._replay(outcome, exploration.is_sequential)
+        if conclusion.holds and may_follow_log(self.model):
+            with recording_bugs(conclusion.result.internal_errors, "hint"):
+                conclusion.deepest = exploration.list_deepest(MAX_DEEPEST)
+        if conclusion.holds and self.model.temporal_properties and exploration.serialised_search:
+            name = self.model.temporal_properties[0].name
+            conclusion.stop("memory")
+            conclusion.result.message = f"{name} needs all states on one machine, without --ray"
+        elif conclusion.holds:
+            self._check_liveness(exploration, conclusion)
+        elif conclusion.result.stopped_by == "exit" and self.model.temporal_properties:
+            self._check_liveness_at_exit(exploration, conclusion)
+        budget = self.options.audit
+        if conclusion.holds and budget and self.inspector.is_repeatable():
+            errors = conclusion.result.internal_errors
+            with conclusion.catch_limits(), recording_bugs(errors, "audit"):
+                conclusion.result = audit_model(
+                    self.inspector, exploration, conclusion.result, budget, self.options.limits
+                )
+
+    def _check_liveness(self, exploration: TlaExploration, conclusion: TlaConclusion) -> None:
+        try:
+            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
+        except Disagreement:
+            if exploration.is_sequential and not self.inspector.is_repeatable():
+                raise NotCompilable(NOT_REPEATABLE) from None
+            raise
+
+    def _check_liveness_at_exit(
+        self, exploration: TlaExploration, conclusion: TlaConclusion
+    ) -> None:
+        """A trace spec that stops itself may still reject its log by a temporal property."""
+        if not self.model.symmetry:
+            self._check_liveness(exploration, conclusion)
+        if conclusion.failure and self.inspector.is_repeatable() and not exploration.is_sequential:
+            raise NotCompilable(AFTER_EXIT)
+        if conclusion.failure:
+            conclusion.result.stopped_by = "event"
+
+    def _replay(self, outcome: TlaOutcome, is_sequential: bool) -> Failure:
+        try:
+            with rehearse(self.evaluator):
+                failure = self.inspector.find_failure(outcome.states)
+            is_other = failure.kind != outcome.kind
+            if is_other and is_sequential and not self.inspector.is_repeatable():
+                raise ReplayError("it may fail only with the statistics of the end")
+            return failure
+        except ReplayError as error:
+            if not self.inspector.is_repeatable():
+                raise NotCompilable(NOT_REPEATABLE) from None
+            raise Disagreement(f"the search has found a counterexample, but {error}") from None

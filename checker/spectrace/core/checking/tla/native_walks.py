@@ -1,0 +1,247 @@
+"""Plain random walks through a TLA+ model by machine code, as TLC's simulation takes them."""
+
+from __future__ import annotations
+
+import time
+from contextlib import suppress
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.deadline import MemoryLimitExceeded, enforce_deadline
+from spectrace.core.base.stops import STOPS, name_stop
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.checking.tla.periodic import PeriodicCheck
+from spectrace.core.checking.tla.sampling import Replay
+from spectrace.core.checking.walk_options import NO_START, TOO_WIDE, UNLISTED_START, WalkOptions
+from spectrace.core.engines.native.kernels.walks import tla_fields as fields
+from spectrace.core.engines.native.swarm.walker import scale_weights
+from spectrace.core.engines.native.tla.heap import TOO_MANY_ATOMS, NotCompilable, Unrepresentable
+from spectrace.core.engines.native.tla.machine import limit_threads
+from spectrace.core.engines.native.tla.simulator import MAX_INITIAL, Simulator, TooWide
+from spectrace.core.engines.native.tla.slowness import describe_slowness
+from spectrace.core.engines.native.tla.walker import STATISTIC, WalkMachine
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.models.search import Path
+from spectrace.core.models.tla.machine import TlaMachine
+from spectrace.core.system.memory import available_memory
+from spectrace.core.tla.replay import (
+    Behaviour,
+    Inspector,
+    ReplayError,
+    is_level,
+    rehearse,
+    uses_register,
+)
+from spectrace.core.tla.semantics import sets
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Step
+from spectrace.core.tla.semantics.sampling import Instance, group_instances
+from spectrace.core.tla.semantics.terms import Kind, Level, conjuncts
+
+if TYPE_CHECKING:
+    from spectrace.core.checking.tla.early_liveness import WalkLiveness
+
+HEAP_BYTES = 1 << 30  # for each thread; only the initial states and single steps need so much
+UNLIMITED = 1 << 62
+# With more successors of one instance, the walks begin again and draw values.
+MAX_WIDTH = {"weighted": 1 << 12, "simulate": 1 << 18}
+
+
+class PlainWalks:
+    """Call `run` once. The walks are paused for `liveness` when it is due."""
+
+    def __init__(
+        self,
+        inspector: Inspector,
+        options: WalkOptions,
+        end: float | None,
+        liveness: WalkLiveness | None,
+    ) -> None:
+        self.result = Result(Verdict.UNKNOWN, exhaustive=False)
+        self.count = 0
+        """The walks that were begun."""
+        self._inspector = inspector
+        self._evaluator = inspector.evaluator
+        self._options = options
+        self._end = end
+        self._liveness = liveness
+        self._taken = 0  # walks, for that
+        self._machine = TlaMachine(self._evaluator.copy(quiet=True))
+        self._replay = Replay(self._machine, options)
+        self._first_registers = dict(self._evaluator.context.registers)
+        self._is_repeatable = inspector.is_repeatable()
+        self._effects = [term for term in inspector.walk_terms() if term.kind is Kind.EFFECT]
+        self._simulator: Simulator | None = None
+
+    @with_deep_stack
+    def run(self) -> None:
+        """Raises NotCompilable; and what `Replay` does, if a walk fails."""
+        started = time.process_time()
+        with self._evaluator.session():
+            try:
+                is_start_correct = self._simulate()
+            except STOPS as stop:
+                is_start_correct = True
+                self.result.stopped_by = name_stop(stop)
+            if simulator := self._simulator:
+                self._record(simulator)
+                context = self._evaluator.context
+                banks = [dict(walker.bank) for walker in simulator.walkers]
+                context.registers, *context.other_registers = banks
+                seconds = time.process_time() - started
+                slowness = describe_slowness(simulator.machine, seconds)
+                self.result.advice = self.result.advice or slowness
+                if not is_start_correct:
+                    self._replay.follow(None, simulator.listing)
+                if simulator.failure:
+                    self.result.stopped_by = None
+                    self.count = simulator.failure.walk + 1
+                    self.replay(simulator.failure.walk, confirms=True)
+                    raise ReplayError("it cannot be repeated")
+
+    def _simulate(self) -> bool:
+        draws_start = self._has_huge_start()
+        draws_values = self._options.mode == "generate"
+        while True:
+            with enforce_deadline(self._end):
+                simulator = self._simulator = self._compile(draws_start, draws_values)
+            is_prepared = False
+            try:
+                if is_prepared := simulator.prepare():
+                    self._walk(simulator, draws_start)
+                return is_prepared
+            except (TooWide, MemoryLimitExceeded):
+                if draws_values if is_prepared else draws_start:
+                    raise
+                draws_start |= not is_prepared
+                draws_values |= is_prepared
+
+    def _has_huge_start(self) -> bool:
+        """Do the conjuncts `x \\in S` give too many states, and does none filter them?"""
+        size = 1
+        assigned = set()
+        for term in conjuncts(self._machine.model.init) if self._machine.model.init else ():
+            if term.kind not in (Kind.IN, Kind.EQUAL) or term.operands[0] in assigned:
+                return False
+            name, domain = term.operands
+            if name.kind is not Kind.VARIABLE:
+                return False
+            assigned.add(name)
+            if term.kind is Kind.IN and domain.level is Level.CONSTANT:
+                with suppress(EvaluationError):
+                    size *= sets.cardinality(self._evaluator.evaluate(domain))
+        return size > MAX_INITIAL
+
+    def _compile(self, draws_start: bool, draws_values: bool) -> Simulator:
+        options = self._options
+        init = self._machine.model.init
+        if init is None:
+            raise NotCompilable("the model has no states")
+        is_weighted = options.mode == "weighted"
+        ordered = [x for x in self._effects if not is_level(x) and "!Random" not in x.data]
+        # Only TLC's command line promises a worker for each thread, whatever that changes.
+        threads = 1 if is_weighted and ordered else limit_threads(options.threads)
+        memory = options.limits.max_memory or min(HEAP_BYTES * threads, available_memory() // 2)
+        try:
+            groups = group_instances(self._evaluator, is_weighted, draws_values)
+            start = Instance("Init", init, {}, draws_start)
+            machine = WalkMachine(self._evaluator, start, groups, memory, threads)
+        except (EvaluationError, Unrepresentable):
+            raise NotCompilable("the actions cannot be listed") from None
+        may_restart = not (draws_values or self._inspector.writes_files())
+        settings = {
+            fields.SEED: (options.seed + 2**63) % 2**64 - 2**63,
+            fields.WEIGHTS: scale_weights([options.weights.get(name, 1.0) for name in groups]),
+            fields.MAX_DEPTH: min(options.depth, UNLIMITED),
+            fields.MAX_WIDTH: MAX_WIDTH[options.mode] if may_restart else UNLIMITED,
+            fields.DRAWS_VALUES: draws_values,
+            fields.SKIPS_STUTTERING: is_weighted and self._is_repeatable,
+        }
+        is_too_wide = draws_values and options.mode != "generate"
+        self.result.warnings = [UNLISTED_START] * draws_start + [TOO_WIDE] * is_too_wide
+        self._taken = 0
+        inherits = any(uses_register(term) or term.data == "TLC!TLCGet" for term in ordered)
+        return Simulator(machine, settings, threads, inherits, self._end)
+
+    def _walk(self, simulator: Simulator, draws_start: bool) -> None:
+        options = self._options
+        liveness = self._liveness
+        periodic = PeriodicCheck(self._evaluator)
+        self._evaluator.statistics.distinct_initial = simulator.initial_count
+        has_start = draws_start or simulator.initial_count > 0
+        while has_start and simulator.finished != options.traces and not simulator.has_exited:
+            if options.limits.max_memory and simulator.machine.heap.has_too_many_atoms:
+                self.result.stopped_by = "memory"
+                self.result.advice = TOO_MANY_ATOMS
+                return
+            simulator.run_round(options.traces)
+            if simulator.failure:
+                return
+            self._record(simulator)
+            has_start = self.count > 0
+            if options.progress:
+                options.progress(self.count, self.result.transitions)
+            if liveness and liveness.is_due() and liveness.pause(self.take_unchecked):
+                return
+            with simulator.walkers[0].bank.lend(self._evaluator):
+                periodic.evaluate_if_due()
+            if periodic.is_exit_requested:
+                return
+        if not has_start:
+            self.result.message = NO_START
+
+    def _record(self, simulator: Simulator) -> None:
+        result = self.result
+        context = self._evaluator.context
+        self.count, *taken = simulator.add_up(fields.TAKEN)
+        counts = zip(simulator.machine.actions, taken, simulator.add_up(fields.ENABLED)[1:])
+        result.fired = {name: times or min(enabled, 1) for name, times, enabled in counts}
+        result.transitions = sum(taken)
+        result.depth = max(int(walker.q[fields.LONGEST]) for walker in simulator.walkers)
+        context.statistics.traces = self.count
+        context.statistics.generated = simulator.count_generated()
+        context.exit_requested |= simulator.has_exited
+
+    @with_deep_stack
+    def replay(self, number: int, confirms: bool = False) -> Path:
+        """A walk with the steps of the reference. `confirms` includes a listed start."""
+        simulator = self._simulator
+        assert simulator
+        with rehearse(self._evaluator):
+            registers, moves = simulator.repeat(number)
+        context = self._machine.evaluator.context
+        with self._machine.session():
+            path = None
+            if simulator.initial_count:
+                state = moves.pop(0).state
+                assert state
+                path = Path(self._machine.make_state(state))
+                if confirms:
+                    context.registers = dict(self._first_registers)
+                    self._replay.confirm_listed(replace(simulator.listing, state=state))
+            context.registers = registers
+            statistics = context.statistics
+            statistics.traces = number + 1
+            statistics.diameter, statistics.worker = divmod(number, len(simulator.walkers))
+            statistics.diameter += 1
+            statistics.generated = registers[STATISTIC + "generated"]
+            for move in moves:
+                statistics.started = time.monotonic() - registers[STATISTIC + "duration"]
+                path = self._replay.follow(path, move)
+        assert path
+        return path
+
+    @with_deep_stack
+    def take_unchecked(self) -> Behaviour | None:
+        """The next walk whose liveness was not checked. The check replays it, if it can."""
+        simulator = self._simulator
+        if not simulator or self._taken >= min(
+            self.count, simulator.finished + simulator.has_exited
+        ):
+            return None
+        self._taken += 1
+        if not self._is_repeatable:
+            return self._machine.make_behaviour(self.replay(self._taken - 1))
+        with rehearse(self._evaluator):
+            first, *others = (move.state or () for move in simulator.repeat(self._taken - 1)[1])
+        return Behaviour(first, tuple(map(Step, others)))

@@ -1,0 +1,301 @@
+"""Searches a TLA+ model: chooses the engine, and then checks what needs the whole search.
+
+The reference evaluator searches first, for a moment, which ends small models before anything is
+compiled. Then machine code starts again. A model that cannot be compiled returns to the reference.
+"""
+
+from __future__ import annotations
+
+import math
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext
+from dataclasses import replace
+from typing import TYPE_CHECKING, cast
+
+from spectrace.core.base.deadline import enforce_limits, memory_limit
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.checking.options import SearchOptions
+from spectrace.core.checking.paging import repeat_with_paging
+from spectrace.core.checking.saving import join_settings, open_folders
+from spectrace.core.checking.tla.conclusion import TlaConclusion
+from spectrace.core.checking.tla.liveness import audit_liveness, check_liveness
+from spectrace.core.engines.python import tla as reference
+from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.tla.replay import Behaviour, Failure, FailureKind, Inspector, rehearse
+from spectrace.core.tla.semantics.context import Statistics
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+    from spectrace.core.engines.native.tla.run import TlaExploration
+
+TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
+TRIAL_TERMS = 8_000  # a model with more terms takes longer to compile, and gets a longer trial
+TRIAL_STATES = 5  # with fewer expanded states, its speed is not extrapolated
+TRIAL_OVERRUN = 2  # the clock ends it after this many times as long
+
+
+class CpuMeter(Meter):
+    """Ends a search as soon as its known states would take more than some CPU time.
+
+    Units of work differ too much in their cost for that.
+    """
+
+    def __init__(self, seconds: float, statistics: Statistics) -> None:
+        super().__init__(math.inf)
+        self._seconds = seconds
+        self._statistics = statistics
+        self._started = time.thread_time()
+
+    def spend(self, units: int) -> None:
+        seconds = time.thread_time() - self._started
+        expanded = self._statistics.distinct - self._statistics.queue
+        if expanded >= TRIAL_STATES and seconds > self._seconds / 4:
+            seconds *= self._statistics.distinct / expanded
+        if seconds > self._seconds:
+            raise WorkLimitExceeded
+
+
+class ModelSearch:
+    """One check of a model whose assumptions hold. `end` is its deadline."""
+
+    def __init__(self, opened: OpenModel, options: SearchOptions, end: float | None) -> None:
+        self.opened = opened
+        self.model = opened.model
+        self.evaluator = opened.evaluator
+        self.inspector = Inspector(self.model, self.evaluator)
+        self.options = options
+        self.end = end
+        self._needs_all_states = bool(self.model.temporal_properties)
+        self._overflowed: SearchFolder | None = None
+
+    def run(self) -> TlaConclusion:
+        """Raises UsageError, AuditError."""
+        context = self.evaluator.context
+        context.first_registers = registers = dict(context.registers)
+
+        def repeat(options: SearchOptions) -> TlaConclusion:
+            context.registers = dict(registers)
+            resume = self._overflowed.path if self._overflowed else options.resume
+            options = replace(options, engine="compiled", resume=resume)
+            return ModelSearch(self.opened, options, self.end).run()
+
+        first = self._run_once()
+        if self._may_write:
+            return first
+        conclusion = repeat_with_paging(first, repeat, self.options, self._needs_all_states)
+        folder = self._overflowed
+        if folder and folder.temporary and conclusion.result.stopped_by in (None, "event"):
+            folder.remove()
+        return conclusion
+
+    def _run_once(self) -> TlaConclusion:
+        if self.model.init is None:
+            return TlaConclusion(Result(Verdict.HOLDS, generated_states=0, engine="python"))
+        options = self.options
+        is_local = options.engine == "python" or options.depth_first
+        if options.ray and (is_local or not isinstance(options.disk, bool)):
+            raise UsageError(
+                "--ray cannot be combined with --depth-first, --disk or --engine python"
+            )
+        if self._may_try_reference() and (conclusion := self._try_reference()):
+            return conclusion
+        text = "\n".join(self.model.texts)
+        folders = open_folders(self.model.name, text, self._describe, options)
+        if options.engine == "python":
+            return self._search_with_reference(self.end)
+        from spectrace.core.checking.tla.native import NativeModelSearch, NotCompilable
+
+        context = self.evaluator.context
+        registers = dict(context.registers)
+        try:
+            native = NativeModelSearch(self.inspector, options, self.end)
+            with self._open_exploration() as exploration:
+                conclusion = native.run(exploration, *folders)
+            self._overflowed = native.overflowed
+            self._needs_all_states = native.needs_paging
+            return conclusion
+        except NotCompilable as error:
+            obstacle = str(error)
+        self._needs_all_states = False  # the states of Python cannot be paged
+        if self._is_saved:
+            raise UsageError(f"this search cannot be saved: {obstacle}")
+        context.registers = registers
+        context.exit_requested = False
+        context.statistics.started = time.monotonic()  # or a constraint on it may cut every state
+        conclusion = self._search_with_reference(self.end)
+        conclusion.result.advice = f"explored without machine code, which is slower: {obstacle}"
+        return conclusion
+
+    @contextmanager
+    def _open_exploration(self) -> Iterator[TlaExploration]:
+        from spectrace.core.engines.native.tla.run import TlaExploration
+
+        if self.options.ray is None:
+            yield TlaExploration(self.model, self.evaluator, self.model.check_deadlock)
+            return
+        from spectrace.distributed.cluster import connect
+        from spectrace.distributed.tla.exploration import DistributedTlaExploration
+
+        with connect(self.options.ray, self.options.threads) as cluster:
+            yield DistributedTlaExploration(self.opened, cluster)
+
+    @property
+    def _is_saved(self) -> bool:
+        return self.options.save is not None or self.options.resume is not None
+
+    @property
+    def _may_write(self) -> bool:
+        """A search that is abandoned must leave nothing behind."""
+        return self.opened.options.allow_writes and self.inspector.writes_files()
+
+    def _describe(self) -> dict[str, object]:
+        options = self.opened.options
+        settings = join_settings({"spec": self.model.name}, options.constants, self.options)
+        # What TLC's command line adds to the model. Other properties only tune the run.
+        settings["-inv"] = ", ".join(options.invariants) or "none"
+        for name in self.model.strings:
+            if name.startswith("-D"):
+                settings[name] = str(self.evaluator.context.registers.get(name, "none"))
+        return settings
+
+    # ── the reference search ──
+
+    def _may_try_reference(self) -> bool:
+        has_folder = self._is_saved or not isinstance(self.options.disk, bool)
+        needs_code = has_folder or self.options.profile or self.options.ray
+        return self.options.engine == "native" and not needs_code and not self._may_write
+
+    def _try_reference(self) -> TlaConclusion | None:
+        """The conclusion of the reference search, unless that takes longer than compiling."""
+        context = self.evaluator.context
+        settings = context.options
+        registers = dict(context.registers)
+        lines: list[str] = []
+        context.options = replace(settings, print=lines.append)
+        seconds = TRIAL_SECONDS * max(1, len(list(self.inspector.walk_terms())) / TRIAL_TERMS)
+        # One operator may take long without counting any work.
+        end = min(perf_counter() + TRIAL_OVERRUN * seconds, self.end or math.inf)
+        try:
+            meter = CpuMeter(seconds, context.statistics)
+            conclusion = self._search_with_reference(end, meter)
+        finally:
+            context.options = settings
+        has_time = self.end is None or perf_counter() < self.end
+        if conclusion.result.stopped_by in ("work", "time") and has_time:
+            context.registers = registers
+            context.exit_requested = False
+            return None
+        for line in lines:
+            self.opened.print_line(line)
+        return conclusion
+
+    def _search_with_reference(
+        self, end: float | None, meter: Meter | None = None
+    ) -> TlaConclusion:
+        """`end` and `meter` limit only the search, and not the check of temporal properties."""
+        limits = self.options.limits
+        settings = reference.TlaSearchOptions(
+            max_states=limits.max_states,
+            max_depth=limits.max_depth,
+            progress=self.options.progress,
+            keep_graph=bool(self.model.temporal_properties),
+            depth_first=self.options.depth_first,
+        )
+        conclusion = TlaConclusion(Result(Verdict.UNKNOWN, generated_states=0, engine="python"))
+        started = perf_counter()
+        cpu_started = time.process_time()
+        with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
+            with meter.running() if meter else nullcontext():
+                found = reference.search(self.evaluator, settings)
+            self._record(conclusion, found)
+        if conclusion.holds and may_follow_log(self.model):
+            conclusion.deepest = found.list_deepest(MAX_DEEPEST)
+        if conclusion.holds:
+            check_liveness(self.evaluator, found, conclusion, self.options, self.end)
+            audit_liveness(self.evaluator, found, conclusion, self.options, self.end)
+        elif conclusion.result.stopped_by == "exit" and not self.model.symmetry:
+            # A trace spec that stops itself may still reject its log by a temporal property.
+            expanded = found.keep_expanded()
+            check_liveness(self.evaluator, expanded, conclusion, self.options, self.end)
+            if conclusion.failure:
+                conclusion.result.stopped_by = "event"
+        conclusion.result.seconds = {"explore": perf_counter() - started}
+        conclusion.result.cpu_seconds = time.process_time() - cpu_started
+        return conclusion
+
+    def _record(self, conclusion: TlaConclusion, found: reference.TlaSearchResult) -> None:
+        conclusion.result = conclusion.result.with_(
+            verdict=Verdict.HOLDS if found.outcome == "complete" else Verdict.UNKNOWN,
+            distinct_states=found.distinct,
+            generated_states=found.generated,
+            transitions=found.generated - found.initial_generated,
+            depth=found.depth,
+            cut=found.cut,
+            stopped_by=found.stopped_by,
+            fired={action.name: found.fired[action.name] for action in self.model.actions},
+            levels=found.levels[:-1] if found.stopped_by else found.levels,
+        )
+        if self.options.depth_first:
+            conclusion.result = conclusion.result.with_(depth_first=True, levels=[])
+        if found.outcome == "complete" and self.model.constraints:
+            conclusion.result.excluded = self._count_excluded(found)
+        if found.outcome in ("complete", "limit"):
+            return
+        trace = found.trace
+        behaviour = Behaviour(trace[0].state, tuple(trace[1:])) if trace else None
+        kind = cast(FailureKind, found.outcome)
+        conclusion.failure = Failure(kind, behaviour, found.violated, found.error)
+        conclusion.result.stopped_by = "event"
+
+    def _count_excluded(self, found: reference.TlaSearchResult) -> int:
+        """The number of initial states outside the constraints."""
+        if found.initial_generated == len(found.initial):
+            return 0
+        inspector = self.inspector
+        with rehearse(self.evaluator):
+            return sum(not inspector.allows_state(state, 1) for state in inspector.list_initial())
+
+
+def complete_search(
+    evaluator: Evaluator, conclusion: TlaConclusion, limits: Limits, end: float | None
+) -> None:
+    """Adds the scope of the verdict, the postconditions and the warnings."""
+    model = evaluator.model
+    result = conclusion.result
+    is_whole = result.stopped_by is None
+    result.symmetry = model.symmetry is not None
+    result.viewed = model.view is not None
+    draw = Inspector(model, evaluator).name_draw()
+    result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed or draw)
+    if is_whole and draw:
+        result.warnings.append(f"{draw}: only the values that were drawn are checked")
+    if is_whole:
+        result.warnings += _warn(result)
+    has_passed = conclusion.failure is None and result.stopped_by in (None, "exit")
+    if has_passed and model.postconditions:
+        with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
+            conclusion.failure = check_postconditions(evaluator)
+
+
+def check_postconditions(evaluator: Evaluator) -> Failure | None:
+    for formula in evaluator.model.postconditions:
+        try:
+            if not evaluator.holds(formula.term):
+                return Failure("postcondition", formula=formula)
+        except EvaluationError as error:
+            return Failure("postcondition", formula=formula, error=error)
+    return None
+
+
+def _warn(result: Result) -> Iterator[str]:
+    if not result.distinct_states:
+        yield "there is no initial state within the constraints, so nothing was explored"
+    elif unused := [name for name, times in result.fired.items() if not times]:
+        yield f"never enabled: {', '.join(unused)}"

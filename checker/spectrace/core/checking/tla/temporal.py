@@ -1,0 +1,518 @@
+"""Checks the temporal properties of a TLA+ model after its whole search.
+
+TLC looks for cycles in the graph that SYMMETRY has reduced, which can give a wrong verdict. Here
+the states are searched again without it. CONSTRAINT and VIEW are treated as by TLC, and the outcome
+says what that means for the verdict.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, ExitStack, suppress
+from dataclasses import dataclass, replace
+from functools import cache
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    cap_timeout,
+    enforce_limits,
+    memory_limit,
+)
+from spectrace.core.base.limits import Limits
+from spectrace.core.base.meter import active_meter
+from spectrace.core.base.temporal.evaluation import holds_on_lasso
+from spectrace.core.base.temporal.formulas import And, Atom, Fair, Formula, Not, operands_of
+from spectrace.core.base.temporal.tableau import FormulaTooLarge, name_formula
+from spectrace.core.checking.auditing.interface import Refuted
+from spectrace.core.checking.options import find_end
+from spectrace.core.checking.tla.audit_temporal import BehaviourSearch, Edge
+from spectrace.core.checking.tla.formulas import Translator
+from spectrace.core.checking.tla.graphs import (
+    MixedGraph,
+    ModelGraph,
+    PartialGraph,
+    ReferenceGraph,
+    UndefinedAtom,
+)
+from spectrace.core.checking.tla.prefixes import find_decisive_prefix, measure_nesting
+from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
+from spectrace.core.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
+from spectrace.core.spec.semantics.lasso import Lasso
+from spectrace.core.tla.replay import (
+    Behaviour,
+    Failure,
+    Inspector,
+    ReplayError,
+    rehearse,
+    uses_register,
+)
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator, Step
+from spectrace.core.tla.semantics.model import Formula as Property
+from spectrace.core.tla.semantics.symmetry import Canonicalizer
+from spectrace.core.tla.semantics.terms import TRUE, Kind, make, walk
+from spectrace.core.tla.semantics.values import State
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.tla.run import TlaExploration
+
+MAX_REFERENCE_STATES = 2_000  # for more, compiling the second search pays
+MAX_REPLAYS = 200  # of a lasso, if several steps lead to the same VIEW
+
+CONSTRAINT_CAVEAT = (
+    "Temporal properties were checked only on behaviours that never leave the constraints. "
+    "Fairness may leave few of those, or none."
+)
+VIEW_CAVEAT = (
+    "Temporal properties were checked on one state for each value of the VIEW. A violation can be "
+    "missed if they, or the fairness conditions, depend on what it hides."
+)
+VIEW_CYCLE_CAVEAT = "The cycle returns to a state with the same VIEW, not to the same state."
+VIEW_UNKNOWN_CAVEAT = (
+    "{} is violated on the states that the VIEW keeps, but no behaviour was found that confirms "
+    "it. Check it without the VIEW."
+)
+UNDEFINED_CAVEAT = "{}: a condition has no value in some states, but {} does not depend on it."
+SYMMETRY_CAVEAT = "Temporal properties were checked without SYMMETRY, on {:,} states."
+
+
+@dataclass(frozen=True)
+class TemporalOutcome:
+    """With neither `failure` nor `stopped_by`, all temporal properties hold."""
+
+    failure: Failure | None = None
+    """A violation that the reference evaluator has confirmed, or an evaluation error."""
+    stopped_by: str | None = None
+    """The limit that left the verdict unknown, or "view"."""
+    caveats: tuple[str, ...] = ()
+    """Sentences on the scope of the verdict."""
+    reasons: tuple[str, ...] = ()
+    """For a violation, why its behaviour satisfies each fairness condition."""
+
+
+def check_temporal(
+    evaluator: Evaluator,
+    searched: TlaSearchResult | TlaExploration,
+    limits: Limits,
+    threads: int = 1,
+    may_compile: bool = True,
+) -> TemporalOutcome:
+    """Checks the temporal properties after a complete search that found no failure.
+
+    may_compile: may a second search be a native one, although the first was not?
+
+    Raises BindError for a formula that is not valid, FormulaTooLarge, and ReplayError.
+    """
+    check = TemporalCheck(evaluator, limits, threads)
+    outcome = check.catch_stops(lambda: check.run(searched, may_compile))
+    return replace(outcome, caveats=(*check.caveats, *outcome.caveats))
+
+
+def confirm_temporal(
+    evaluator: Evaluator, searched: TlaSearchResult | None, depth_first: bool = False
+) -> bool:
+    """Checks the temporal properties again without machine code, on the active meter.
+
+    Returns whether they were decided. Raises Refuted if one is violated.
+    """
+    check = TemporalCheck(evaluator, Limits(), threads=1)
+    # The first check may not have needed an atom in a state in which it has no value.
+    with suppress(EvaluationError, FormulaTooLarge), check.evaluator.session():
+        return check.confirm(searched, depth_first)
+    return False
+
+
+class _SearchStopped(Exception):
+    """The second search did not find all states."""
+
+    def __init__(self, outcome: TemporalOutcome) -> None:
+        super().__init__(outcome)
+        self.outcome = outcome
+
+
+class StepChooser:
+    """Chooses among steps to states with the same VIEW."""
+
+    def __init__(self) -> None:
+        self.is_random = False
+        self.had_choice = False
+        self._random = random.Random(0)
+
+    def choose(self, steps: list[Step], stored: State) -> Step:
+        """Unless it is random, it prefers a step to the state that the search has stored."""
+        self.had_choice |= len({step.state for step in steps}) > 1
+        if self.is_random:
+            return self._random.choice(steps)
+        return next((step for step in steps if step.state == stored), steps[0])
+
+
+class TemporalCheck:
+    accepted_stops: tuple[str, ...] = ()
+    """What may end a second search without ending the check."""
+
+    def __init__(self, evaluator: Evaluator, limits: Limits, threads: int) -> None:
+        self.has_symmetry = evaluator.model.symmetry is not None
+        self.max_orbit = 1 + len(Canonicalizer(evaluator).permutations)
+        self.model = replace(
+            evaluator.model,
+            symmetry=None,
+            invariants=(),
+            initial_properties=(),
+            action_properties=(),
+            check_deadlock=False,
+        )
+        self._is_repeatable = Inspector(self.model, evaluator).is_repeatable()
+        if not self._is_repeatable:  # the steps may read a register that a property sets
+            self.model = replace(
+                self.model,
+                invariants=_keep_registers(evaluator.model.invariants),
+                initial_properties=_keep_registers(evaluator.model.initial_properties),
+                action_properties=_keep_registers(evaluator.model.action_properties),
+            )
+        self._recorded: TlaSearchResult | None = None  # the search behind a reference graph
+        options = replace(evaluator.context.options, quiet=True)
+        self.evaluator = Evaluator(self.model, options, evaluator.order)
+        self.evaluator.context.registers = dict(evaluator.context.registers)
+        self._first_registers = evaluator.context.first_registers
+        self.translator = Translator(self.evaluator)
+        self.limits = limits
+        self.threads = threads
+        self.end = find_end(limits)
+        self.resources = ExitStack()
+        self.caveats: list[str] = []
+        self.current: Property | None = None  # the property that is being checked
+
+    def catch_stops(self, check: Callable[[], TemporalOutcome]) -> TemporalOutcome:
+        """The outcome of a check, also if an error, a limit or Ctrl-C ends it."""
+        try:
+            with self.evaluator.session(), self.resources:
+                return check()
+        except EvaluationError as error:
+            return TemporalOutcome(Failure("error", formula=self.current, error=error))
+        except _SearchStopped as stopped:
+            return stopped.outcome
+        except TimeLimitExceeded:
+            return TemporalOutcome(stopped_by="time")
+        except (MemoryLimitExceeded, MemoryError):
+            return TemporalOutcome(stopped_by="memory")
+        except KeyboardInterrupt:
+            return TemporalOutcome(stopped_by="interrupt")
+
+    def run(self, searched: TlaSearchResult | TlaExploration, may_compile: bool) -> TemporalOutcome:
+        fairness, properties = self._translate_all()
+        is_native = True
+        if isinstance(searched, TlaSearchResult):
+            most_states = searched.distinct * self.max_orbit
+            is_native = may_compile and self.has_symmetry and most_states > MAX_REFERENCE_STATES
+        if is_native:
+            from spectrace.core.engines.native.tla.heap import NotCompilable
+
+            # Only the reference search records the actions of steps that cannot be replayed.
+            tolerated = [ReplayError] if self.has_symmetry and not self._is_repeatable else []
+            with suppress(NotCompilable, *tolerated):
+                return self._check_all(self._build_native_graph(searched), fairness, properties)
+        return self._check_all(self._build_reference_graph(searched), fairness, properties)
+
+    def confirm(self, searched: TlaSearchResult | None, depth_first: bool) -> bool:
+        fairness, properties = self._translate_all()
+        if searched is None or self.has_symmetry:
+            depth_first &= not self.has_symmetry  # as in the check; `TLCGet` depends on the order
+            options = TlaSearchOptions(keep_graph=True, depth_first=depth_first)
+            searched = search(self.evaluator, options)
+        if searched.stopped_by == "interrupt":
+            raise KeyboardInterrupt
+        if searched.outcome != "complete":
+            return False
+        graph = ReferenceGraph(searched, self.translator)
+
+        def truth(atom: Atom, edge: Edge) -> bool:
+            source, target = edge
+            following = searched.states[target] if atom.is_action else None
+            term = self.translator.term_of(atom)
+            return self.evaluator.holds(term, graph.state(source), following)
+
+        meter = active_meter()
+        assert meter
+        targets = [list({target for target, _ in steps}) for steps in searched.edges]
+        behaviours = BehaviourSearch(searched.initial, targets, truth, meter)
+        for each, formula in properties:
+            if behaviours.is_violated(formula, fairness):
+                raise Refuted(f"{each.name} is violated")
+        return True
+
+    def _translate_all(self) -> tuple[Formula, list[tuple[Property, Formula]]]:
+        """The fairness, and each property with its formula."""
+        fairness = And(tuple(map(self._translate, self.model.fairness)))
+        properties = [(each, self._translate(each)) for each in self.model.temporal_properties]
+        self.current = None
+        return fairness, properties
+
+    def _check_all(
+        self,
+        built: ModelGraph,
+        fairness: Formula,
+        properties: list[tuple[Property, Formula]],
+    ) -> TemporalOutcome:
+        model = self.model
+        graph = PartialGraph(built, self.translator)
+        self.caveats = [SYMMETRY_CAVEAT.format(len(graph.ends) - 1)] if self.has_symmetry else []
+        formula_search = FormulaSearch(graph, fairness)
+        unconfirmed = []
+        for self.current, formula in properties:
+            try:
+                with name_formula(self.current.name), self._within_limits():
+                    outcome = self._check(graph, formula_search, fairness, formula)
+            except ReplayError:
+                if model.view is None:
+                    raise
+                unconfirmed.append(VIEW_UNKNOWN_CAVEAT.format(self.current.name))
+                continue
+            if outcome is not None:
+                return outcome
+        if unconfirmed:
+            return TemporalOutcome(stopped_by="view", caveats=tuple(unconfirmed))
+        if model.bounds:
+            self.caveats.append(CONSTRAINT_CAVEAT)
+        return TemporalOutcome(caveats=(VIEW_CAVEAT,) if model.view else ())
+
+    def _check(
+        self, graph: PartialGraph, finder: FormulaSearch, fairness: Formula, formula: Formula
+    ) -> TemporalOutcome | None:
+        """None if the property holds."""
+        try:
+            lasso = finder.find_counterexample(formula)
+            return None if lasso is None else self._confirm(graph, lasso, fairness, formula)
+        except UndefinedAtom as first:
+            undefined = first
+        with suppress(UndefinedAtom, EvaluationError, ReplayError):
+            lasso = finder.find_counterexample(graph.strengthen(formula))
+            if lasso is not None:
+                return self._confirm(graph, lasso, fairness, formula)
+            assert self.current
+            place = undefined.error.place or self.current.location
+            self.caveats.append(UNDEFINED_CAVEAT.format(place, self.current.name))
+            return None
+        path = graph.find_path(undefined.source)
+        if undefined.target is not None:
+            path.append(undefined.target)
+        behaviour = self._replay([graph.state(number) for number in path], None, StepChooser())
+        return TemporalOutcome(Failure("error", behaviour, self.current, undefined.error))
+
+    def _within_limits(self) -> AbstractContextManager[None]:
+        return enforce_limits(self.end, memory_limit(self.limits.max_memory))
+
+    def _translate(self, formula: Property) -> Formula:
+        self.current = formula
+        return self.translator.translate(formula.term, formula.location)
+
+    # ── the graph ──
+
+    def _build_native_graph(self, searched: TlaSearchResult | TlaExploration | None) -> ModelGraph:
+        translator = self.translator
+        has_effects = any(
+            term.has_effects for term in (*translator.state_terms, *translator.action_terms)
+        )
+        if self.has_symmetry or searched is None or isinstance(searched, TlaSearchResult):
+            searched = self._explore_natively()
+        assert searched.search
+        graph = searched.build_graph(translator.state_terms, translator.action_terms)
+        return MixedGraph(graph, translator) if has_effects else graph
+
+    def _explore_natively(self) -> TlaExploration:
+        from spectrace.core.engines.native.tla.run import TlaExploration
+
+        exploration = TlaExploration(self.model, self.evaluator, deadlock=False)
+        self.resources.callback(exploration.close)
+        limits = replace(self.limits, time_limit=cap_timeout(self.end, None))
+        with rehearse(self.evaluator, self._first_registers):
+            outcome = exploration.run(limits, self.threads)
+        if outcome.kind is not None:  # an error that a symmetric state does not have
+            failure = Inspector(self.model, self.evaluator).find_failure(outcome.states)
+            raise _SearchStopped(TemporalOutcome(failure))
+        if not outcome.search.exhausted and outcome.search.stopped_by not in self.accepted_stops:
+            raise _SearchStopped(TemporalOutcome(stopped_by=outcome.search.stopped_by))
+        return exploration
+
+    def _build_reference_graph(
+        self, searched: TlaSearchResult | TlaExploration | None
+    ) -> ModelGraph:
+        with self._within_limits():
+            if isinstance(searched, TlaSearchResult) and searched.edges and not self.has_symmetry:
+                self._recorded = searched
+                return ReferenceGraph(searched, self.translator)
+            options = TlaSearchOptions(
+                self.limits.max_states, self.limits.max_depth, keep_graph=True
+            )
+            with rehearse(self.evaluator, self._first_registers):
+                searched = search(self.evaluator, options)
+            if searched.error:
+                raise searched.error
+            if searched.stopped_by not in (None, *self.accepted_stops):
+                raise _SearchStopped(TemporalOutcome(stopped_by=searched.stopped_by))
+            self._recorded = searched
+            return ReferenceGraph(searched, self.translator)
+
+    # ── counterexamples ──
+
+    def _confirm(
+        self, graph: PartialGraph, lasso: Lasso, fairness: Formula, formula: Formula
+    ) -> TemporalOutcome:
+        """Replays a lasso. It has only states, and with a VIEW several steps may connect them."""
+        chooser = StepChooser()
+        for _ in range(MAX_REPLAYS):
+            with suppress(ReplayError):
+                return self._confirm_steps(graph, lasso, fairness, formula, chooser)
+            if not chooser.had_choice:
+                break
+            chooser.is_random = True
+        return self._confirm_steps(graph, lasso, fairness, formula, StepChooser())
+
+    def _confirm_steps(
+        self,
+        graph: PartialGraph,
+        lasso: Lasso,
+        fairness: Formula,
+        formula: Formula,
+        chooser: StepChooser,
+    ) -> TemporalOutcome:
+        """Replays a lasso, and evaluates the fairness and the property on it."""
+        cycle = [state for state, _ in lasso.cycle]
+
+        def judge(stem: list[int]) -> tuple[Behaviour, _JudgedLasso]:
+            path = stem + cycle
+            behaviour = self._replay(list(map(graph.state, path)), len(stem) - 1, chooser)
+            judged = _JudgedLasso(self.translator, behaviour, lambda at: graph.state(path[at]))
+            if not judged.satisfies(fairness):
+                raise ReplayError("its cycle is not fair")
+            if judged.satisfies(formula):
+                raise ReplayError("the property is true of it")
+            return behaviour, judged
+
+        behaviour, judged = judge(lasso.stem)
+        is_closed = behaviour.last == behaviour.states[judged.loop]
+        if not is_closed:  # what the VIEW hides may spoil the second round
+            judge(lasso.stem + cycle)
+        reasons = tuple(judged.explain(fairness))
+        prefix = judged.find_prefix(And((fairness, Not(formula))))
+        return TemporalOutcome(
+            Failure("temporal_property", behaviour, self.current, bad_prefix=prefix),
+            caveats=() if is_closed else (VIEW_CYCLE_CAVEAT,),
+            reasons=reasons,
+        )
+
+    def _replay(self, stored: list[State], loop: int | None, chooser: StepChooser) -> Behaviour:
+        """A behaviour whose states have the same VIEW as these. Raises ReplayError."""
+        inspector = Inspector(self.model, self.evaluator)
+        canonicalizer = Canonicalizer(self.evaluator)
+
+        def key(state: State, level: int) -> object:
+            self.evaluator.level = level
+            return canonicalizer.key(state)
+
+        # Constraints have allowed the stored steps, and may now see other registers or statistics.
+        is_allowed = self.model.view is None and not self._is_repeatable
+        if is_allowed and self._recorded:
+            return Behaviour(stored[0], tuple(_follow_edges(self._recorded, stored)), loop)
+        state = inspector.replay(stored[:1]).initial
+        steps: list[Step] = []
+        for level, wanted in enumerate(stored[1:], 1):
+            matches = [
+                step
+                for step in inspector.list_steps(state, level)
+                if key(step.state, level + 1) == key(wanted, level + 1)
+                and (is_allowed or inspector.allows_step(state, step.state, level))
+            ]
+            if not matches:
+                raise ReplayError(f"no action takes its step {level}")
+            changing = [step for step in matches if step.state != state] or matches
+            steps.append(chooser.choose(changing, wanted))
+            state = steps[-1].state
+        return Behaviour(stored[0], tuple(steps), loop)
+
+
+def _keep_registers(formulas: tuple[Property, ...]) -> tuple[Property, ...]:
+    """Those that use a register, changed so that they are always true."""
+    return tuple(
+        replace(formula, term=make(Kind.OR, formula.term, TRUE))
+        for formula in formulas
+        if any(uses_register(term) for term in walk([formula.term]) if term.kind is Kind.EFFECT)
+    )
+
+
+def _follow_edges(searched: TlaSearchResult, states: list[State]) -> Iterator[Step]:
+    number = searched.states.index(states[0])
+    for wanted in states[1:]:
+        number, step = next(edge for edge in searched.edges[number] if edge[1].state == wanted)
+        yield step
+
+
+class _JudgedLasso:
+    """Evaluates formulas on a behaviour that ends in a cycle, with the reference evaluator."""
+
+    def __init__(
+        self, translator: Translator, behaviour: Behaviour, enter: Callable[[int], object]
+    ) -> None:
+        """`enter` prepares `TLCGet` for the state at a position."""
+        assert behaviour.loop is not None
+        self.enter = enter
+        self.translator = translator
+        self.loop = behaviour.loop
+        self.states = behaviour.states
+        self._behaviour = behaviour
+        if self.loop == len(behaviour.steps):
+            self.states.append(behaviour.last)
+        self.length = len(self.states) - 1
+
+    def satisfies(self, formula: Formula) -> bool:
+        return holds_on_lasso(formula, self.length, self.loop, self._truth)
+
+    def find_prefix(self, formula: Formula) -> Behaviour | None:
+        """The start of the behaviour after which the formula is true, whatever follows."""
+        steps = self._behaviour.steps
+        is_cycle = self.states[-1] == self.states[self.loop]  # with a VIEW it may not be
+        if is_cycle:
+            steps += steps[self.loop :] * measure_nesting(formula)
+
+        @cache
+        def evaluate(atom: Atom, position: int) -> bool | None:
+            with suppress(EvaluationError):
+                return self._truth(atom, position)
+            return None
+
+        def truth(atom: Atom, position: int) -> bool | None:
+            if position >= self.length and is_cycle:
+                position = self.loop + (position - self.loop) % (self.length - self.loop)
+            return evaluate(atom, position)
+
+        count = find_decisive_prefix(formula, len(steps) + 1, truth)
+        return None if count is None else Behaviour(self.states[0], steps[:count])
+
+    def _truth(self, atom: Atom, position: int) -> bool:
+        evaluator = self.translator.evaluator
+        self.enter(position)
+        following = self.states[position + 1] if atom.is_action else None
+        return evaluator.holds(self.translator.term_of(atom), self.states[position], following)
+
+    def explain(self, fairness: Formula) -> Iterator[str]:
+        """Why each WF and SF is satisfied that is enabled somewhere in the cycle."""
+        cycle = range(self.loop, self.length)
+        for fair in dict.fromkeys(_list_fairness(fairness)):
+            disabled = [n for n in cycle if not self._truth(fair.enabled, n)]
+            if len(disabled) == len(cycle):
+                continue
+            description = self.translator.descriptions[fair]
+            if taken := [n for n in cycle if self._truth(fair.taken, n)]:
+                yield f"{description}: taken in step {taken[0] + 1}"
+            elif disabled and not fair.strong:
+                when = f"after step {disabled[0]}" if disabled[0] else "initially"
+                yield f"{description}: disabled {when}"
+
+
+def _list_fairness(formula: Formula) -> Iterator[Fair]:
+    if isinstance(formula, Fair):
+        yield formula
+    for operand in operands_of(formula):
+        yield from _list_fairness(operand)

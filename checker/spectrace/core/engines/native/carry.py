@@ -1,0 +1,80 @@
+"""Carries the finished levels of a search over to an instance with larger capacities.
+
+No value has outgrown its capacity in a step that led to these levels, or in a property of their
+states. So the instance with larger capacities has the same first levels (spec/typed/capacities.py).
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from typing import Any
+
+from spectrace.core.engines.native.codegen.property_bits import merge_properties
+from spectrace.core.engines.native.codegen.relayout import generate_relayout_ir
+from spectrace.core.engines.native.jit.machine import Effort
+from spectrace.core.engines.native.jit.objects import build_module
+from spectrace.core.engines.native.searching.checkpoint import SORTED, CheckpointError, SearchFolder
+from spectrace.core.engines.native.searching.converted import ConvertedLevels
+from spectrace.core.engines.native.searching.findings import SearchCounters
+from spectrace.core.engines.native.searching.finished import CarriedLevels, FinishedLevels
+from spectrace.core.spec.lower.packing import StateLayout
+from spectrace.core.spec.lower.program import Program
+
+MIN_TRANSITIONS = 1 << 18  # a search with fewer is repeated faster than the conversion is compiled
+OPTIMISE_FROM_STATES = 1 << 21  # from this many states on, it pays to optimise the conversion
+
+
+@dataclass
+class PreviousSearch:
+    """The finished levels of a search, and what their rows and counters mean."""
+
+    levels: FinishedLevels | SearchFolder
+    program: Program
+    layout: StateLayout
+    layout_hash: str
+
+    def carry_over(
+        self, program: Program, layout: StateLayout
+    ) -> CarriedLevels | ConvertedLevels | None:
+        """These levels, converted for larger capacities; None if it is better to start over."""
+        levels = self.levels
+        has_same_actions = [a.name for a in program.actions] == [
+            a.name for a in self.program.actions
+        ]
+        if isinstance(levels, SearchFolder):
+            return self._carry_from_disk(levels, program, layout) if has_same_actions else None
+        saved = levels.saved
+        if saved.transitions < MIN_TRANSITIONS or not has_same_actions:
+            levels.close()
+            return None
+        saved = replace(saved, witnesses=self._renumber(saved.witnesses, program))
+        return CarriedLevels(levels, saved, *self._compile(layout, saved.ends[-1]))
+
+    def _carry_from_disk(
+        self, folder: SearchFolder, program: Program, layout: StateLayout
+    ) -> ConvertedLevels | None:
+        from spectrace.core.engines.native.searching.levels import DiskLevels
+
+        try:
+            saved = replace(folder, resumes=True).read(self.layout_hash)
+        except CheckpointError:  # the disk was too full to save these levels
+            return None
+        if saved is None or saved[0] != SORTED:
+            return None
+        data = saved[1]
+        counters = SearchCounters.from_saved(data)
+        counters.witnesses = self._renumber(counters.witnesses, program)
+        code = self._compile(layout, sum(data["sizes"]))
+        levels = DiskLevels(folder, self.layout.words, self.layout_hash, data)
+        return ConvertedLevels(levels, counters, *code)
+
+    def _renumber(self, witnesses: dict[int, Any], program: Program) -> dict[int, Any]:
+        """Fault predicates depend on the capacities, and so do the numbers of the others."""
+        bits = {(p.kind, p.name): bit for bit, p in enumerate(merge_properties(program).predicates)}
+        old = merge_properties(self.program).predicates
+        return {bits[old[bit].kind, old[bit].name]: witness for bit, witness in witnesses.items()}
+
+    def _compile(self, layout: StateLayout, states: int) -> tuple[int, object]:
+        effort = Effort.NONE if states < OPTIMISE_FROM_STATES else Effort.FULL
+        engine, _ = build_module(generate_relayout_ir(self.layout, layout), effort)
+        return engine.get_function_address("convert"), engine

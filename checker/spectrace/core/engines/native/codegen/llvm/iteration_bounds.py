@@ -1,0 +1,65 @@
+"""Upper bounds on the iterations of nested loops.
+
+Loops that may take long poll the halt flag (../../searching/halt.py).
+"""
+
+from __future__ import annotations
+
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.traversal import parts
+
+INTERRUPTIBLE = 1 << 20  # a loop that may have more iterations than this polls the halt flag
+
+
+class IterationBounds:
+    """Call it with an expression to get a bound for all its loops. The results are memoised."""
+
+    def __init__(self) -> None:
+        # By id(); each entry holds its expression, so that the id stays valid.
+        self._cache: dict[int, tuple[ir.Expr, int]] = {}
+
+    def __call__(self, e: ir.Expr) -> int:
+        if id(e) not in self._cache:
+            self._cache[id(e)] = e, min(types.HUGE, self._count(e))
+        return self._cache[id(e)][1]
+
+    def _count(self, e: ir.Expr) -> int:
+        match e:
+            case ir.Quant():
+                return self(e.domain) + self.bound_loop(e.domain, self(e.body))
+            case ir.SetOf() | ir.Fold():
+                return self(e.domain) + self.bound_loop(e.domain, self(e.where) + self(e.body))
+            case ir.Mapping():
+                assert isinstance(e.type, types.MapOf)
+                return types.card(e.type.key) * (1 + self(e.body))
+        return sum(map(self, parts(e)))
+
+    def bound_loop(self, domain: ir.Expr, inner: int) -> int:
+        """The bound for a loop over a domain, if its body has `inner` iterations."""
+        t = domain.type
+        assert isinstance(t, types.Set | types.BagOf)
+        if isinstance(domain, ir.Const):
+            elements = len(domain.value)
+        elif isinstance(t.cap, int):
+            elements = t.cap
+        else:
+            elements = types.card(t.elem)
+        return elements * (1 + inner)
+
+    def bound_block(self, body: tuple[ir.Stmt, ...], following: int = 0) -> int:
+        """The bound for statements. Those after a choice are repeated for each value.
+
+        following: the bound for what comes after the block.
+        """
+        total = following
+        for s in reversed(body):
+            if isinstance(s, ir.Choose):
+                total = self(s.domain) + self.bound_loop(s.domain, total)
+            elif isinstance(s, ir.IfStmt):
+                branches = (self.bound_block(branch, total) for branch in (s.then, s.orelse))
+                total = self(s.cond) + max(branches)
+            elif isinstance(s, ir.ForAll):
+                total += self.bound_loop(s.domain, self.bound_block(s.body))
+            else:
+                total += sum(self(x) for x in vars(s).values() if isinstance(x, ir.Expr))
+        return min(types.HUGE, total)

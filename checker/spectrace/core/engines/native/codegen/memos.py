@@ -1,0 +1,302 @@
+"""Memoises results that depend on a small part of the state: guards, and that properties hold.
+
+Each thread of a search has a memo, with a direct-mapped cache for each memoised guard, and a larger
+one for properties. A key has all the bits that the result depends on, so a hit is exact. Word 0 of
+the memo is not part of a table (../searching/partition.py).
+
+Keys have at most 63 bits, because larger ones rarely repeat. The table for properties is the
+largest, since a miss evaluates all of them; short ones are cheaper to evaluate than to look up.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import reduce
+from itertools import product
+from math import prod
+from operator import or_
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.engines.native.codegen.expressions import Env, ExpressionEmitter
+from spectrace.core.engines.native.codegen.llvm.emit import Bit, FunctionBuilder, Num
+from spectrace.core.engines.native.codegen.llvm.module import Emitter
+from spectrace.core.engines.native.codegen.values.ranks import to_rank
+from spectrace.core.engines.native.kernels.fields import MEMO_WORDS
+from spectrace.core.spec.lower.footprints import footprint, split_disjunction
+from spectrace.core.spec.lower.layout import WORD
+from spectrace.core.spec.lower.packing import StateLayout, unrank
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.traversal import free_names, subst
+
+TABLE_WORDS = 1 << 12  # the size of the table for a guard
+SCREEN_WORDS = 1 << 17  # the size of the table for properties, at the end of the memo
+KEY_WORDS = 6  # the most words of a state that a key is taken from
+KEY_BITS = 63  # the most bits of a state in a key
+MAX_KEY_SHARE = 0.5  # the largest fraction of a state's bits in a key
+MIN_COST = 150  # the least cost of a guard that is worth a look-up
+SCREEN_LINES = 100  # the least lines of code for properties that are worth a look-up in every state
+MAX_GROUPS = 100  # the most footprints that `screen` looks up
+MAX_CASES = 64  # the most combinations of the parameters of a guard
+MULTIPLIER = 0x9E3779B97F4A7C15
+
+Footprint = tuple[int, ...]  # some bits of a state, as a mask for each word
+Groups = dict[Footprint, int]  # the mask of the predicates that have a piece within each footprint
+
+
+@dataclass(frozen=True)
+class MemoEntry:
+    """The slot for a key in a table. The results follow the key."""
+
+    fn: FunctionBuilder
+    ptr: str
+    key: Sequence[Num]
+
+    def is_hit(self) -> Bit:
+        return self.fn.is_zero(self.compare_key())
+
+    def compare_key(self) -> Num:
+        """0 if the slot holds the key."""
+        fn = self.fn
+        difference: Num = 0
+        for i, word in enumerate(self.key):
+            difference = fn.or_(difference, fn.xor(word, fn.load(self.ptr, i)))
+        return difference
+
+    def fill(self, *results: Num) -> None:
+        for i, word in enumerate((*self.key, *results)):
+            self.fn.store(word, self.ptr, i)
+
+
+def _find_entry(
+    fn: FunctionBuilder, key: Sequence[Num], results: int, start: int, words: int, rotation: int = 0
+) -> MemoEntry:
+    """The slot for a key in a table of the memo.
+
+    results: the number of words that follow the key.
+    start: the first word of the table.
+    words: its size, a power of 2.
+    rotation: the slot lies this many after the one that the hash selects.
+    """
+    log_entry_words = (len(key) + results - 1).bit_length()
+    log_slots = words.bit_length() - 1 - log_entry_words
+    hashed: Num = 0
+    for i, word in enumerate(key):
+        hashed = fn.add(hashed, fn.mul(word, pow(MULTIPLIER, i + 1, 1 << WORD)))
+    slot = fn.lshr(fn.add(hashed, rotation << (WORD - log_slots)), WORD - log_slots)
+    index = fn.add(fn.shl(slot, log_entry_words), start)
+    ptr = fn.emit(f"getelementptr i64, ptr %memo, i64 {index}")  # not `inbounds`: it may be null
+    return MemoEntry(fn, ptr, key)
+
+
+def count_bits(masks: Footprint) -> int:
+    return sum(map(int.bit_count, masks))
+
+
+def _is_small(state: StateLayout, masks: Footprint) -> bool:
+    """Is the footprint small enough for a key, so that many states agree in it?"""
+    max_bits = min(KEY_BITS, count_bits(state.mask(state.types)) * MAX_KEY_SHARE)
+    return count_bits(masks) <= max_bits and sum(map(bool, masks)) <= KEY_WORDS
+
+
+# guards
+
+
+def memoise_guard(gen: ExpressionEmitter, cond: ir.Expr, env: Env) -> Bit | None:
+    """Memoises a costly guard if it reads few bits for each value of its parameters; else None."""
+    is_memo_full = (gen.module.memo_tables + 2) * TABLE_WORDS > MEMO_WORDS - SCREEN_WORDS
+    if gen.costs(cond) < MIN_COST or is_memo_full:
+        return None
+    constants: dict[str, ir.Expr] = {}
+    varying: dict[str, types.Type] = {}
+    for name in sorted(free_names(cond) - {""}):
+        const = env[name].const
+        if const is None:
+            varying[name] = env[name].type
+        else:
+            constants[name] = const
+    footprints = _find_case_footprints(gen.state, cond, constants, varying)
+    if footprints is None:
+        return None
+    # For each word that is read, its mask in each case.
+    columns = enumerate(zip(*footprints, strict=True))
+    masks_by_word = {word: list(masks) for word, masks in columns if any(masks)}
+    if len(masks_by_word) > KEY_WORDS:
+        return None
+
+    fn = gen.fn
+    case: Num = 0
+    for name, t in varying.items():
+        case = fn.add(fn.mul(case, types.card(t)), to_rank(gen, env[name]))
+    key = [
+        fn.and_(fn.load(gen.row, word), fn.load(gen.module.add_constant(masks), case))
+        for word, masks in masks_by_word.items()
+    ]
+    key.append(fn.add(case, 1))  # never 0, which marks an empty slot
+    return fn.is_nonzero(_memoise(gen, key, lambda: fn.zext(gen.condition(cond, env))))
+
+
+def _find_case_footprints(
+    state: StateLayout, cond: ir.Expr, constants: dict[str, ir.Expr], varying: dict[str, types.Type]
+) -> list[Footprint] | None:
+    """The footprint of a guard for each value of its parameters; None if that is too much."""
+    if not all(map(types.is_scalar, varying.values())):
+        return None
+    if prod(map(types.card, varying.values())) > MAX_CASES:
+        return None
+    choices = [[ir.Const(t, unrank(t, i)) for i in range(types.card(t))] for t in varying.values()]
+    footprints = []
+    for values in product(*choices):
+        masks = footprint(state, subst(cond, constants | dict(zip(varying, values, strict=True))))
+        if not _is_small(state, masks):
+            return None
+        footprints.append(masks)
+    return footprints
+
+
+def _memoise(gen: Emitter, key: list[Num], compute: Callable[[], Num]) -> Num:
+    """Looks a key up in a new table, and runs `compute` on a miss. `%memo` may be null."""
+    fn = gen.fn
+    result = fn.alloca()
+    gen.module.memo_tables += 1
+    entry = _find_entry(fn, key, 1, gen.module.memo_tables * TABLE_WORDS, TABLE_WORDS)
+    miss, done = fn.fresh_labels("miss", "done")
+    has_memo = fn.emit("icmp ne ptr %memo, null")
+    fn.continue_if(fn.likely(has_memo), miss)
+    fn.continue_if(fn.likely(entry.is_hit()), miss)
+    fn.store(fn.load(entry.ptr, len(key)), result)
+    fn.jump(done)
+    fn.label(miss)
+    fn.store(compute(), result)
+    fn.continue_if(has_memo, done)
+    entry.fill(fn.load(result))
+    fn.label(done)
+    return fn.load(result)
+
+
+# properties
+
+
+def group_by_footprint(state: StateLayout, predicates: list[ir.Expr]) -> Groups:
+    """Groups the pieces of predicates by the bits that they read.
+
+    A predicate is covered either completely or not at all.
+    """
+    covered: list[tuple[Footprint, int]] = []  # each piece, with the bit of its predicate
+    for k, predicate in enumerate(predicates):
+        for granularity in (1, 4, 8):
+            footprints = [
+                footprint(state, piece) for piece in split_disjunction(predicate, granularity)
+            ]
+            if all(_is_small(state, masks) for masks in footprints):
+                covered += [(masks, 1 << k) for masks in footprints]
+                break
+
+    groups: Groups = {}
+    for masks, bits in sorted(covered, key=lambda piece: -count_bits(piece[0])):
+        # A piece joins the first group that it hardly enlarges.
+        for group in groups:
+            union = tuple(map(or_, group, masks))
+            growth = count_bits(union) - count_bits(group)
+            if _is_small(state, union) and growth <= count_bits(masks) // 3:
+                bits |= groups.pop(group)
+                masks = union
+                break
+        groups[masks] = groups.get(masks, 0) | bits
+    return groups
+
+
+def is_worth_screening(groups: Groups, lines: list[int]) -> bool:
+    """Do the predicates cost more than their look-ups? `lines` is the size of each predicate."""
+    covered = reduce(or_, groups.values(), 0)
+    saved_lines = sum(n for k, n in enumerate(lines) if covered >> k & 1)
+    return saved_lines > SCREEN_LINES * len(groups) and len(groups) <= MAX_GROUPS
+
+
+def _make_key(gen: Emitter, row: str, masks: Footprint) -> list[Num]:
+    """The bits of a row in a footprint, as a key. It is never 0, which marks an empty slot."""
+    fn = gen.fn
+    words = [(word, mask) for word, mask in enumerate(masks) if mask]
+    if not gen.module.use_bmi2:
+        return [fn.or_(fn.load(row, word), ~mask) for word, mask in words] or [1]
+    key: Num = 1
+    for word, mask in words:
+        key = fn.or_(fn.shl(key, mask.bit_count()), fn.pext(fn.load(row, word), mask))
+    return [key]
+
+
+def _find_screen_entries(gen: Emitter, row: str, groups: Groups) -> list[MemoEntry]:
+    """The slots of a row, one for each footprint.
+
+    All footprints share one large table. Each rotates the slots by its own number, so none finds
+    the key of another.
+    """
+    keys = [_make_key(gen, row, masks) for masks in groups]
+    key_words = max(map(len, keys))
+    entries = []
+    for i, key in enumerate(keys):
+        padded = key + [0] * (key_words - len(key))
+        entries.append(_find_entry(gen.fn, padded, 0, MEMO_WORDS - SCREEN_WORDS, SCREEN_WORDS, i))
+    return entries
+
+
+def emit_screen(gen: Emitter, groups: Groups) -> None:
+    """Emits the body of `screen(src, old, want, memo)`, which has the same result as `check`.
+
+    It skips predicates that were false in earlier states with the same bits in their footprints.
+    """
+    fn = gen.fn
+    entries = _find_screen_entries(gen, "%src", groups)
+    unknown: Num = ~reduce(or_, groups.values())
+    for entry, bits in zip(entries, groups.values(), strict=True):
+        unknown = fn.or_(unknown, fn.select(entry.is_hit(), 0, bits))
+    want = fn.and_("%want", unknown)
+    skip = fn.fresh("skip")
+    fn.continue_if(fn.is_nonzero(want), skip)
+    old_is_null = fn.emit("icmp eq ptr %old, null")
+    old = fn.emit(f"select i1 {old_is_null}, ptr %src, ptr %old")
+    touched = fn.emit(f"call i64 @touched(ptr %src, ptr {old})")
+    want = fn.and_(want, fn.select(old_is_null, -1, touched))
+    result = fn.emit(f"call i64 @check(ptr %src, ptr %old, i64 {want}) noinline")
+    with fn.only_if(fn.is_zero(result)):
+        for entry in entries:
+            entry.fill()
+    fn.ret(f"i64 {result}")
+
+    fn.label(skip)
+    fn.ret_default()
+
+
+def emit_suspects(gen: Emitter, groups: Groups, row_words: int) -> None:
+    """Emits the body of `suspects(rows, n, want, memo)`, for at most 64 rows.
+
+    Its result has a bit for each row for which `screen` might call `check`. A first loop prefetches
+    the slots and a second one reads them, so that the cache misses of all rows overlap.
+    """
+    fn = gen.fn
+    with fn.loop("%n") as (i, _, _):
+        entries = _find_screen_entries(gen, fn.word("%rows", fn.mul(i, row_words)), groups)
+        # For each row and footprint, a record with the address of the slot and the key.
+        record_words = 1 + len(entries[0].key)
+        records = fn.alloca(WORD * record_words * len(entries))
+        row_records = fn.word(records, fn.mul(i, record_words * len(entries)))
+        for k, entry in enumerate(entries):
+            address = fn.emit(f"ptrtoint ptr {entry.ptr} to i64")
+            for offset, word in enumerate((address, *entry.key)):
+                fn.store(word, row_records, k * record_words + offset)
+        for entry in entries:
+            fn.emit_void(f"call void @llvm.prefetch.p0(ptr {entry.ptr}, i32 0, i32 3, i32 1)")
+
+    uncovered = fn.and_("%want", ~reduce(or_, groups.values()))
+    wanted = [fn.select(fn.is_nonzero(fn.and_("%want", bits)), -1, 0) for bits in groups.values()]
+    result = fn.variable(0)
+    with fn.loop("%n") as (i, _, _):
+        row_records = fn.word(records, fn.mul(i, record_words * len(entries)))
+        unknown = uncovered
+        for k, is_wanted in enumerate(wanted):
+            address, *key = (
+                fn.load(row_records, k * record_words + w) for w in range(record_words)
+            )
+            entry = MemoEntry(fn, fn.emit(f"inttoptr i64 {address} to ptr"), key)
+            unknown = fn.or_(unknown, fn.and_(entry.compare_key(), is_wanted))
+        fn.store(fn.or_(fn.load(result), fn.shl(fn.zext(fn.is_nonzero(unknown)), i)), result)
+    fn.ret(f"i64 {fn.load(result)}")

@@ -1,0 +1,213 @@
+"""Compiles an instance to machine code, or finds that in the cache, and describes it to the search.
+
+A check whose machine code is cached imports neither the lowering passes nor the code generator.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import replace
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.engines.native import vacuous
+from spectrace.core.engines.native.codegen.llvm.shortcuts import ALL, Shortcuts
+from spectrace.core.engines.native.codegen.property_bits import (
+    merge_properties,
+    predicate_bits,
+    split_into_words,
+)
+from spectrace.core.engines.native.jit import program_cache
+from spectrace.core.engines.native.jit.compiled import CANONICAL_VERSION, MachineCode, Recipe
+from spectrace.core.engines.native.jit.machine import Effort
+from spectrace.core.engines.native.jit.objects import build_module
+from spectrace.core.engines.native.search_runner import SearchRunner
+from spectrace.core.engines.native.searching.search import Kernel
+from spectrace.core.engines.native.verdicts import format_location
+from spectrace.core.spec.lower.layout import TooWide
+from spectrace.core.spec.lower.packing import StateLayout, state_layout
+from spectrace.core.spec.lower.program import Program, StepCheck
+from spectrace.core.spec.semantics.bounds import describes_overflow
+from spectrace.core.spec.typed.instance import ADDRESS_SUFFIX, Instance
+from spectrace.core.spec.typed.ir import Expr, If, Read
+from spectrace.core.spec.typed.operators.table import TRUE, apply
+from spectrace.core.spec.typed.reduction import Reduction
+from spectrace.core.spec.typed.traversal import rewrite
+from spectrace.core.spec.typed.types import BOOL, sorts_in
+from spectrace.core.system.clocks import perf_counter
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.reduction_tables import ReductionTables
+
+
+class NativeInstance(SearchRunner):
+    """An instance with its lowered program and its machine code, which are made on demand.
+
+    symmetry: store one state of each orbit.
+    deadlock: report deadlocks.
+    shortcuts: the optimisations of the code generator that are enabled.
+    forgetting: the data that `--reduce` erases from each state before it is stored.
+    """
+
+    walking = False  # is the code generated for random walks? See codegen/compile.py
+
+    def __init__(
+        self,
+        instance: Instance,
+        symmetry: bool = True,
+        deadlock: bool = True,
+        shortcuts: Shortcuts = ALL,
+        forgetting: Reduction | None = None,
+    ) -> None:
+        super().__init__()
+        self.instance = instance
+        self.deadlock = deadlock
+        self.shortcuts = shortcuts
+        self.forgetting = forgetting
+        self.inexact_deadlocks = deadlock and forgetting is not None and not forgetting.exact
+        self.symmetry = symmetry and any(n > 1 for n in instance.sorts.values())
+        self.compile_seconds = 0.0
+        self.is_long = False  # an earlier search has shown that optimisation will pay
+
+    @property
+    def _code_settings(self) -> object:
+        """What the machine code depends on, apart from the instance."""
+        return self.symmetry, self.shortcuts, self.walking
+
+    @cached_property
+    def _cached(self) -> program_cache.CachedProgram | None:
+        return None if self.forgetting else program_cache.read(self.instance, self._code_settings)
+
+    @cached_property
+    def program(self) -> Program:
+        if self._cached:
+            return self._cached.program
+        return lower(self.instance, self.shortcuts.certain)
+
+    @cached_property
+    def antecedents(self) -> list[tuple[str, Expr]]:
+        """The name and the condition A of each invariant `A implies B`."""
+        if self._cached:
+            return self._cached.antecedents
+        return list(vacuous.find_antecedents(self.instance))
+
+    @cached_property
+    def compiled(self) -> MachineCode:
+        """The machine code, which is unoptimised unless the cache has better. Raises TooWide."""
+        started = perf_counter()
+        symmetry = self.symmetry  # the attribute may be switched off between two runs
+
+        def generate_for_optimisation() -> list[str]:
+            return self._generate_ir(symmetry=symmetry)[1]
+
+        code = self._cached.recipe.load(generate_for_optimisation) if self._cached else None
+        if code is None:
+            recipe, modules = self._generate_ir(unoptimised=not self.is_long)
+            effort = Effort.QUICK if self.is_long else Effort.NONE
+            loaded = [build_module(modules[0], effort, linked=recipe.linked)]
+            loaded += [build_module(ir, effort) for ir in modules[1:]]
+            code = recipe.link(loaded, generate_for_optimisation)
+            if self.is_long:
+                code.ir = modules
+            if not self.forgetting:
+                entry = program_cache.CachedProgram(self.program, self.antecedents, recipe)
+                program_cache.write(self.instance, self._code_settings, entry)
+        self.compile_seconds = perf_counter() - started
+        return code
+
+    def _generate_ir(
+        self, unoptimised: bool = False, symmetry: bool | None = None
+    ) -> tuple[Recipe, list[str]]:
+        from spectrace.core.engines.native.codegen.compile import generate_ir
+        from spectrace.core.engines.native.codegen.incremental import IncrementalCompiler
+
+        conditions = {}  # further functions, each of which evaluates a list of conditions
+        for i, word in enumerate(split_into_words(self.antecedents)):
+            conditions[f"antecedents{i}"] = [antecedent for _, antecedent in word]
+        if self.inexact_deadlocks:
+            conditions["terminal"] = [self.program.terminal]
+        if self.forgetting and not self.forgetting.exact and self.program.steps:
+            steps = merge_properties(self.program).steps
+            conditions["idle"] = [_fails_on_stuttering(step) for step in steps]
+        symmetry = self.symmetry if symmetry is None else symmetry
+        try:
+            settings = self.shortcuts, self._make_layout(), self.walking
+            if unoptimised and program_cache.is_cacheable(self.instance):
+                return IncrementalCompiler(self.program, symmetry, *settings).generate(conditions)
+            return generate_ir(self.program, symmetry, conditions, *settings, unoptimised)
+        except TooWide as error:
+            location = f" ({format_location(self.instance, error.span)})" if error.span else ""
+            raise TooWide(f"{error}{location}") from None
+
+    def _make_layout(self) -> StateLayout:
+        return state_layout(self.program.vars)
+
+    def _hash_layout(self) -> str:
+        """A hash of the state layout and of the version of canonical forms.
+
+        Saved states can be read only under the same hash.
+        """
+        layout = self.compiled.layout
+        forms = [CANONICAL_VERSION] if self.symmetry and not self.compiled.addresses["key"] else []
+        # Rows are the same without these variables, unless their identities affect canonical forms.
+        ignored = {
+            name
+            for name, t in layout.types.items()
+            if describes_overflow(name) and not (self.symmetry and sorts_in(t))
+        }
+        slots = {name: slot for name, slot in layout.slots.items() if name not in ignored}
+        types = {name: t for name, t in layout.types.items() if name not in ignored}
+        # Earlier releases called the addresses of all messages `to` and `from`.
+        text = repr((layout.words, slots, types, *forms)).replace(ADDRESS_SUFFIX + "'", "'")
+        return hashlib.sha256(text.encode()).hexdigest()
+
+    @cached_property
+    def _reduction_tables(self) -> ReductionTables | None:
+        if not self.forgetting:
+            return None
+        from spectrace.core.engines.native.reduction_tables import ReductionTables
+
+        return ReductionTables(self.instance, self.compiled.layout, self.forgetting)
+
+    def _make_kernel(self) -> Kernel:
+        """Describes the current machine code to the search."""
+        code = self.compiled
+        addresses = code.addresses
+        kinds = [self.program.predicates[bit[0]].kind for bit in predicate_bits(self.program)]
+        canonisation: dict[str, Any] = {}
+        if self.symmetry:
+            canonisation = {name: addresses[name] for name in ("refine", "permute", "key")}
+        return Kernel(
+            code.layout.words,
+            len(self.program.actions),
+            addresses["expand"],
+            addresses["initial"],
+            addresses["check"],
+            stop=sum(1 << bit for bit, kind in enumerate(kinds) if kind != "reachable"),
+            watch=sum(1 << bit for bit, kind in enumerate(kinds) if kind == "reachable"),
+            sorts=code.sorts if self.symmetry else (),
+            check_deadlock=self.deadlock and not self.inexact_deadlocks,
+            touched=addresses["touched"] if self.shortcuts.touched else 0,
+            successors=addresses.get("successors", 0),
+            screen=addresses.get("screen", 0),
+            suspects=addresses.get("suspects", 0),
+            faults=len(code.sites),
+            halts=code.halts,
+            forget=self._reduction_tables.address if self._reduction_tables else 0,
+            **canonisation,
+        )
+
+
+def lower(instance: Instance, eliminate_checks: bool) -> Program:
+    """Lowers an instance. The passes are imported here, since a cached program needs none."""
+    from spectrace.core.spec.lower import lowering
+
+    return lowering.lower(instance, eliminate_checks)
+
+
+def _fails_on_stuttering(step: StepCheck) -> Expr:
+    """The condition that a step property is false or undefined for a stuttering step."""
+    fails = apply("not", step.expr)
+    for check in reversed(step.checks):
+        fails = If(BOOL, check.cond, fails, TRUE)
+    return rewrite(fails, lambda e: replace(e, primed=False) if isinstance(e, Read) else e)

@@ -1,0 +1,217 @@
+"""Optimises machine code in subprocesses, while a search runs the code that it has.
+
+The first step, quick effort, gains most and is too short for a subprocess. A long module then gets
+light effort, and last full effort. All versions compute the same functions.
+
+If the search ends first, or was too busy, the cache keeps a note. The next search then starts to
+optimise at once. If it ends first too, later ones do not try before they have run twice as long.
+
+For most instances LLVM would take longer than the search, so the first build has no optimisation,
+no memos, and only short loops unrolled. The efforts after it are:
+
+- quick: the same passes, on code that is generated again with unrolled loops and memos
+- light: with the optimising back end. The time of `-O2` grows faster than the module does.
+- full: the pipeline of `-O2`
+
+A subprocess starts only if a core is idle or much of the search remains. Unlike a call into LLVM in
+a thread, it can be ended. The IR is generated in the main thread, since Python's lock would stall
+the search anyway.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from functools import cached_property
+
+from spectrace.core.base import cache
+from spectrace.core.base.deadline import suspend_limits
+from spectrace.core.engines.native.jit.child_process import Compilation
+from spectrace.core.engines.native.jit.compiled import MachineCode, estimate_seconds
+from spectrace.core.engines.native.jit.machine import Effort
+from spectrace.core.engines.native.jit.objects import build_module, make_key, store_module
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.cores import count_cores
+
+START_SECONDS = 0.1  # to start a subprocess
+IN_PLACE_SECONDS = 0.02  # shorter work is done without one
+FULL_FACTOR = 3  # light effort is skipped unless full effort takes this many times as long
+# Optimisation starts when the search has spent and has left these multiples of its duration,
+MIN_SPENT = 0.15
+MIN_REMAINING = 0.8
+MAX_SPENT = 3  # or when it has spent this multiple.
+# Without a spare core, a step delays the search, so it needs this much more.
+BUSY_FACTOR = 3
+QUICK_FACTOR = 1.5  # the same for the first step, which gains more
+MAX_WAIT_SECONDS = 1.0
+MIN_NOTED_SECONDS = 0.5  # a shorter search that has started no build leaves no note
+
+
+class BackgroundOptimiser:
+    """Improves one `MachineCode` step by step. Call `poll` now and then, and finally `close`."""
+
+    def __init__(self, code: MachineCode, threads: int = 1) -> None:
+        """threads: those that run the code."""
+        self.code = code
+        self.threads = threads
+        self._running: dict[int, Compilation] = {}  # by the index of the module
+        self._reported = list(code.efforts)  # as of the last call of `poll`
+        self._spent = 0.0
+        self._has_failed = False
+        self._steps: dict[int, Effort] = {}  # the next effort for each module that can improve
+        self._note: float | None = None  # the seconds before which the steps should not start
+        self._plan_steps()
+
+    def poll(self, spent: float, remaining: float) -> bool:
+        """Installs finished code, or starts to optimise. Returns whether addresses have changed.
+
+        spent, remaining: the seconds for which the code has run, and will probably run.
+        """
+        self._spent = spent
+        if self._running:
+            for module in [i for i, job in self._running.items() if job.has_ended]:
+                self._collect(module)
+            if not self._running:
+                self._plan_steps()
+        elif self._steps and self._is_due(spent, remaining):
+            self._start()
+        has_changed = self.code.efforts != self._reported
+        self._reported = list(self.code.efforts)
+        return has_changed
+
+    def wait(self) -> None:
+        """After a search, gives a first subprocess that began at once a moment to finish.
+
+        Otherwise a search that is a little shorter than the build would never get its code.
+        """
+        if self._note == 0 and self._least <= Effort.QUICK:
+            end = perf_counter() + min(self._spent, MAX_WAIT_SECONDS)
+            for job in self._running.values():
+                job.wait(end - perf_counter())
+
+    def close(self) -> None:
+        """Caches the code that is finished, and ends the other subprocesses."""
+        was_idle = bool(self._steps) and not self._running
+        is_late = False
+        for module, job in self._running.items():
+            if code := job.close():
+                cache.write(make_key(self.code.modules[module], job.effort), code)
+            else:
+                is_late = True
+        self._running = {}
+        if is_late:
+            seconds = 0.0 if self._note is None else 2 * self._spent
+            self._write_note(seconds)
+        elif was_idle and self._note is None:
+            # A first build pays sooner: it gains more, and the next search waits for it.
+            share = 0.4 if self._least <= Effort.QUICK else 1.0
+            if self._spent > max(share * self._estimate_steps(), MIN_NOTED_SECONDS):
+                self._write_note(0.0)
+        self._steps = {}
+
+    def _write_note(self, seconds: float) -> None:
+        """Tells the next search when to start, and spares it generating the IR."""
+        cache.write(self._note_key, repr(seconds).encode())
+        if self.code.ir:
+            cache.write(f"source {self._code_key}", "\0".join(self.code.ir).encode())
+
+    def _read_ir(self) -> list[str]:
+        data = cache.read(f"source {self._code_key}")
+        return data.decode().split("\0") if data else []
+
+    def _plan_steps(self) -> None:
+        self._steps = {}
+        self._note = None
+        if self._least is Effort.FULL or self._has_failed:
+            return
+        for module, lines in enumerate(self._lines):
+            if self.code.efforts[module] is self._least:
+                self._steps[module] = _choose_next(self._least, lines)
+        if note := cache.read(self._note_key):
+            self._note = float(note)
+
+    @property
+    def _least(self) -> Effort:
+        return min(self.code.efforts, default=Effort.FULL)
+
+    @cached_property
+    def _cores(self) -> int:
+        return count_cores()
+
+    @property
+    def _lines(self) -> list[int]:
+        return [ir.count("\n") for ir in self.code.ir] or list(self.code.lines)
+
+    @property
+    def _code_key(self) -> str:
+        return str([make_key(name, Effort.FULL) for name in self.code.modules])
+
+    @property
+    def _note_key(self) -> str:
+        return f"improve {self._least.name} {self._code_key}"
+
+    def _estimate_steps(self) -> float:
+        """The seconds until the next steps are finished, if they start now."""
+        lines = self._lines
+        generating = estimate_seconds(sum(lines), Effort.QUICK)
+        if self._least is Effort.NONE:
+            return generating
+        seconds = max(estimate_seconds(lines[i], effort) for i, effort in self._steps.items())
+        if not self.code.ir:
+            seconds += generating
+        if seconds >= IN_PLACE_SECONDS:
+            seconds += START_SECONDS
+        return seconds
+
+    def _is_due(self, spent: float, remaining: float) -> bool:
+        if self._note == 0:
+            return True
+        if self._note and spent < self._note:
+            return False
+        seconds = self._estimate_steps()
+        if self._least is Effort.NONE:
+            seconds *= QUICK_FACTOR
+        elif self.threads >= self._cores:
+            seconds *= BUSY_FACTOR
+        is_early = spent >= MIN_SPENT * seconds and remaining >= MIN_REMAINING * seconds
+        return is_early or spent >= MAX_SPENT * seconds
+
+    def _start(self) -> None:
+        note = self._note
+        is_first = self._least is Effort.NONE
+        if not self.code.ir:
+            self.code.ir = self._read_ir() or self.code.generate_ir()
+            self._plan_steps()  # again, with the true lengths
+            self._note = note
+        for module, effort in self._steps.items():
+            ir = self.code.ir[module]
+            if effort.level and estimate_seconds(ir.count("\n"), effort) >= IN_PLACE_SECONDS:
+                with suppress(OSError), suspend_limits():
+                    self._running[module] = Compilation(ir, effort)
+            if module not in self._running:
+                self._compile_in_place(module)
+        if not self._running:
+            self._plan_steps()
+            if is_first and note == 0:  # the note holds for the first subprocess too
+                self._note = note
+
+    def _collect(self, module: int) -> None:
+        job = self._running.pop(module)
+        if code := job.close():
+            self.code.install(module, store_module(self.code.modules[module], job.effort, code))
+        else:  # killed, perhaps for want of memory
+            self._has_failed = True
+
+    def _compile_in_place(self, module: int) -> None:
+        loaded = build_module(self.code.ir[module], self._steps[module], self.code.modules[module])
+        self.code.install(module, loaded)
+
+
+def _choose_next(effort: Effort, lines: int) -> Effort:
+    """The effort for the next build of a module of this length."""
+    full = estimate_seconds(lines, Effort.FULL)
+    if effort is Effort.NONE and full >= IN_PLACE_SECONDS:
+        return Effort.QUICK
+    light = START_SECONDS + estimate_seconds(lines, Effort.LIGHT)
+    if effort is Effort.QUICK and full > FULL_FACTOR * light:
+        return Effort.LIGHT
+    return Effort.FULL

@@ -1,0 +1,116 @@
+"""LLVM for the processor of this machine: from IR to object code to functions in memory."""
+
+from __future__ import annotations
+
+from enum import IntEnum
+from functools import cache
+from typing import Any
+
+import llvmlite
+import llvmlite.binding as llvm
+
+from spectrace.core.system import IS_WINDOWS
+from spectrace.core.system.native import synchronise_code
+
+# LLVM's names of processors on which these instructions take up to 300 cycles
+SLOW_BMI2 = ("bdver4", "znver1", "znver2")
+
+
+class Effort(IntEnum):
+    """How much work goes into the code of a module."""
+
+    NONE = 0  # compiles in a tenth of the time of FULL, and the code runs half as fast or less
+    QUICK = 1  # the same in LLVM, but from IR with unrolled loops and memos, as all below
+    LIGHT = 2  # selects instructions and allocates registers with care
+    FULL = 3
+
+    @property
+    def level(self) -> int:
+        """LLVM's level of optimisation."""
+        return max(self - Effort.QUICK, 0)
+
+
+@cache
+def _processor() -> tuple[str, str]:
+    """The processor's name and features. Cached because the query is slow in a virtual machine."""
+    features = llvm.get_host_cpu_features().flatten()
+    if IS_WINDOWS:  # Wine loses these registers at a page fault (system/pages.py)
+        features += ",-avx512f"
+    return llvm.get_host_cpu_name(), features
+
+
+@cache
+def _target() -> Any:
+    llvm.initialize_native_target()
+    llvm.initialize_native_asmprinter()
+    return llvm.Target.from_default_triple()
+
+
+def create_target_machine(opt: int = 2) -> Any:
+    """A target machine for this processor with all its features.
+
+    Not cached, since threads may compile at the same time.
+    """
+    name, features = _processor()
+    return _target().create_target_machine(
+        cpu=name, features=features, opt=opt, codemodel="jitdefault"
+    )
+
+
+def has_bmi2() -> bool:
+    """Does this processor have instructions that extract and deposit bits (BMI2)?"""
+    return "+bmi2" in _processor()[1].split(",")
+
+
+def has_fast_bmi2() -> bool:
+    """Does this processor have BMI2, and is it fast there?"""
+    return has_bmi2() and _processor()[0] not in SLOW_BMI2
+
+
+def compile_with(ir: str, effort: Effort) -> bytes:
+    """Object code for a module."""
+    thorough = effort is Effort.FULL
+    target = create_target_machine(effort.level)
+    module = llvm.parse_assembly(ir)
+    module.verify()
+    options = llvm.create_pipeline_tuning_options(speed_level=2 if thorough else 0)
+    options.loop_vectorization = options.slp_vectorization = False
+    builder = llvm.create_pass_builder(target, options)
+    if thorough:
+        passes = builder.getModulePassManager()
+    else:
+        passes = llvm.create_new_module_pass_manager()
+        passes.add_sroa_pass()
+        passes.add_simplify_cfg_pass()
+    passes.run(module, builder)
+    return bytes(target.emit_object(module))
+
+
+def emit_object_code(ir: str) -> bytes:
+    """Object code for a module that is optimised already."""
+    module = llvm.parse_assembly(ir)
+    module.verify()
+    return bytes(create_target_machine(opt=3).emit_object(module))
+
+
+def create_engine(*objects: bytes) -> Any:
+    """An engine with this object code; None if it is damaged."""
+    # it only links, so any processor will do
+    target = _target().create_target_machine()
+    empty = llvm.parse_assembly("")
+    try:
+        engine = llvm.create_mcjit_compiler(empty, target)
+        engine.remove_module(empty)  # compiling it would take longer than linking
+        for code in objects:
+            engine.add_object_file(llvm.ObjectFileRef.from_data(code))
+        engine.finalize_object()
+    except RuntimeError:
+        return None
+    synchronise_code()  # before any thread can learn an address
+    return engine
+
+
+def machine_key() -> str:
+    """What object code depends on beside its source: the compiler and the processor."""
+    processor = " ".join(_processor())
+    return f"{llvmlite.__version__} {llvm.llvm_version_info} {processor}"

@@ -1,0 +1,214 @@
+"""Calls functions that Numba has compiled, without Numba.
+
+The kernels of a file are C functions. Their LLVM IR is kept in the folder `generated`
+beside it, so only the choice of instructions is left to do on the user's machine, and the object
+code is cached (base/cache.py). Numba is needed only after a change of the sources.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import functools
+import hashlib
+import importlib.util
+import os
+import re
+import subprocess
+import threading
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+from spectrace.core.base import cache
+from spectrace.core.base.exits import Error
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.installing import suggest_install
+from spectrace.core.base.python_process import python_command
+from spectrace.core.engines.native.jit.machine import create_engine, emit_object_code, machine_key
+
+HERE = Path(__file__).parent
+# the dots, the module and the names of a `from` import
+IMPORT = re.compile(r"^from (\.*)([\w.]*) import (\([^)]*|.*)", re.MULTILINE)
+NOT_COMPILED = "kernel_code"  # an imported file that does not affect the compiled code
+# starts the first line of a generated file; a hash of the sources follows
+MADE_FROM = "; made from "
+
+
+# The environment for Numba, which must not use features of this machine's processor.
+SETTINGS = {
+    "NUMBA_OPT": "0",
+    "NUMBA_CPU_NAME": "generic",
+    "NUMBA_CPU_FEATURES": "",
+    "PYTHONHASHSEED": "0",
+}
+CHILD_SCRIPT = """
+import gc, sys
+gc.disable()
+from spectrace.core.engines.native.kernels.kernel_compiler import compile_kernels
+sys.stdout.write(compile_kernels(sys.argv[1]))
+"""
+
+
+@dataclass(frozen=True)
+class KernelDefinition:
+    """A function for Numba to compile, and its signature."""
+
+    function: Callable[..., Any]
+    signature: str
+
+
+def kernel(signature: str) -> Callable[[Callable[..., Any]], KernelDefinition]:
+    """Declares a kernel.
+
+    It takes integers, contiguous arrays of them, and named tuples of both, which its file must
+    import. It returns a 64-bit integer.
+    """
+    return lambda function: KernelDefinition(function, signature)
+
+
+def to_words(arguments: tuple[Any, ...]) -> list[int]:
+    """An array is passed as its address and shape, and a named tuple as its fields."""
+    words: list[int] = []
+    for argument in arguments:
+        if isinstance(argument, np.ndarray):
+            words += (argument.ctypes.data, *argument.shape)
+        elif isinstance(argument, tuple):
+            words += to_words(argument)
+        else:
+            words.append(int(argument))
+    return words
+
+
+class KernelModule:
+    """The compiled kernels of a file, as attributes."""
+
+    def __init__(self, source: Path) -> None:
+        self._source = source
+        self._loaded: Any = None
+        self._addresses: dict[str, int] = {}
+        self._lock = threading.Lock()
+
+    def __getattr__(self, name: str) -> Callable[..., int]:
+        """A kernel. The GIL is released while it runs."""
+        function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
+
+        def call(*args: Any) -> int:
+            return int(function(*map(ctypes.c_int64, to_words(args))))
+
+        setattr(self, name, call)
+        return call
+
+    def bind(self, name: str, *args: Any) -> Callable[[], int]:
+        """A call that is cheap to repeat. The caller keeps the arrays alive."""
+        function = ctypes.CFUNCTYPE(ctypes.c_int64)(self.address(name))
+        words = list(map(ctypes.c_int64, to_words(args)))
+        return lambda: int(function(*words))
+
+    def load(self) -> None:
+        """Loads the kernels, or compiles them."""
+        self._engine  # noqa: B018
+
+    def address(self, name: str) -> int:
+        """The address of the C function, or of a global variable."""
+        if name not in self._addresses:  # LLVM's lock may be held by a thread that compiles
+            self._addresses[name] = int(self._engine.get_function_address(name))
+        if not self._addresses[name]:
+            raise AttributeError(name)
+        return self._addresses[name]
+
+    def defines(self, name: str) -> bool:
+        return bool(self._engine.get_function_address(name))
+
+    def read_ir(self) -> str:
+        """The LLVM IR of the kernels."""
+        text = read_generated_ir(self._source, hash_sources(self._source))
+        return text or compile_with_numba(self._source)
+
+    @property
+    def _engine(self) -> Any:
+        """Made once: the addresses in an engine are invalid as soon as another replaces it."""
+        if self._loaded is None:
+            with self._lock:
+                self._loaded = self._loaded or self._load_engine()
+        return self._loaded
+
+    def _load_engine(self) -> Any:
+        key = f"{self._source.stem} {hash_sources(self._source)} {machine_key()}"
+        engine = self._load_cached(key)
+        if engine is None:
+            with cache.lock_entry(key):
+                engine = self._load_cached(key) or self._compile(key)
+        return engine
+
+    def _load_cached(self, key: str) -> Any:
+        code = cache.read(key)
+        return create_engine(code) if code else None
+
+    def _compile(self, key: str) -> Any:
+        code = emit_object_code(self.read_ir())
+        cache.write(key, code)
+        return create_engine(code)
+
+
+def hash_sources(source: Path) -> str:
+    """A hash of a file with kernels, and of all files whose functions and constants they use."""
+    texts: dict[Path, str] = {}
+    todo = [source]
+    for path in todo:
+        if path not in texts:
+            texts[path] = path.read_text(encoding="utf-8")  # which reads CRLF as LF
+            todo += _find_imports(path, texts[path])
+    return hashlib.sha256("\0".join(texts.values()).encode()).hexdigest()
+
+
+@functools.cache  # most kernels import the same files
+def _find_imports(source: Path, text: str) -> list[Path]:
+    """The files that a source imports from this package or from its own folder."""
+    files = []
+    for dots, module, names in IMPORT.findall(text):
+        folder = source.parents[len(dots) - 1] if dots else source.parent
+        if module.startswith(f"{__package__}."):
+            folder, module = HERE, module.removeprefix(f"{__package__}.")
+        imported = folder.joinpath(*module.split("."))
+        if imported.is_dir():
+            files += [imported / f"{name}.py" for name in re.findall(r"\b(?<! as )\w+", names)]
+        else:
+            files.append(imported.with_suffix(".py"))
+    return [file for file in files if file.stem != NOT_COMPILED and file.exists()]
+
+
+def generated_file(source: Path) -> Path:
+    return source.parent / "generated" / f"{source.stem}.ll"
+
+
+def read_generated_ir(source: Path, made_from: str) -> str | None:
+    """The generated LLVM IR of a file with kernels; None if it is missing or stale."""
+    try:
+        text = generated_file(source).read_text()
+    except FileNotFoundError:
+        return None
+    return text if text.startswith(f"{MADE_FROM}{made_from}\n") else None
+
+
+def compile_with_numba(source: Path) -> str:
+    """Compiles a file with kernels to LLVM IR. Raises Error if Numba is not installed."""
+    if importlib.util.find_spec("numba") is None:
+        raise Error(
+            f"{source} was changed, and only Numba can compile it: {suggest_install('numba')}"
+        )
+    command = python_command(CHILD_SCRIPT, str(source))
+    return subprocess.run(
+        command, env={**os.environ, **SETTINGS}, stdout=subprocess.PIPE, check=True
+    ).stdout.decode()
+
+
+_KERNELS: dict[str, KernelModule] = {}
+
+
+def get_kernels(module: str) -> KernelModule:
+    """The compiled kernels of a file of this package, by its path without the suffix."""
+    if module not in _KERNELS:  # threads that race here all get the same object
+        _KERNELS.setdefault(module, KernelModule(HERE / f"{module}.py"))
+    return _KERNELS[module]

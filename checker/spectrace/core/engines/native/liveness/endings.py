@@ -1,0 +1,201 @@
+"""Finds the cycles of a `StateGraph` that satisfy an ending of a tableau.
+
+Strongly connected components are refined until each satisfies all conditions (E. A. Emerson and
+C.-L. Lei, Modalities for model checking: branching time logic strikes back, 1987).
+"""
+
+from __future__ import annotations
+
+from itertools import compress
+
+import numpy as np
+
+from spectrace.core.base.temporal.formulas import And, Formula, Not, has_action
+from spectrace.core.base.temporal.tableau import Ending
+from spectrace.core.engines.native.kernels.kernel_code import get_kernels
+from spectrace.core.engines.native.kernels.liveness.graph_fields import Components, Graph, Stack
+from spectrace.core.engines.native.liveness.graph import NO_MOVES, NO_PERMS, Array, Truths
+from spectrace.core.spec.semantics.lasso import Conditions, CycleSearch
+from spectrace.core.spec.semantics.liveness import FairnessCondition
+
+CYCLE_KERNELS = get_kernels("liveness/cycles")
+
+NO_COMPONENT = -1
+# A witness in a large component is usually found in a sample, which saves evaluating the rest.
+SAMPLE_STRIDES = (2048, 32, 1)
+BLOCK_STATES = 128  # states whose conditions are evaluated together while a cycle is built
+
+
+class EndingCycles:
+    """The cycles that satisfy an ending and pass through a state that is marked in `is_entry`."""
+
+    def __init__(self, truths: Truths, ending: Ending, is_entry: Array) -> None:
+        self.truths = truths
+        self.ending = ending
+        self.targets = truths.graph.targets
+        self.component = np.full(truths.count, NO_COMPONENT, np.int32)
+        """For each state of such a cycle, a number that identifies its component."""
+        # Each condition, where it is enabled, and where it is taken. A visit is treated as a weak
+        # condition that is enabled until it is made.
+        self._conditions: list[tuple[FairnessCondition, Formula, Formula]] = []
+        for visit in ending.visits:
+            self._add_condition(Not(visit), visit, strong=False)
+        for pair in ending.pairs:
+            self._add_condition(And((pair.enabled, Not(pair.taken))), pair.taken, strong=True)
+        self._enabled: dict[int, Conditions] = {}
+        self._steps: dict[int, list[tuple[int | None, Conditions]]] = {}
+
+        entries = np.flatnonzero(is_entry)
+        entries = entries[truths.in_states(ending.stay, entries)]
+        self.is_start = np.zeros(truths.count, bool)
+        """The entries at which such a cycle, or stuttering, can begin."""
+        if len(entries):
+            self._find_components(entries)
+            self.is_start[entries] = self.component[entries] != NO_COMPONENT
+            for _, enabled, _ in self._conditions:
+                entries = entries[~truths.in_states(enabled, entries)]
+            self.is_start[entries] = True
+
+    def _add_condition(self, enabled: Formula, taken: Formula, strong: bool) -> None:
+        condition = FairnessCondition(str(len(self._conditions)), None, strong, None)
+        self._conditions.append((condition, enabled, taken))
+
+    # ── components ──
+
+    def _find_components(self, entries: Array) -> None:
+        truths = self.truths
+        states = np.arange(truths.count, dtype=np.int32)
+        states = states[truths.in_states(self.ending.stay, states)]
+        must_filter_edges = has_action(self.ending.stay)
+        numbered = 0
+        while len(states):
+            component, count = self._split(states)
+            is_candidate = np.zeros(count + 1, bool)  # the last entry is for NO_COMPONENT
+            is_candidate[component[entries]] = True
+            is_candidate[NO_COMPONENT] = False
+            states = states[is_candidate[component[states]]]
+            if not len(states):
+                return
+            edges = self._inner_edges(component, is_candidate)
+            if must_filter_edges:
+                must_filter_edges = False
+                self.targets = self.targets.copy()
+                self.targets[edges[~truths.on_edges(self.ending.stay, edges)]] = -1
+                continue
+            for visit in self.ending.visits:
+                is_candidate &= ~self._lacks(visit, component, is_candidate, states, edges)
+            is_unfair = np.zeros(truths.count, bool)
+            for pair in self.ending.pairs:
+                is_untaken = self._lacks(pair.taken, component, is_candidate, states, edges)
+                suspects = states[is_untaken[component[states]]]
+                is_unfair[suspects[truths.in_states(pair.enabled, suspects)]] = True
+            states = states[is_candidate[component[states]]]
+            must_refine = np.zeros(count + 1, bool)
+            must_refine[component[is_unfair]] = True
+            fair = states[~must_refine[component[states]]]
+            self.component[fair] = numbered + component[fair]
+            numbered += count
+            states = states[must_refine[component[states]] & ~is_unfair[states]]
+
+    def _split(self, states: Array) -> tuple[Array, int]:
+        """The component of each state in the subgraph of `states`, and the number of components."""
+        size = self.truths.count
+        zone = np.zeros(size, np.int32)
+        zone[states] = 1
+        low, pending, members, path, indices = (np.empty(size, np.int32) for _ in range(5))
+        bounds = np.empty(size + 2, np.int64)
+        count = CYCLE_KERNELS.components(
+            Graph(self.truths.graph.ends, self.targets, NO_PERMS, NO_MOVES),
+            Components(zone, low, members, bounds),
+            Stack(pending, path, indices, np.empty(size, np.int64)),
+            1,
+            states,
+        )
+        component = np.full(size, NO_COMPONENT, np.int32)
+        sizes = np.diff(bounds[: count + 1])
+        component[members[: bounds[count]]] = np.repeat(np.arange(count, dtype=np.int32), sizes)
+        return component, count
+
+    def _inner_edges(self, component: Array, is_candidate: Array) -> Array:
+        """The edges within the components that are candidates."""
+        of_source = component[self.truths.sources]
+        is_inner = is_candidate[of_source] & (self.targets >= 0)
+        is_inner &= of_source == component[self.targets]
+        return np.flatnonzero(is_inner)
+
+    def _lacks(
+        self, goal: Formula, component: Array, is_candidate: Array, states: Array, edges: Array
+    ) -> Array:
+        """For each component, whether it is a candidate in which `goal` is true nowhere."""
+        truths = self.truths
+        lacks = is_candidate.copy()
+        for stride in SAMPLE_STRIDES:
+            if lacks.any():
+                sample = states[::stride]
+                sample = sample[lacks[component[sample]]]
+                lacks[component[sample[truths.in_states(goal, sample)]]] = False
+            if lacks.any() and has_action(goal):
+                sample = edges[::stride]
+                sample = sample[lacks[component[self.targets[sample]]]]
+                lacks[component[self.targets[sample[truths.on_edges(goal, sample)]]]] = False
+        return lacks
+
+    # ── one cycle ──
+
+    def search_from(self, start: int) -> CycleSearch:
+        """The search for a cycle from a state that is marked in `is_start`."""
+        own = self.component[start]
+        return CycleSearch(
+            start,
+            inside=lambda state: bool(self.component[state] == own),
+            visits=lambda _: True,
+            steps=self._list_steps,
+            targets=self._list_targets,
+            enabled=self._find_enabled,
+        )
+
+    def _list_targets(self, state: int) -> list[int]:
+        first, last = self.truths.graph.ends[state : state + 2]
+        return [target for target in self.targets[first:last].tolist() if target >= 0]
+
+    def _list_steps(self, state: int) -> list[tuple[int | None, Conditions]]:
+        if state not in self._steps:
+            self._label_block(state)
+        return self._steps[state]
+
+    def _find_enabled(self, state: int) -> Conditions:
+        if self.component[state] == NO_COMPONENT:  # a start at which the behaviour stutters
+            return frozenset()
+        if state not in self._enabled:
+            self._label_block(state)
+        return self._enabled[state]
+
+    def _label_block(self, state: int) -> None:
+        """Evaluates the conditions in the block of states that contains `state`."""
+        truths = self.truths
+        first = state - state % BLOCK_STATES
+        last = min(first + BLOCK_STATES, truths.count)
+        states = np.arange(first, last)
+        states = states[self.component[states] != NO_COMPONENT]
+        edges = np.arange(*truths.graph.ends[[first, last]])
+        edges = edges[self.targets[edges] >= 0]
+        of_target = self.component[self.targets[edges]]
+        is_inner = of_target == self.component[truths.sources[edges]]
+        edges = edges[is_inner & (of_target != NO_COMPONENT)]
+        enabled = [truths.in_states(formula, states) for _, formula, _ in self._conditions]
+        taken = [truths.on_edges(formula, edges) for _, _, formula in self._conditions]
+        self._enabled.update(zip(states.tolist(), self._gather(enabled, len(states)), strict=True))
+        self._steps.update((number, []) for number in range(first, last))
+        sources = truths.sources[edges].tolist()
+        targets = self.targets[edges].tolist()
+        for source, target, met in zip(
+            sources, targets, self._gather(taken, len(edges)), strict=True
+        ):
+            self._steps[source].append((target, met))
+
+    def _gather(self, columns: list[Array], count: int) -> list[Conditions]:
+        """For each of `count` places, the conditions whose column is true there."""
+        rows = list(zip(*(column.tolist() for column in columns), strict=True)) or [()] * count
+        conditions = [condition for condition, _, _ in self._conditions]
+        sets = {row: frozenset(compress(conditions, row)) for row in set(rows)}
+        return [sets[row] for row in rows]

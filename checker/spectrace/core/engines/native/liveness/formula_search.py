@@ -1,0 +1,74 @@
+"""Finds a short lasso of a `StateGraph` that violates a temporal formula."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+import numpy as np
+
+from spectrace.core.base.temporal.formulas import TRUE, Atom, Formula
+from spectrace.core.base.temporal.normal_form import conjoin, normalize, split_violations
+from spectrace.core.base.temporal.tableau import Tableau
+from spectrace.core.engines.native.kernels.liveness.graph_fields import Graph
+from spectrace.core.engines.native.liveness.endings import EndingCycles
+from spectrace.core.engines.native.liveness.graph import (
+    NO_MOVES,
+    NO_PERMS,
+    Array,
+    StateGraph,
+    Truths,
+)
+from spectrace.core.engines.native.liveness.product import Letters, Product, collect_letters
+from spectrace.core.spec.semantics.lasso import Lasso, keep_shorter
+
+
+class FormulaSearch:
+    """Checks formulas on the behaviours of a graph that satisfy `assumption`, such as fairness."""
+
+    def __init__(self, graph: StateGraph, assumption: Formula = TRUE) -> None:
+        self.graph = graph
+        self.truths = Truths(graph)
+        self.assumption = normalize(assumption)
+
+    def find_counterexample(self, formula: Formula) -> Lasso | None:
+        """A short lasso that satisfies the assumption and violates the formula, if there is one.
+
+        Raises FormulaTooLarge, MemoryLimitExceeded.
+        """
+        best = None
+        for violation in split_violations(formula):
+            for cycles, stems in self._find_endings(conjoin([violation, self.assumption])):
+                best = keep_shorter(best, stems, cycles.search_from)
+        return best
+
+    def _find_endings(self, formula: Formula) -> Iterator[tuple[EndingCycles, Iterator[list[int]]]]:
+        """The cycles of the lassos that satisfy a formula in normal form, with their stems."""
+        graph = self.graph
+        tableau = Tableau(formula)
+        first_letters = collect_letters(
+            tableau.initial_atoms,
+            len(graph.initial),
+            lambda atom: self.truths.in_states(atom, graph.initial),
+        )
+        edges = Graph(graph.ends, graph.targets, NO_PERMS, NO_MOVES)
+        letters = self._collect_stem_letters(tableau)
+        product = Product(tableau, edges, graph.initial, first_letters, letters)
+        for ending, nodes in tableau.endings().items():
+            cycles = EndingCycles(self.truths, ending, product.reached(nodes))
+            if cycles.is_start.any():
+                yield cycles, product.stems(nodes, cycles.is_start)
+
+    def _collect_stem_letters(self, tableau: Tableau) -> Letters:
+        truths = self.truths
+        atoms = tableau.stem_atoms
+        if not any(atom.is_action for atom in atoms):
+            states = np.arange(truths.count)
+            return collect_letters(atoms, len(states), lambda atom: truths.in_states(atom, states))
+        inside = np.flatnonzero(self.graph.targets >= 0)
+
+        def on_all_edges(atom: Atom) -> Array:
+            values = np.zeros(len(self.graph.targets), bool)
+            values[inside] = truths.on_edges(atom, inside)
+            return values
+
+        return collect_letters(atoms, len(self.graph.targets), on_all_edges)

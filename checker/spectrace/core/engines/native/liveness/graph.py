@@ -1,0 +1,104 @@
+"""A state graph with atoms, as the search for temporal formulas needs it from any language."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import cached_property
+from typing import Any, Protocol
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.base.temporal.formulas import And, Atom, Formula, Not, Or
+
+Array = NDArray[Any]
+
+MAX_NODES = 2**31 - 2  # they are numbered with 32 bits, and a negative one is outside the graph
+NO_MOVES = np.zeros((1, 1), np.int32)  # `moves` for a single case, which no edge changes
+NO_PERMS = np.zeros(1, np.int32)  # not empty, so that the kernel `components` counts self-loops
+
+UNKNOWN = 0  # the entries of a cache of truth values
+IS_FALSE = 1
+IS_TRUE = IS_FALSE + 1
+
+
+class StateGraph(Protocol):
+    """The reachable states, by number. Each can also stutter, which needs no edge."""
+
+    ends: Array
+    """int64: the edges of state n have the numbers from ends[n] to ends[n + 1] - 1."""
+    targets: Array
+    """int32: the target of each edge; -1 if it leaves the graph."""
+    initial: Array
+    """int32: the initial states."""
+
+    def state_truth(self, atom: int, states: Array) -> Array:
+        """The values of an atom in these states."""
+
+    def step_truth(self, atom: int, sources: Array, edges: Array) -> Array:
+        """The values of an action atom on these edges, which begin in these states."""
+
+
+def evaluate_in_bulk(
+    proposition: Formula, places: Array, truth: Callable[[Atom, Array], Array]
+) -> Array:
+    """The values of a proposition in many places. An operand is evaluated only where it matters."""
+    if isinstance(proposition, Atom):
+        return truth(proposition, places)
+    if isinstance(proposition, Not):
+        return ~evaluate_in_bulk(proposition.body, places, truth)
+    assert isinstance(proposition, And | Or)
+    neutral = isinstance(proposition, And)
+    values = np.full(len(places), neutral)
+    for operand in proposition.operands:
+        is_undecided = values == neutral
+        undecided = slice(None) if is_undecided.all() else np.flatnonzero(is_undecided)
+        values[undecided] = evaluate_in_bulk(operand, places[undecided], truth)
+    return values
+
+
+class Truths:
+    """The values of propositions in a graph. Atoms are evaluated on demand, and only once."""
+
+    def __init__(self, graph: StateGraph) -> None:
+        self.graph = graph
+        self.count = len(graph.ends) - 1
+        self._known: dict[Atom, Array] = {}
+
+    @cached_property
+    def sources(self) -> Array:
+        """The source state of each edge."""
+        return np.repeat(np.arange(self.count, dtype=np.int32), np.diff(self.graph.ends))
+
+    def in_states(self, proposition: Formula, states: Array) -> Array:
+        """The values of a proposition on the stuttering steps of these states."""
+        return evaluate_in_bulk(proposition, states, self._atom_in_states)
+
+    def on_edges(self, proposition: Formula, edges: Array) -> Array:
+        """The values of a proposition on these edges, which must not leave the graph."""
+        return evaluate_in_bulk(proposition, edges, self._atom_on_edges)
+
+    def _atom_in_states(self, atom: Atom, states: Array) -> Array:
+        return np.zeros(len(states), bool) if atom.is_action else self._look_up(atom, states)
+
+    def _atom_on_edges(self, atom: Atom, edges: Array) -> Array:
+        return self._look_up(atom, edges if atom.is_action else self.sources[edges])
+
+    def _look_up(self, atom: Atom, places: Array) -> Array:
+        if atom not in self._known:
+            size = len(self.graph.targets) if atom.is_action else self.count
+            self._known[atom] = np.zeros(size, np.uint8)
+        known = self._known[atom]
+        entries = known.take(places)
+        is_missing = entries == UNKNOWN
+        if is_missing.any():
+            is_missing[1:] &= places[1:] != places[:-1]  # the sources of consecutive edges repeat
+            missing = places if is_missing.all() else places[is_missing]
+            if atom.is_action:
+                values = self.graph.step_truth(atom.number, self.sources[missing], missing)
+            else:
+                values = self.graph.state_truth(atom.number, missing.astype(np.int32))
+            known[missing] = IS_FALSE + values.astype(np.uint8)
+            entries = known.take(places)
+        values_here: Array = entries == IS_TRUE
+        return values_here

@@ -1,0 +1,99 @@
+"""Finds counterexamples to the nested temporal formulas of a spec.
+
+The tableau finds the stems. The cycles are found as for the simple forms (lassos.py), which follows
+the fairness of actions and the outer `forall` through the renamings of a symmetric graph.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+import numpy as np
+
+from spectrace.core.base.temporal.formulas import Atom, Formula
+from spectrace.core.base.temporal.normal_form import split_violations
+from spectrace.core.base.temporal.tableau import Ending, Tableau
+from spectrace.core.engines.native.kernels.fields import NO_PARENT
+from spectrace.core.engines.native.kernels.liveness import graph_fields as g
+from spectrace.core.engines.native.liveness.graph import Array, evaluate_in_bulk
+from spectrace.core.engines.native.liveness.lassos import LassoFinder
+from spectrace.core.engines.native.liveness.product import Product, collect_letters
+from spectrace.core.engines.native.liveness.walk import GraphWalk
+from spectrace.core.spec.semantics.formulas import require_visits, without_visits
+from spectrace.core.spec.semantics.lasso import CycleSearch, Lasso, keep_shorter
+
+
+class NestedSearch:
+    """The search for one group of cases.
+
+    moves: how the permutations map the cases.
+    truth: the values of an atom in all nodes.
+    """
+
+    def __init__(self, finder: LassoFinder, moves: Array, truth: Callable[[Atom], Array]) -> None:
+        self.finder = finder
+        self.edges = finder.edges
+        self.moves = moves
+        self.truth = truth
+        self.walk = GraphWalk(self.edges, self.edges.targets, moves)
+        self.nodes = np.arange(self.edges.count * self.walk.cases, dtype=np.int32)
+
+    def find(self, formula: Formula) -> tuple[Lasso, GraphWalk] | None:
+        """A short fair lasso that violates the formula, if there is one."""
+        best = None
+        for violation in split_violations(formula):
+            tableau = Tableau(violation)
+            product = self._explore(tableau)
+            for ending, tableau_nodes in tableau.endings().items():
+                best = self._improve(best, product, ending, tableau_nodes)
+        return None if best is None else (without_visits(best), self.walk)
+
+    def _explore(self, tableau: Tableau) -> Product:
+        edges = self.edges
+        initial = np.flatnonzero(np.repeat(edges.parents == NO_PARENT, self.walk.cases))
+        return Product(
+            tableau,
+            edges.make_graph(edges.targets, self.moves),
+            initial,
+            collect_letters(tableau.initial_atoms, len(initial), lambda a: self.truth(a)[initial]),
+            collect_letters(tableau.stem_atoms, len(self.nodes), self.truth),
+            edges.reserve_memory,
+        )
+
+    def _evaluate(self, proposition: Formula) -> Array:
+        return evaluate_in_bulk(proposition, self.nodes, lambda a, nodes: self.truth(a)[nodes])
+
+    def _improve(
+        self, best: Lasso | None, product: Product, ending: Ending, tableau_nodes: list[int]
+    ) -> Lasso | None:
+        """The shorter of `best` and the lassos with this ending."""
+        self.edges.search.check_halt(True)
+        stays = self._evaluate(ending.stay)
+        is_entry = product.reached(tableau_nodes) & stays
+        if not is_entry.any():
+            return best
+        visits = [self._evaluate(visit) for visit in ending.visits]
+        if not all((visit & stays).any() for visit in visits):
+            return best
+        marks = np.where(is_entry, g.VISITS, np.uint8(0))
+        zone = np.where(stays, np.int32(1), np.int32(-1))
+        self.finder.mark_fair(marks, zone, self.edges.targets, self.moves)
+        is_recurrent = marks & g.RECURRENT != 0
+        can_stop = np.repeat(self.edges.idle, self.walk.cases) != 0
+        for visit in visits:
+            is_recurrent &= np.isin(zone, zone[is_recurrent & visit])
+            can_stop &= visit
+        is_start = is_entry & (is_recurrent | can_stop)
+        if not is_start.any():
+            return best
+        paths = product.stems(tableau_nodes, is_start)
+        stems = (self.finder.follow(path, self.walk) for path in paths)
+        return keep_shorter(best, stems, partial(self._search_cycle, zone, visits))
+
+    def _search_cycle(self, zone: Array, visits: list[Array], start: int) -> CycleSearch:
+        def is_marked(marked: Array, position: int) -> bool:
+            return bool(marked[self.walk.node(position)])
+
+        search = self.walk.search_cycle(zone, lambda _: True, start)
+        return require_visits(search, [partial(is_marked, visit) for visit in visits])

@@ -1,0 +1,117 @@
+"""Finds the stems of lassos: the paths of a state graph that a tableau can follow."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from typing import NamedTuple
+
+import numpy as np
+
+from spectrace.core.base.deadline import MemoryLimitExceeded
+from spectrace.core.base.temporal.formulas import Atom
+from spectrace.core.base.temporal.tableau import Letter, Tableau
+from spectrace.core.engines.native.kernels.kernel_code import get_kernels
+from spectrace.core.engines.native.kernels.liveness.graph_fields import Graph
+from spectrace.core.engines.native.liveness.graph import Array
+
+PRODUCT_KERNELS = get_kernels("liveness/product")
+
+MAX_PAIRS = 2**31 - 1  # pairs are numbered with 32 bits
+PAIR_BYTES = 8
+
+
+class Letters(NamedTuple):
+    """The values of some atoms in many places."""
+
+    numbers: Array
+    """The number of each place's letter."""
+    alphabet: list[Letter]
+    """The letters that occur."""
+
+
+def collect_letters(atoms: Sequence[Atom], count: int, truth: Callable[[Atom], Array]) -> Letters:
+    """The letters of `count` places. `truth` gives the values of an atom in all of them."""
+    numbers = np.zeros(count, np.int32)
+    alphabet: list[Letter] = [frozenset()]
+    for atom in atoms:
+        numbers = 2 * numbers + truth(atom)
+        occurs = np.zeros(2 * len(alphabet), bool)
+        occurs[numbers] = True
+        numbers = (np.cumsum(occurs, dtype=np.int32) - 1)[numbers]
+        extended = [letter for old in alphabet for letter in (old, old | {atom})]
+        alphabet = [extended[number] for number in np.flatnonzero(occurs)]
+    return Letters(numbers, alphabet)
+
+
+class Product:
+    """The reachable pairs of a node of the graph and a node of the tableau.
+
+    initial: the initial nodes of the graph.
+    first_letters: theirs, over the tableau's `initial_atoms`.
+    letters: over its `stem_atoms`; of each edge if one of them is an action, else of each node.
+    reserve_memory: called with the bytes that are needed.
+    """
+
+    def __init__(
+        self,
+        tableau: Tableau,
+        edges: Graph,
+        initial: Array,
+        first_letters: Letters,
+        letters: Letters,
+        reserve_memory: Callable[[int], None] = lambda _: None,
+    ) -> None:
+        self.count = (len(edges.ends) - 1) * edges.moves.shape[1]
+        starts = [tableau.start(letter) for letter in first_letters.alphabet]
+        rows, successors = _tabulate(tableau, letters.alphabet)
+        size = len(tableau.nodes) * self.count
+        if size > MAX_PAIRS:
+            raise MemoryLimitExceeded
+        reserve_memory(PAIR_BYTES * size)
+        self._before = np.zeros(size, np.int32)
+        for number, nodes in enumerate(starts):
+            for node in nodes:
+                self._before[node * self.count + initial[first_letters.numbers == number]] = -1
+        first_pairs = np.flatnonzero(self._before)
+        queue = np.empty(size, np.int32)
+        queue[: len(first_pairs)] = first_pairs
+        by_edge = any(atom.is_action for atom in tableau.stem_atoms)
+        reached = PRODUCT_KERNELS.explore_product(
+            edges, letters.numbers, by_edge, rows, successors, self._before, queue, len(first_pairs)
+        )
+        self._pairs = queue[:reached]
+
+    def reached(self, tableau_nodes: Sequence[int]) -> Array:
+        """For each node of the graph, whether it is reached with one of these tableau nodes."""
+        is_reached = np.zeros(self.count, bool)
+        for node in tableau_nodes:
+            is_reached |= self._before[node * self.count : (node + 1) * self.count] != 0
+        return is_reached
+
+    def stems(self, tableau_nodes: Sequence[int], is_goal: Array) -> Iterator[list[int]]:
+        """A shortest path to each goal that ends in one of these tableau nodes, nearest first."""
+        is_end = is_goal[self._pairs % self.count]
+        is_end &= np.isin(self._pairs // self.count, tableau_nodes)
+        seen = set()
+        for end in self._pairs[is_end]:
+            pair = int(end)
+            if pair % self.count in seen:
+                continue
+            seen.add(pair % self.count)
+            path = [pair % self.count]
+            while self._before[pair] > 0:
+                pair = int(self._before[pair]) - 1
+                path.append(pair % self.count)
+            yield path[::-1]
+
+
+def _tabulate(tableau: Tableau, alphabet: list[Letter]) -> tuple[Array, Array]:
+    """Completes a tableau, and returns its steps as `explore_product` takes them."""
+    rows = []
+    successors: list[int] = []
+    for node, _ in enumerate(tableau.nodes):  # `step` appends to this list
+        rows.append(len(successors))
+        for letter in alphabet:
+            successors += tableau.step(node, letter)
+            rows.append(len(successors))
+    return np.array(rows, np.int64).reshape(-1, len(alphabet) + 1), np.array(successors, np.int32)

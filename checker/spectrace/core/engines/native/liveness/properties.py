@@ -1,0 +1,298 @@
+"""Checks liveness and `recoverable` properties on the graph of the stored states."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cache, cached_property
+
+import numpy as np
+
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.temporal.formulas import Atom
+from spectrace.core.base.temporal.tableau import name_formula
+from spectrace.core.engines.liveness import (
+    conclude_liveness,
+    mark_unfinished,
+    remaining_limits,
+    report_liveness_violation,
+)
+from spectrace.core.engines.native.codegen.property_bits import split_into_words
+from spectrace.core.engines.native.jit.compiled import MAX_PREDICATES
+from spectrace.core.engines.native.kernels.fields import NO_PARENT
+from spectrace.core.engines.native.kernels.liveness import graph_fields as g
+from spectrace.core.engines.native.liveness.chunks import run_in_chunks
+from spectrace.core.engines.native.liveness.edge_collector import CYCLE_KERNELS, GRAPH_KERNELS
+from spectrace.core.engines.native.liveness.edges import LivenessGraph, TooManyPermutations
+from spectrace.core.engines.native.liveness.graph import NO_MOVES, Array
+from spectrace.core.engines.native.liveness.lassos import LassoFinder
+from spectrace.core.engines.native.liveness.nested import NestedSearch
+from spectrace.core.engines.native.liveness.walk import GraphWalk
+from spectrace.core.engines.native.programs import strip_program
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.native.searching.memory import address_of, allocate_private
+from spectrace.core.engines.results import Result, Trace
+from spectrace.core.spec.lower.layout import Slot, layout
+from spectrace.core.spec.lower.lowering import Lowering
+from spectrace.core.spec.lower.packing import StateLayout, pack, state_layout
+from spectrace.core.spec.semantics.formulas import ExpandedProperty
+from spectrace.core.spec.semantics.lasso import Lasso
+from spectrace.core.spec.semantics.liveness import SHAPES, Env, quantifier_cases
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.model import Temporal
+from spectrace.core.spec.typed.operators.table import FALSE
+from spectrace.core.spec.typed.renaming import close_under_renamings, find_orbits, identities_in
+from spectrace.core.spec.typed.symmetry import skip_symmetric
+from spectrace.core.spec.typed.temporal import TemporalQuant, list_parts
+from spectrace.core.spec.typed.traversal import subst
+from spectrace.core.system.clocks import perf_counter
+
+
+def check_liveness(exploration: Exploration, result: Result) -> Result:
+    """Checks the temporal properties after a search that found no violation.
+
+    If a limit has stopped that, there must be no `recoverable` property.
+    """
+    try:
+        with enforce_deadline(exploration.end):
+            return LivenessChecker(exploration).check(result)
+    except TooManyPermutations:
+        return _check_without_symmetry(exploration, result)
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        return mark_unfinished(result, limit.kind)
+    except KeyboardInterrupt:
+        return mark_unfinished(result, "interrupt")
+
+
+def _check_without_symmetry(exploration: Exploration, result: Result) -> Result:
+    """Falls back to a second search without symmetry reduction."""
+    plain = Exploration(exploration.instance, symmetry=False, deadlock=False)
+    try:
+        stopped_by = plain.run(remaining_limits(result, exploration.limits)).stopped_by
+        assert exploration.outcome
+        if stopped_by not in (None, exploration.outcome.stopped_by):
+            return mark_unfinished(result, stopped_by)
+        return check_liveness(plain, result)
+    finally:
+        plain.close()
+
+
+class LivenessChecker:
+    """Checks the temporal properties of one explored instance."""
+
+    def __init__(self, exploration: Exploration) -> None:
+        assert exploration.search
+        self.exploration = exploration
+        self.search = exploration.search
+        self.instance = exploration.instance
+        self._first_bits: dict[str, int] = {}  # of each property's conditions, see `_truths`
+
+    def check(self, result: Result) -> Result:
+        started = perf_counter()
+        with self.search.halting():
+            for prop in self.instance.temporal:
+                with name_formula(prop.name):
+                    trace = self.counterexample(prop)
+                if trace is not None:
+                    return report_liveness_violation(self.instance, result, prop, trace)
+        result.seconds["endless"] = perf_counter() - started
+        result.peak_memory_bytes = max(
+            result.peak_memory_bytes, self.search.used_bytes + self.edges.peak
+        )
+        return conclude_liveness(result)
+
+    def counterexample(self, prop: Temporal) -> Trace | None:
+        if prop.kind == "recoverable":
+            return self._find_unrecoverable(prop)
+        return self._find_lasso(prop)
+
+    @cached_property
+    def edges(self) -> LivenessGraph:
+        return LivenessGraph(self.exploration)
+
+    @cached_property
+    def lassos(self) -> LassoFinder:
+        return LassoFinder(self.edges)
+
+    # ── what is true in the states ──
+
+    @cached_property
+    def _truths(self) -> tuple[StateLayout, dict[str, int]]:
+        """Compiles the conditions of all properties. Returns a layout with extra slots for the
+        bound names, and the addresses of the functions.
+        """
+        base = state_layout(self.exploration.program.vars)
+        lowering = Lowering(self.instance)
+        words = base.words
+        slots = dict(base.slots)
+        types = dict(base.types)
+        conditions: list[ir.Expr] = []
+        for prop in self.instance.temporal:
+            names: dict[str, ir.Expr] = {}
+            for name, domain in (*prop.binders, *_inner_binders(prop)):
+                kind = domain.type.elem  # type: ignore[attr-defined]
+                var = f"{name} of {prop.name}"
+                names[name] = ir.Read(kind, var)
+                slots[var] = Slot(words, 0)
+                types[var] = kind
+                words += layout(kind).words if layout(kind).wide else 1
+            self._first_bits[prop.name] = len(conditions)
+            conditions += [lowering.total(subst(e, names)) for e in _list_conditions(prop)]
+        functions = {
+            f"truths{n}": list(group) for n, group in enumerate(split_into_words(conditions))
+        }
+        row_layout = StateLayout(words, slots, types)
+        program = strip_program(self.exploration.program, row_layout)
+        code = self.exploration.compile_further(program, row_layout, functions)
+        return row_layout, code.addresses
+
+    def _evaluate_pair(self, prop: Temporal, index: int, envs: list[Env]) -> Array:
+        """The values of the property's conditions `index` and `index + 1`, as two bits for each
+        state and case. `index` must be even.
+        """
+        row_layout, functions = self._truths
+        names = [name for name, _ in (*prop.binders, *_inner_binders(prop))]
+        slots = [row_layout.slots[f"{name} of {prop.name}"].word for name in names]
+        first_word = slots[0] if slots else row_layout.words
+        values = np.zeros((len(envs), row_layout.words - first_word), np.uint64)
+        for case, env in enumerate(envs):
+            for name, value in env.items():
+                var = f"{name} of {prop.name}"
+                packed = pack(row_layout.types[var], value)
+                values[case, row_layout.slots[var].word - first_word :][: len(packed)] = packed
+        truth = np.zeros((self.edges.count, len(envs)), np.uint8)
+        word, bit = divmod(self._first_bits[prop.name] + index, MAX_PREDICATES)
+        part = self.edges.partition
+
+        def evaluate(_thread: int, states: range) -> int:
+            row = allocate_private(row_layout.words)
+            return states.start + GRAPH_KERNELS.evaluate_cases(
+                part.p, states.start, functions[f"truths{word}"], bit, address_of(row), first_word,
+                values.view(np.int64), truth[states.start : states.stop],
+            )  # fmt: skip
+
+        self.search.check_halt(run_in_chunks(part.pool, range(len(truth)), evaluate) == len(truth))
+        return truth
+
+    def marks(self, prop: Temporal, envs: list[Env]) -> Array:
+        """The marks (kernels/liveness/graph_fields.py) of each state in each of these cases."""
+        truth = self._evaluate_pair(prop, 0, envs)
+        if prop.kind == "recoverable":
+            return np.where(truth & 1, g.STAYS | g.VISITS, g.STAYS).astype(np.uint8)
+        shape = SHAPES[prop.kind]
+        marks = np.zeros(4, np.uint8)
+        for bits in range(4):
+            now = bool(bits & 1), bool(bits & 2)
+            marks[bits] = (
+                g.STAYS * shape.stays(*now)
+                | g.BEGINS * shape.begins(*now)
+                | g.VISITS * shape.visits(*now)
+            )
+        state_marks: Array = marks[truth]
+        if shape.initially:
+            state_marks[self.edges.parents != NO_PARENT] &= ~g.BEGINS
+        return state_marks
+
+    # ── liveness ──
+
+    def cases(self, prop: Temporal) -> Iterator[tuple[list[Env], Array]]:
+        """Yields groups of cases, each with its `moves`: how the permutations map its cases.
+
+        With symmetry a group is a whole orbit; without, one representative of an orbit.
+        """
+        if not self.exploration.symmetry:
+            # symmetric cases have the same verdict
+            cases = quantifier_cases(prop)
+            for env in skip_symmetric(self.instance, cases, key=lambda env: tuple(env.values())):
+                yield [env], NO_MOVES
+            return
+        envs = {tuple(env.values()): env for env in quantifier_cases(prop)}
+        valuations, numbers = close_under_renamings(envs, self.edges.neighbours)
+        for orbit in find_orbits(numbers):
+            moves = np.zeros((len(self.edges.permutations), len(orbit)), np.int32)
+            images = np.array([numbers[n] for n in orbit])
+            exchanged = np.searchsorted(orbit, images).astype(np.int32)
+            CYCLE_KERNELS.rename_all(self.edges.permutations, exchanged, self.edges.scratch, moves)
+            yield [envs[valuations[n]] for n in orbit], moves
+
+    def _find_lasso(self, prop: Temporal) -> Trace | None:
+        """A short counterexample."""
+        search = self._search_nested if prop.kind == "nested" else self._search_simple
+        lassos = (search(prop, envs, moves) for envs, moves in self.cases(prop))
+        violations = [x for x in lassos if x is not None]
+        if not violations:
+            return None
+        lasso, walk = min(violations, key=lambda x: len(x[0].stem) + len(x[0].cycle))
+        return walk.trace(lasso)
+
+    def _search_simple(
+        self, prop: Temporal, envs: list[Env], moves: Array
+    ) -> tuple[Lasso, GraphWalk] | None:
+        marks = self.marks(prop, envs).reshape(-1)
+        early = SHAPES[prop.kind].may_begin_in_cycle
+        return self.lassos.find(marks, moves, may_begin_in_cycle=early)
+
+    def _search_nested(
+        self, prop: Temporal, envs: list[Env], moves: Array
+    ) -> tuple[Lasso, GraphWalk] | None:
+        cases = [ExpandedProperty(prop, env) for env in envs]
+        if self.exploration.symmetry and not _agree_on_inner_values(prop, cases):
+            raise TooManyPermutations  # the tableau would have to be renamed along each edge
+        conditions = _list_conditions(prop)
+
+        @cache
+        def truth(atom: Atom) -> Array:
+            condition, _ = cases[0].atoms[atom.number]
+            index = next(i for i, other in enumerate(conditions) if other is condition)
+            values = [case.atoms[atom.number][1] for case in cases]
+            is_true: Array = self._evaluate_pair(prop, index, values).reshape(-1) & 1 != 0
+            return is_true
+
+        return NestedSearch(self.lassos, moves, truth).find(cases[0].formula)
+
+    # ── recoverable ──
+
+    @cached_property
+    def _fault_free_edges(self) -> LivenessGraph:
+        """The graph without the steps of faults."""
+        is_fault_free = all(a.kind in ("action", "handler") for a in self.instance.actions)
+        return self.edges if is_fault_free else LivenessGraph(self.exploration, without_faults=True)
+
+    def _find_unrecoverable(self, prop: Temporal) -> Trace | None:
+        """A shortest trace to a state from which the property's condition is unreachable."""
+        edges = self._fault_free_edges
+        marks = self.marks(prop, [{}]).reshape(-1)
+        cut_steps = np.flatnonzero(edges.targets < 0)  # the way back may lead through one
+        marks[np.searchsorted(edges.ends, cut_steps, "right") - 1] |= g.VISITS
+        starts = np.zeros(edges.count + 1, np.int64)
+        sources = np.empty(len(edges.targets), np.int32)
+        queue = np.empty(edges.count, np.int32)
+        reaching = GRAPH_KERNELS.mark_reaching(
+            edges.ends, edges.targets, marks, starts, sources, queue
+        )
+        if reaching == edges.count:
+            return None
+        nearest = np.flatnonzero(marks & g.RECURRENT == 0)[0]
+        return self.exploration.trace(int(nearest))
+
+
+def _list_conditions(prop: Temporal) -> list[ir.Expr]:
+    """The conditions of a property. They are evaluated in pairs, so some are only padding."""
+    if prop.formula is None:
+        return [prop.first, prop.then or prop.first]
+    conditions = [part for part in list_parts(prop.formula) if isinstance(part, ir.Expr)]
+    return [listed for condition in conditions for listed in (condition, FALSE)]
+
+
+def _inner_binders(prop: Temporal) -> list[tuple[str, ir.Expr]]:
+    """The names and sets of the quantifiers inside a nested formula."""
+    parts = [] if prop.formula is None else list_parts(prop.formula)
+    return [(part.name, part.domain) for part in parts if isinstance(part, TemporalQuant)]
+
+
+def _agree_on_inner_values(prop: Temporal, cases: list[ExpandedProperty]) -> bool:
+    """Do the inner quantifiers have the same values in all cases, and none with an identity?"""
+    names = [name for name, _ in _inner_binders(prop)]
+    values = {
+        tuple(tuple(env.get(name) for name in names) for _, env in case.atoms) for case in cases
+    }
+    return len(values) == 1 and not any(True for _ in identities_in(values.pop()))

@@ -1,0 +1,349 @@
+"""Random walks in machine code (kernels/walks/random_steps.py), for instances too large to explore.
+
+Only a walk's number is kept. To show a walk, it is run again and replayed by the reference
+interpreter.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from functools import cached_property
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.base.deadline import (
+    TimeLimitExceeded,
+    enforce_deadline,
+    enforce_limits,
+    memory_limit,
+)
+from spectrace.core.engines.native.codegen.property_bits import (
+    has_shared_bits,
+    predicate_bits,
+    predicates_without_bit,
+    split_into_words,
+)
+from spectrace.core.engines.native.jit.compiled import MachineCode
+from spectrace.core.engines.native.kernels.event_fields import EVENT_WORDS
+from spectrace.core.engines.native.kernels.kernel_code import get_kernels
+from spectrace.core.engines.native.kernels.walks import random_fields as k
+from spectrace.core.engines.native.run import Exploration
+from spectrace.core.engines.native.searching.calls import (
+    Expander,
+    KernelArguments,
+    allocate_successors,
+)
+from spectrace.core.engines.native.searching.halt import HaltFlag
+from spectrace.core.engines.native.searching.search import MemorySearch, SearchEvent
+from spectrace.core.engines.native.searching.worker import Rows
+from spectrace.core.engines.native.traces import pack_row
+from spectrace.core.engines.results import Limits, Result, Trace, Verdict
+from spectrace.core.spec.semantics.interpreter import State
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import ErrorKind
+from spectrace.core.system.clocks import perf_counter
+
+KERNELS = get_kernels("walks/random_steps")
+EVENTS = {k.PREDICATE: "predicate", k.FAULT: "fault", k.STEP: "step", k.DEADLOCKED: "deadlock"}
+RESULT_FIELDS = (k.TAKEN, k.STATS_UNION, k.LEAST_STEPS)  # the buffers with results
+FIRST_CAP = 1 << 8  # the initial capacity for the successors of one state
+# most walks per call of the kernel; the first calls take fewer, since walks may be long
+CHUNK = 1 << 14
+# unoptimised code runs for this share of `break_even_seconds` first: most violations are found at
+# once
+HEAD_START = 0.1
+TOTAL_WEIGHT = 1 << 20  # the weights of all actions are scaled to this sum
+# up to this depth, a walk is recorded without measuring its length first
+MAX_RESERVED_STEPS = 1 << 16
+SHORTENING_STATES = 100_000  # states that are searched for a shorter counterexample
+
+LISTED_BYTES = 1 << 28  # memory limit for listing the initial states
+NEVER = 1 << 62  # steps to a predicate that was not reached
+
+
+class WalkingExploration(Exploration):
+    """An instance compiled for walks, without symmetry.
+
+    sample_initial: returns some initial states, if they cannot all be listed.
+    """
+
+    walking = True
+
+    def __init__(
+        self, instance: Instance, deadlock: bool, sample_initial: Callable[[], list[State]]
+    ) -> None:
+        super().__init__(instance, symmetry=False, deadlock=deadlock)
+        self.sample_initial = sample_initial
+        self.is_shortest = False  # has `shorten` shown that no counterexample is shorter?
+
+    @cached_property
+    def initial(self) -> Rows:
+        """The initial states within the bound, or some of them if they are very many."""
+        search = MemorySearch(self._make_kernel(), Limits(max_memory=LISTED_BYTES))
+        try:
+            rows = search.initial_states()
+        finally:
+            search.close()
+        if rows is not None:
+            return rows
+        return np.array([self.compiled.layout.pack(s) for s in self.sample_initial()], np.uint64)
+
+    def row(self, state: State) -> bytes:
+        return pack_row(self.compiled.layout, state).tobytes()
+
+    def replay(self, rows: Rows) -> Trace:
+        """The trace through these states."""
+        return self._replay([row.tobytes() for row in rows])
+
+    def shorten(self, result: Result) -> Result:
+        """Replaces the counterexample by a shorter one, if a small search finds one."""
+        assert result.trace is not None
+        search = Exploration(self.instance, symmetry=False, deadlock=self.deadlock)
+        search.__dict__["compiled"] = self.compiled
+        try:
+            searched = search.run(
+                Limits(max_states=SHORTENING_STATES, max_depth=max(0, len(result.trace) - 1))
+            )
+        finally:
+            search.close()
+        if searched.error_kind is ErrorKind.OVERFLOW:  # the capacities are only those of the walks
+            return result
+        self.is_shortest = searched.stopped_by in (None, "event", "depth")
+        if searched.trace is None or len(searched.trace) >= len(result.trace):
+            return result
+        names = ("verdict", "property", "message", "place", "error_kind", "trace")
+        return result.with_(**{name: getattr(searched, name) for name in names})
+
+
+class NativeWalker(WalkingExploration):
+    """Random walks through one instance.
+
+    depth: the maximum length of a walk.
+    weights: the relative weights of actions, by name; the default is 1.
+    """
+
+    def __init__(
+        self,
+        instance: Instance,
+        seed: int,
+        depth: int,
+        deadlock: bool,
+        weights: Mapping[str, float],
+        sample_initial: Callable[[], list[State]],
+    ) -> None:
+        super().__init__(instance, deadlock, sample_initial)
+        self.seed = seed
+        self.depth = depth
+        self.weights = weights
+        self.failing_rows: Rows | None = None  # the states of the walk that has failed
+
+    def explore(self, number: int, limits: Limits) -> tuple[Result, int]:
+        """Runs `number` walks, or fewer at a finding or a limit.
+
+        Returns the result and the number of walks. Raises TooWide, TimeLimitExceeded,
+        MemoryLimitExceeded.
+        """
+        end = None if limits.time_limit is None else perf_counter() + limits.time_limit
+        with enforce_limits(end, memory_limit(limits.setup_memory)):
+            result = Result(
+                Verdict.UNKNOWN, exhaustive=False, fired={a.name: 0 for a in self.program.actions}
+            )
+            if not len(self.initial):
+                return result, 0
+            loop = WalkKernel(self, 0)
+            watchers = [
+                WitnessWatcher(self, word)
+                for word in split_into_words(predicates_without_bit(self.program))
+            ]
+        result.stopped_by, status = self._run_walks(loop, watchers, number, end)
+        self._add_statistics(result, loop, watchers)
+        walk = int(loop.q[k.WALK])
+        depth = int(loop.q[k.AT])  # -1 if this walk has not begun
+        if status in EVENTS:
+            event = SearchEvent(EVENTS[status], int(loop.q[k.WHICH]), walk, depth)
+            if has_shared_bits(self.program):
+                event = self.shared_bits.identify(event, self.last_row(walk))
+            self.failing_rows = self._rows(walk)
+            result = self.shorten(self._report_events(result, [event]))
+        return result, walk + (depth >= 0)
+
+    def _run_walks(
+        self, loop: WalkKernel, watchers: list[WitnessWatcher], number: int, end: float | None
+    ) -> tuple[str | None, int]:
+        """Calls the kernel in chunks. Returns the limit that was hit, if any, and its status."""
+        KERNELS.load()  # now, not within the time limit
+        halt = HaltFlag()
+        status = k.DONE
+        halt.others |= set(self.compiled.halts)
+        loop.set({k.HALT: halt.cell})
+        for watcher in watchers:
+            watcher.set({k.HALT: halt.cell})
+            halt.others |= set(watcher.code.halts)
+        began = perf_counter()
+        with halt(end):
+            while status == k.DONE and loop.q[k.WALK] < number:
+                walked = int(loop.q[k.WALK])
+                now = perf_counter()
+                remaining = (now - began) * (number - walked) / max(1, walked)  # an estimate
+                if end is not None:
+                    remaining = min(remaining, end - now)
+                break_even = self.compiled.break_even_seconds
+                if remaining > break_even and now - began > break_even * HEAD_START:
+                    # The halt flag reports these exceptions in the next walk.
+                    with suppress(TimeLimitExceeded, KeyboardInterrupt), enforce_deadline(end):
+                        self.compiled.optimise()
+                        loop.use(self.compiled)
+                        halt.others |= set(self.compiled.halts)
+                snapshot = loop.results()
+                status = loop.run(min(number, walked + min(walked + 1, CHUNK)))
+                # the last results of the spec's functions are invalid
+                if halt.cell[0] and self.compiled.halts:
+                    loop.restore(snapshot)
+                for watcher in watchers:
+                    watcher.catch_up(loop)
+                if halt.cell[0]:
+                    status = k.HALTED
+        if status == k.HALTED:
+            return ("interrupt" if halt.interrupted else "time"), status
+        return None, status
+
+    def _add_statistics(
+        self, result: Result, loop: WalkKernel, watchers: list[WitnessWatcher]
+    ) -> None:
+        for a, n in zip(self.program.actions, loop.buffers[k.TAKEN], strict=False):
+            result.fired[a.name] += int(n)
+        for a, statistics in zip(self.program.actions, loop.buffers[k.STATS_UNION], strict=False):
+            # An action that has only stuttering steps counts as fired.
+            result.fired[a.name] = result.fired[a.name] or int(statistics >> 32 != 0)
+        least = loop.least_steps([members[0] for members in predicate_bits(self.program)])
+        for watcher in watchers:
+            least |= watcher.least_steps(watcher.predicates)
+        result.witnesses = {
+            self.program.predicates[index].name: steps for index, steps in least.items()
+        }
+        result.transitions = int(loop.q[k.STEPS])
+        result.depth = int(loop.q[k.LONGEST])
+
+    # traces
+
+    def walk(self, number: int) -> Trace:
+        """The walk with this number."""
+        return self.replay(self._rows(number))
+
+    def last_row(self, state_id: int) -> Rows:
+        row: Rows = self._rows(state_id)[-1]
+        return row
+
+    def trace(self, state_id: int) -> Trace:
+        """The walk with this number, shortened by always jumping to its latest successor."""
+        rows = [r.tobytes() for r in self._rows(state_id)]
+        code = self.compiled
+        expand = Expander(code.addresses["expand"], code.layout.words, len(self.program.actions))
+        at = 0
+        shortcut = [rows[0]]
+        while at < len(rows) - 1:
+            successors = {r.tobytes() for r in expand(np.frombuffer(rows[at], np.uint64))}
+            at = max(i for i in range(at + 1, len(rows)) if rows[i] in successors)
+            shortcut.append(rows[at])
+        return self._replay(shortcut)
+
+    def _rows(self, number: int) -> Rows:
+        steps = self.depth
+        if steps > MAX_RESERVED_STEPS:  # the walk may be far shorter, so it is measured first
+            loop = WalkKernel(self, number)
+            loop.run(number + 1)
+            steps = int(loop.q[k.LONGEST]) + 1
+        loop = WalkKernel(self, number)
+        rows = np.zeros((steps + 1, self.compiled.layout.words), np.uint64)
+        loop.set({k.RECORD: rows})
+        loop.run(number + 1)
+        return rows[: loop.q[k.LONGEST] + 1]
+
+
+class WalkKernel(KernelArguments):
+    """The fields and buffers of the kernel. `number`: the first walk."""
+
+    def __init__(self, walker: NativeWalker, number: int) -> None:
+        super().__init__(len(k.FIELDS))
+        kernel = walker._make_kernel()
+        self.words = kernel.words
+        weights = np.array([walker.weights.get(a.name, 1.0) for a in walker.program.actions])
+        # rounded up, so that no positive weight becomes 0
+        shares = np.ceil(weights * (TOTAL_WEIGHT / max(1e-9, weights.sum())))
+        self.set(
+            {
+                k.WORDS: kernel.words,
+                k.ACTIONS: kernel.actions,
+                k.STOP: kernel.stop,
+                k.WATCH: kernel.watch,
+                k.DEADLOCK: int(walker.deadlock),
+                k.INITIAL: np.ascontiguousarray(walker.initial),
+                k.INITIALS: len(walker.initial),
+                k.WEIGHTS: shares.astype(np.int64),
+                k.DEPTH: min(walker.depth, NEVER),
+                k.SEED: (walker.seed + (1 << 63)) % (1 << 64) - (1 << 63),
+                k.WALK: number,
+                k.AT: -1,
+                k.LEAST_STEPS: np.full(64, NEVER, np.int64),
+                k.MAX_LEAST: NEVER,
+            }
+        )
+        self.allocate({k.HALT: 1, k.ROW: self.words, k.BEFORE: self.words, k.EVENT: EVENT_WORDS})
+        self.allocate(dict.fromkeys((k.STATS, k.SUMS, k.TAKEN, k.STATS_UNION), kernel.actions))
+        self._allocate_successors(FIRST_CAP)
+        self.use(walker.compiled)
+
+    def use(self, compiled: MachineCode) -> None:
+        """Sets the functions of the spec."""
+        self.q[k.EXPAND] = compiled.addresses["expand"]
+        self.q[k.CHECK] = compiled.addresses["check"]
+        self.q[k.TOUCHED] = compiled.addresses["touched"]
+
+    def _allocate_successors(self, cap: int) -> None:
+        self.set({k.OUT: allocate_successors(cap, self.words), k.CAP: cap})
+
+    def run(self, last: int) -> int:
+        """Runs the walks before number `last`; returns why it stopped."""
+        while (status := KERNELS.run_walks(self.q, last)) == k.BUFFER_FULL:
+            self._allocate_successors(2 * int(self.q[k.NEED]))
+        return status
+
+    def least_steps(self, predicates: Sequence[int]) -> dict[int, int]:
+        """The fewest steps to each predicate that was reached.
+
+        predicates: the index for each bit.
+        """
+        least = zip(predicates, self.buffers[k.LEAST_STEPS], strict=False)
+        return {index: int(steps) for index, steps in least if steps < NEVER}
+
+    def results(self) -> tuple[NDArray[Any], ...]:
+        """A copy of the counters, for `restore`."""
+        return self.q.copy(), *(self.buffers[field].copy() for field in RESULT_FIELDS)
+
+    def restore(self, snapshot: tuple[NDArray[Any], ...]) -> None:
+        arrays = (self.q, *(self.buffers[field] for field in RESULT_FIELDS))
+        for array, before in zip(arrays, snapshot, strict=True):
+            array[:] = before
+
+
+class WitnessWatcher(WalkKernel):
+    """Repeats the walks for `reachable` properties that have no bit in the main kernel."""
+
+    def __init__(self, walker: NativeWalker, predicates: Sequence[int]) -> None:
+        super().__init__(walker, 0)
+        self.predicates = predicates
+        self.code = walker.shared_bits.compile_predicates(predicates)
+        self.use(self.code)
+        self.q[k.STOP] = 0
+        self.q[k.WATCH] = (1 << len(predicates)) - 1
+
+    def catch_up(self, leader: WalkKernel) -> None:
+        """Runs the walks that the other loop has finished."""
+        self.q[k.EXPAND] = leader.q[k.EXPAND]
+        snapshot = self.results()
+        self.run(int(leader.q[k.WALK]))
+        if self.buffers[k.HALT][0]:  # the last results are invalid
+            self.restore(snapshot)

@@ -1,0 +1,186 @@
+"""Builds tables with which the kernel `forget` maps a row to its representative (`--reduce`)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.engines.native.kernels.search.forget_fields import MULTIPLIER
+from spectrace.core.engines.native.searching.memory import address_of
+from spectrace.core.engines.native.searching.plan import LIST_MASK_WORDS
+from spectrace.core.spec.lower.layout import WORD, Slot, is_mask, layout
+from spectrace.core.spec.lower.packing import StateLayout, pack, rank, write
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.reduction import ProcessReduction, Reduction
+from spectrace.core.spec.typed.types import MapOf, Set, Type
+from spectrace.core.spec.typed.values import Rec, Value
+
+_ALL = (1 << WORD) - 1
+
+
+class ReductionTables:
+    """The arrays for one instance. `address` is valid as long as this object lives."""
+
+    def __init__(self, instance: Instance, row_layout: StateLayout, reduction: Reduction) -> None:
+        self.instance = instance
+        self.row_layout = row_layout
+        self._arrays: list[NDArray[np.generic]] = []
+        self._masks: dict[frozenset[Rec], int] = {}
+        self.kinds = [n for n in sorted(reduction.kinds) if self._is_mask(n)]
+        network = row_layout.mask(instance.messages[n].var for n in self.kinds)
+        self.numbers: dict[Rec, int] = {}
+        lists = [
+            table
+            for name in sorted(reduction.networks)
+            if (table := self._list_record(name, reduction))
+        ]
+        records = [self._process_record(process) for process in reduction.processes]
+        mask_words = row_layout.words + -(-len(self.numbers) // WORD)
+        keeps = [self._message_mask(messages, mask_words) for messages in self._masks]
+        fields = (
+            row_layout.words,
+            len(records),
+            self._keep_alive(np.array(records, np.int64)),
+            self._keep_alive(np.array(keeps, np.uint64)),
+            self._keep_alive(np.array(network, np.uint64)),
+            mask_words,
+            len(lists),
+            self._keep_alive(np.array(lists, np.int64)),
+        )
+        self.address = self._keep_alive(np.array(fields, np.int64))
+
+    def _keep_alive(self, array: NDArray[np.generic]) -> int:
+        self._arrays.append(array)
+        return address_of(array)
+
+    # messages
+
+    def _is_mask(self, kind: str) -> bool:
+        """Does each message of this kind have its own bit in a row?"""
+        m = self.instance.messages[kind]
+        t = self.instance.vars[m.var].type
+        return isinstance(t, Set) and t.elem == m.full and is_mask(t)
+
+    def _message_mask(self, messages: Iterable[Rec], mask_words: int) -> list[int]:
+        words = [0] * mask_words
+        for x in messages:
+            if x in self.numbers:
+                at = self.numbers[x]
+                word = self.row_layout.words
+            else:
+                m = self.instance.messages[x.name]
+                slot = self.row_layout.slots[m.var]
+                at = slot.shift + rank(m.full, x)
+                word = slot.word
+            words[word + at // WORD] |= 1 << at % WORD
+        return words
+
+    def _list_record(self, name: str, reduction: Reduction) -> tuple[int, ...] | None:
+        """The record (kernels/search/forget_fields.py) of a network that is stored as a list.
+
+        None if it is not a list, if some kind of its messages may not be removed, or if the masks
+        have no space for a bit per message.
+        """
+        t = self.row_layout.types[name]
+        place = self.row_layout.slots[name]
+        own_kinds = {n for n, m in self.instance.messages.items() if m.var == name}
+        if (
+            not isinstance(t, Set)
+            or not isinstance(t.cap, int)
+            or is_mask(t)
+            or not own_kinds <= reduction.kinds
+        ):
+            return None
+        sets = {
+            id(useful): useful
+            for process in reduction.processes
+            for _, useful in process.states.values()
+        }.values()
+        messages = list(dict.fromkeys(x for useful in sets for x in useful if x.name in own_kinds))
+        if len(self.numbers) + len(messages) > LIST_MASK_WORDS * WORD:
+            return None
+        self.kinds += sorted(own_kinds)
+        list_layout = layout(t)
+        array = list_layout.array
+        (length,) = list_layout.parts
+        assert array
+        size = 1 if array.per else array.words
+        slots = 1 << (2 * len(messages)).bit_length()
+        table = np.zeros((slots, 1 + size), np.uint64)
+        for x in messages:
+            number = self.numbers[x] = len(self.numbers)
+            _insert(table, number + 1, pack(t.elem, x))
+        count = place.word + length.word, place.shift + length.shift, t.cap.bit_length()
+        first = place.word + array.slot.word, place.shift + array.slot.shift
+        return *count, *first, array.per, array.bits, size, slots, self._keep_alive(table)
+
+    # processes
+
+    def _cells(self, process: ProcessReduction) -> Iterator[tuple[Slot, Type]]:
+        """The slots and types of the variables of a process."""
+        for name in process.variables:
+            slot = self.row_layout.slots[name]
+            t = self.row_layout.types[name]
+            if process.me is not None and isinstance(t, MapOf):
+                array = layout(t).array
+                assert array
+                inner = array.at(rank(t.key, process.me))
+                t = t.val
+                slot = Slot(slot.word + inner.word, slot.shift + inner.shift)
+            yield slot, t
+
+    def _process_record(self, process: ProcessReduction) -> tuple[int, ...]:
+        cells = list(self._cells(process))
+        masks: dict[int, int] = {}
+        for slot, t in cells:
+            for word, mask in self.row_layout.extent(t, slot.word, slot.shift):
+                masks[word] = masks.get(word, 0) | mask
+        at = sorted(w for w, mask in masks.items() if mask)
+
+        def key(local: tuple[Value, ...]) -> list[int]:
+            words = [0] * self.row_layout.words
+            for (slot, t), x in zip(cells, local, strict=True):
+                write(words, slot.word, slot.shift, t, x)
+            return [words[w] for w in at]
+
+        size = 1 << (2 * len(process.states)).bit_length()
+        table = np.zeros((size, 1 + 2 * len(at)), np.uint64)
+        for local, (other, useful) in process.states.items():
+            local_key = key(local)
+            keep = self._masks.setdefault(
+                frozenset(m for m in useful if m.name in self.kinds), len(self._masks)
+            )
+            _insert(
+                table,
+                keep + 1,
+                local_key,
+                *(a ^ b for a, b in zip(local_key, key(other), strict=True)),
+            )
+        positions = np.array(at, np.int64)
+        bits = np.array([masks[w] for w in at], np.uint64)
+        return (
+            len(at),
+            self._keep_alive(positions),
+            self._keep_alive(bits),
+            size,
+            self._keep_alive(table),
+        )
+
+
+def _insert(table: NDArray[np.uint64], number: int, key: list[int], *rest: int) -> None:
+    """Writes an entry into a hash table."""
+    place = _hash(key) & (len(table) - 1)
+    while table[place, 0]:
+        place = (place + 1) & (len(table) - 1)
+    table[place] = [number, *key, *rest]
+
+
+def _hash(key: list[int]) -> int:
+    """The hash that kernels/search/forget.py computes."""
+    mixed = MULTIPLIER
+    for word in key:
+        mixed = (mixed ^ word) * MULTIPLIER & _ALL
+        mixed ^= mixed >> 32
+    return mixed

@@ -1,0 +1,381 @@
+"""One native exploration of an instance: compiles it, runs the search, and builds the result.
+
+An `Exploration` keeps the stored states until it is closed, for the checks that need them later:
+liveness, refinement, the audit and the measurement of capacities.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.base.deadline import (
+    TimeLimitExceeded,
+    enforce_deadline,
+    enforce_limits,
+    memory_limit,
+    seconds_left,
+)
+from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
+from spectrace.core.engines.native import vacuous
+from spectrace.core.engines.native.codegen.property_bits import (
+    has_shared_bits,
+    split_into_words,
+    step_bits,
+)
+from spectrace.core.engines.native.compilation import NativeInstance
+from spectrace.core.engines.native.jit.background import BackgroundOptimiser
+from spectrace.core.engines.native.jit.compiled import MachineCode, estimate_seconds
+from spectrace.core.engines.native.jit.machine import Effort
+from spectrace.core.engines.native.search_runner import seconds_until
+from spectrace.core.engines.native.searching.checkpoint import SearchFolder
+from spectrace.core.engines.native.searching.converted import ConvertedLevels
+from spectrace.core.engines.native.searching.finished import CarriedLevels
+from spectrace.core.engines.native.searching.running import Upgrade
+from spectrace.core.engines.native.searching.search import (
+    Kernel,
+    MemorySearch,
+    SearchEvent,
+    SearchOutcome,
+)
+from spectrace.core.engines.native.traces import pack_row, replay_rows, unpack_row
+from spectrace.core.engines.native.verdicts import EventReporter
+from spectrace.core.engines.results import Limits, Progress, Result, Trace, Verdict
+from spectrace.core.spec.lower.packing import StateLayout
+from spectrace.core.spec.lower.program import Program
+from spectrace.core.spec.semantics.bounds import undo_restore
+from spectrace.core.spec.semantics.interpreter import State
+from spectrace.core.spec.typed.ir import Expr
+from spectrace.core.system.clocks import perf_counter
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.carry import PreviousSearch
+    from spectrace.core.engines.native.shared_bits import SharedBits
+
+MIN_REPETITION_BYTES = 1 << 24  # the least memory for a search that is repeated beside the first
+
+
+class Exploration(NativeInstance):
+    """One native exploration of an instance. Call `run`, read the states, then `close`."""
+
+    in_memory = True  # are the states available for liveness and refinement checks?
+    outcome: SearchOutcome | None = None
+    # the levels of a search with smaller capacities, from which `run` continues
+    earlier: PreviousSearch | None = None
+    search_class = MemorySearch
+    _threads = 1
+
+    @property
+    def seconds(self) -> float:
+        """The duration of the search."""
+        return self.outcome.seconds if self.outcome else 0.0
+
+    def compile_further(
+        self,
+        program: Program,
+        layout: StateLayout | None = None,
+        conditions: dict[str, list[Expr]] | None = None,
+    ) -> MachineCode:
+        """Compiles a program that will run on the stored states, and halts with the search."""
+        from spectrace.core.engines.native.codegen.compile import compile_program
+
+        assert self.search
+        code = compile_program(program, False, conditions, layout=layout, seconds=self.seconds)
+        self.search.halt_with(code.halts)
+        self.compiled.engines += code.engines  # kept alive: the search writes to their halt flags
+        return code
+
+    # the search
+
+    def run(
+        self,
+        limits: Limits | None = None,
+        threads: int = 1,
+        progress: Callable[[Progress], None] | None = None,
+        folder: SearchFolder | None = None,
+        disk: Callable[[], SearchFolder] | None = None,
+    ) -> Result:
+        """Checks the safety properties. Raises TooWide, CheckpointError.
+
+        folder: where finished levels are saved, or resumed from.
+        disk: returns the folder in which the search continues when memory is full.
+        """
+        self.limits = limits = limits or Limits()
+        self._threads = threads
+        started = perf_counter()
+        self.end = None if limits.time_limit is None else started + limits.time_limit
+        try:
+            with enforce_limits(self.end, memory_limit(limits.setup_memory)):
+                self.compiled  # noqa: B018
+                carried = self._carry_levels()
+            if self.end is not None:
+                limits = replace(limits, time_limit=seconds_left(self.end))
+        except STOPS as stop:
+            seconds = perf_counter() - started
+            return Result(
+                Verdict.UNKNOWN,
+                exhaustive=False,
+                stopped_by=name_stop(stop),
+                symmetry=self.symmetry,
+                seconds={"compile": seconds, "explore": 0.0, "total": seconds},
+            )
+        try:
+            outcome = self._run_search(limits, threads, progress, folder, disk, carried)
+            self.outcome = self.identify_properties(outcome, limits, threads)
+        except BaseException:
+            self._cleanup.close()
+            raise
+        if folder and folder.replaces and (self._resumable_folder or folder.replaces.file.exists()):
+            self._resumable_folder = folder.replaces.path
+        return self._build_result(self.outcome)
+
+    def _plan_upgrade(self) -> Upgrade:
+        optimiser = BackgroundOptimiser(self.compiled, self._threads)
+        self._cleanup.callback(optimiser.close)
+
+        @self._cleanup.callback
+        def wait_unless_stopped() -> None:
+            if self.outcome and self.outcome.stopped_by in (None, "event"):
+                optimiser.wait()
+
+        def upgrade(spent: float, remaining: float) -> Kernel | None:
+            return self._make_kernel() if optimiser.poll(spent, remaining) else None
+
+        return upgrade
+
+    def predicts_long_search(self) -> bool:
+        """Would the whole search, of which this was the beginning, gain by optimised code?"""
+        if not (self.outcome and isinstance(self.search, MemorySearch)):
+            return False
+        seconds = self.outcome.cpu_seconds * (1 + self.search.guess_growth())
+        return seconds > estimate_seconds(sum(self.compiled.lines), Effort.QUICK)
+
+    def _make_search(self, *settings: Any) -> MemorySearch:
+        search = self.search_class(*settings)
+        search.may_compress = not self._graph_property
+        return search
+
+    def _prepare_spill(self, search: MemorySearch) -> bool:
+        return not self._graph_property
+
+    @property
+    def _graph_property(self) -> str | None:
+        """The name of a property or refinement that needs all states in memory, if there is one."""
+        if self.instance.temporal:
+            return self.instance.temporal[0].name
+        return self.instance.refinements[0].name if self.instance.refinements else None
+
+    def _carry_levels(self) -> CarriedLevels | ConvertedLevels | None:
+        earlier = self.earlier
+        self.earlier = None
+        return earlier.carry_over(self.program, self.compiled.layout) if earlier else None
+
+    def finished_levels(self) -> PreviousSearch | None:
+        """The finished levels, for a search with larger capacities. They outlive `close`."""
+        from spectrace.core.engines.native.carry import PreviousSearch
+
+        meaning = self.program, self.compiled.layout, self._hash_layout()
+        if folder := self.disk_folder:
+            self.keeps_folder = True
+            return PreviousSearch(folder.replaces or folder, *meaning)
+        levels = self.search.export_levels() if isinstance(self.search, MemorySearch) else None
+        return PreviousSearch(levels, *meaning) if levels else None
+
+    @cached_property
+    def shared_bits(self) -> SharedBits:
+        from spectrace.core.engines.native.shared_bits import SharedBits
+
+        return SharedBits(self.program, self.compiled.layout)
+
+    def identify_properties(
+        self, outcome: SearchOutcome, limits: Limits, threads: int = 1
+    ) -> SearchOutcome:
+        """Replaces the kernel's bits in an outcome by indices of the program's properties.
+
+        The two differ only if properties share a bit (shared_bits.py).
+
+        limits: those that the search had.
+        """
+        if not has_shared_bits(self.program):
+            return outcome
+        from spectrace.core.engines.native.shared_bits import RepeatedSearch
+
+        assert self.search
+        if limits.max_memory is not None:
+            free_bytes = limits.max_memory - self.search.used_bytes
+            limits = replace(limits, max_memory=max(free_bytes, MIN_REPETITION_BYTES))
+        end = None
+        if limits.time_limit is not None:
+            end = perf_counter() + limits.time_limit - outcome.seconds
+
+        def repeat(kernel: Kernel, max_depth: int | None) -> MemorySearch:
+            remaining = replace(limits, max_depth=max_depth, time_limit=seconds_until(end))
+            return self._make_search(kernel, remaining, threads)
+
+        return RepeatedSearch(self.shared_bits, self.search, repeat).resolve(outcome)
+
+    # the result
+
+    def _build_result(self, outcome: SearchOutcome) -> Result:
+        result = self._collect_statistics(outcome)
+        predicates = self.program.predicates
+        self._witness_ids = {}
+        for index, (state_id, depth) in outcome.witnesses.items():
+            result.witnesses[predicates[index].name] = depth
+            self._witness_ids[predicates[index].name] = state_id
+        if outcome.stopped_by not in (None, "event") and self._resumable_folder:
+            result.message = f"--resume {self._resumable_folder} continues the search"
+        elif outcome.stopped_by == "memory" and self._graph_property:
+            result.message = f"{self._graph_property} needs all states in memory"
+        if outcome.events:
+            return self._report_events(result, outcome.events)
+        # After a reduction the warnings could be false.
+        if outcome.exhausted and outcome.distinct and not self.forgetting:
+            try:
+                with recording_bugs(result.internal_errors, "warnings"), enforce_deadline(self.end):
+                    self._add_warnings(result)
+            except TimeLimitExceeded:
+                pass
+            except KeyboardInterrupt:
+                result = result.with_(stopped_by="interrupt", exhaustive=False)
+        return result.concluded(p.name for p in predicates if p.kind == "reachable")
+
+    def _collect_statistics(self, outcome: SearchOutcome) -> Result:
+        assert self.search
+        has_view = bool(self.search.kernel.compared)
+        fired: dict[str, int] = {}
+        # The statistics have an entry even without actions.
+        for action, count in zip(self.program.actions, outcome.stats, strict=False):
+            fired[action.name] = fired.get(action.name, 0) + int(count)
+        return Result(
+            Verdict.HOLDS,
+            stopped_by=outcome.stopped_by,
+            symmetry=self.symmetry,
+            depth=outcome.depth,
+            distinct_states=outcome.distinct,
+            transitions=outcome.transitions,
+            cut=outcome.cut,
+            excluded=outcome.outside,
+            viewed=has_view,
+            exhaustive=outcome.exhausted and not (outcome.cut or outcome.outside or has_view),
+            cpu_seconds=outcome.cpu_seconds,
+            peak_memory_bytes=outcome.peak_memory_bytes,
+            bytes_per_state=round(outcome.bytes_per_state),
+            levels=self.search.finished_levels,
+            fired=fired,
+            threads=outcome.threads,
+            seconds={
+                "compile": self.compile_seconds,
+                "explore": outcome.seconds,
+                "total": self.compile_seconds + outcome.seconds,
+            },
+        )
+
+    def _report_events(self, result: Result, events: Sequence[SearchEvent]) -> Result:
+        reporter = EventReporter(
+            self.instance, self.program, self.compiled, self.trace, self.last_row
+        )
+        return reporter.report(result, events)
+
+    def _add_warnings(self, result: Result) -> None:
+        """Warns about actions that never happened and invariants that hold vacuously."""
+        unused = [name for name, count in result.fired.items() if count == 0]
+        if unused:
+            from spectrace.core.spec.instantiate.switches import find_disabled_actions
+
+            result.switched_off = find_disabled_actions(self.instance, unused)
+        dead = [name for name in unused if name not in result.switched_off]
+        warnings = vacuous.warn_about_actions(result, self.instance, dead, self.true_somewhere)
+        if self.antecedents:
+            mask = self.true_antecedents()
+            names = [name for i, (name, _) in enumerate(self.antecedents) if not mask >> i & 1]
+            warnings += vacuous.warn_about_invariants(result, names)
+        result.warnings = warnings
+
+    # traces
+
+    def witness(self, name: str) -> Trace:
+        """A shortest trace to a state where a `reachable` property is true."""
+        return self.trace(self._witness_ids[name])
+
+    def trace(self, state_id: int) -> Trace:
+        """A shortest trace to a stored state."""
+        assert self.search
+        return self._replay([row.tobytes() for row in self.search.path(state_id)])
+
+    def trace_through(self, states: list[State]) -> Trace | None:
+        """A shortest trace to the first of these states, continued through the others.
+
+        None if the first is not stored. With symmetry, identities may be renamed.
+        """
+        assert self.search
+        state_id = self.search.find(pack_row(self.compiled.layout, states[0]))
+        if state_id is None:
+            return None
+        suffix = [self.row(undo_restore(state)) for state in states[1:]]
+        prefix = [row.tobytes() for row in self.search.path(state_id)]
+        return self._replay(prefix + suffix)
+
+    def _replay(self, rows: list[bytes]) -> Trace:
+        return replay_rows(self.instance, self.compiled.layout, rows, self.row)
+
+    # queries of the stored states
+
+    def row(self, state: State) -> bytes:
+        """The canonical packed row of a state."""
+        assert self.search
+        return self.search.canonical(pack_row(self.compiled.layout, state)).tobytes()
+
+    def last_row(self, state_id: int) -> NDArray[np.uint64]:
+        """The row of the state with this id, which is the last state of `trace(state_id)`."""
+        assert self.search
+        return self.search.row(state_id)
+
+    def states(self) -> Iterator[State]:
+        """Every stored state; none if a limit was hit before the search began."""
+        for block in self.search.states() if self.search else ():
+            for row in block:
+                yield unpack_row(self.compiled.layout, row)
+
+    def count_canonical(self, rows: NDArray[np.uint64]) -> int:
+        """The number of distinct canonical forms of these rows."""
+        search = MemorySearch(self._make_kernel(), Limits())
+        try:
+            return len({row.tobytes() for row in search.canonical(rows)})
+        finally:
+            search.close()
+
+    def true_somewhere(self, conditions: list[Expr]) -> set[Expr]:
+        """The conditions that are true in some stored state."""
+        assert self.search
+        return vacuous.find_satisfied(self.search, self.program, self.compiled.layout, conditions)
+
+    def true_antecedents(self) -> int:
+        """A mask with bit i set if `antecedents[i]` is true in some stored state."""
+        assert self.search
+        mask = 0
+        offset = 0
+        for i, word in enumerate(split_into_words(self.antecedents)):
+            function = self.compiled.addresses[f"antecedents{i}"]
+            mask |= self.search.sweep(function, (1 << len(word)) - 1) << offset
+            offset += len(word)
+        return mask
+
+    def needs_stuttering_steps(self, depth: int | None) -> bool:
+        """Could the stuttering steps that an inexact reduction drops change the verdict?
+
+        Such a step may violate a step property, and a state that has one is not a deadlock.
+
+        depth: the last level in which to look for such states.
+        """
+        assert self.search
+        addresses = self.compiled.addresses
+        all_step_bits = (1 << len(step_bits(self.program))) - 1
+        if "idle" in addresses and self.search.sweep(addresses["idle"], all_step_bits):
+            return True
+        return self.inexact_deadlocks and self.search.has_deadlock(addresses["terminal"], depth)

@@ -1,0 +1,102 @@
+"""The array of rows, whose beginning may be compressed (../kernels/search/packed_rows.py).
+
+A search mostly meets recent states again, so those stay as they are. A row keeps its address until
+it is compressed; then its page goes back to the system.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.engines.native.kernels.fields import NARROW_WORDS
+from spectrace.core.engines.native.kernels.kernel_code import get_kernels
+from spectrace.core.engines.native.kernels.search import packed_fields as b
+from spectrace.core.engines.native.searching.memory import Region, address_of
+from spectrace.core.engines.native.searching.pool import Pool
+from spectrace.core.system.memory import UNLIMITED, address_space_left
+
+PACKING_KERNELS = get_kernels("search/packing")
+
+MIN_WORDS = NARROW_WORDS + 1  # narrower rows are a small part of the memory beside the table
+MAX_RATIO = 32  # of the compression; the address space is reserved for it
+MAX_RESERVED = 1 << 42
+BLOCK_BITS = 11  # log2 of the rows in a block; fewer if they would exceed BLOCK_BYTES
+BLOCK_BYTES = 1 << 19
+REGION_BYTES = 1 << 28  # of address space for blocks
+READ_BYTES = 1 << 19  # that are decompressed at once
+
+
+class Arena(Region):
+    """Up to `max_rows` rows within `memory` bytes. The first `compressed` of them are in blocks."""
+
+    def __init__(self, words: int, max_rows: int, memory: int) -> None:
+        is_wide = words >= MIN_WORDS and address_space_left() == UNLIMITED
+        reserve = max(memory, min(MAX_RATIO * memory, MAX_RESERVED)) if is_wide else memory
+        super().__init__(min(reserve, 8 * words * max_rows), scattered=True)
+        self.words = words
+        self.is_compressible = is_wide and self.fixed
+        self.compressed = 0
+        self.saved_bytes = 0
+        self.seconds = 0.0  # of CPU, for compressing
+        self._block_bits = min(BLOCK_BITS, max(4, (BLOCK_BYTES // (16 * words)).bit_length()))
+        self.directory = np.zeros(b.ADDRESSES, np.int64)
+        self.directory[b.BLOCK_BITS] = self._block_bits
+        self._blocks: list[Region] = []
+
+    def compress(self, end: int, pool: Pool) -> None:
+        """Compresses the whole blocks before a row."""
+        bits = self._block_bits
+        numbers = range(self.compressed >> bits, end >> bits)
+        if not numbers:
+            return
+        head_words = b.COLUMNS + self.words + (self.words << bits)
+        self._reserve_blocks(numbers.stop, len(numbers) * 16 * head_words)
+        calls = []
+        for share in pool.split(numbers):
+            head = np.empty(head_words, np.uint64)
+            codes = np.empty((self.words, 1 << bits), np.uint16)
+            slots = np.empty(4 << bits, np.uint16)
+            blocks = address_of(self.directory), self.address, share.start, share.stop
+            calls.append((*blocks, head, codes, slots))
+        top = self.directory[b.TOP]
+        pack = PACKING_KERNELS.address("pack")
+        began = time.process_time()
+        pool.call(pack, calls)
+        self.seconds += time.process_time() - began
+        block_bytes = 8 * self.words << bits
+        self.compressed = numbers.stop << bits
+        self.saved_bytes += len(numbers) * block_bytes - int(self.directory[b.TOP] - top)
+        self.release(numbers.start * block_bytes, numbers.stop * block_bytes)
+
+    def _reserve_blocks(self, count: int, more_bytes: int) -> None:
+        if len(self.directory) < b.ADDRESSES + count:
+            self.directory = np.pad(self.directory, (0, count))
+        last = self._blocks[-1] if self._blocks else None
+        if not last or self.directory[b.TOP] + more_bytes > last.address + last.size:
+            size = max(2 * more_bytes, REGION_BYTES)
+            self._blocks.append(Region(size, size, scattered=True))
+            self.directory[b.TOP] = self._blocks[-1].address
+
+    def read(self, states: range) -> NDArray[np.uint64]:
+        """The rows of these states. They are a view unless some are compressed."""
+        old = len(range(states.start, min(states.stop, self.compressed), states.step))
+        rows = self.view(np.uint64, self.size // (8 * self.words) * self.words)
+        recent = rows.reshape(-1, self.words)[states[old:].start : states.stop : states.step]
+        if not old:
+            return recent
+        out = np.empty((len(states), self.words), np.uint64)
+        PACKING_KERNELS.unpack(address_of(self.directory), states.start, states.step, out[:old])
+        out[old:] = recent
+        return out
+
+    def read_pieces(self, states: range, size: int = 0) -> Iterator[NDArray[np.uint64]]:
+        """As `read`, but compressed rows come in pieces of about `size` bytes."""
+        step = max(1, (size or READ_BYTES) // (8 * self.words))
+        while len(states) > step and states.start < self.compressed:
+            yield self.read(states[:step])
+            states = states[step:]
+        yield self.read(states)

@@ -1,0 +1,485 @@
+"""The breadth-first search in memory.
+
+Invariant: the `SearchOutcome` is the same for any number of threads, unless a limit ended a level
+early. Events are handled at the end of a level, and of equal events the one with the least row is
+reported.
+
+The search proceeds in *slices* of one thread, or in rounds of several (parallel.py) if a level has
+enough work. Both number the states in the same order.
+
+In the first, narrow levels a path follows the stored parents. From there on it takes the
+predecessor with the least row, as the searches that store no parents do.
+"""
+
+from __future__ import annotations
+
+import math
+import time
+from bisect import bisect_right
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import nullcontext
+from functools import partial
+from itertools import pairwise
+
+import numpy as np
+
+from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.engines.native.kernels import fields as k
+from spectrace.core.engines.native.kernels.event_fields import CUT, ERROR_SITE
+from spectrace.core.engines.native.searching.checkpoint import Checkpoint, Ids, SavedLevels
+from spectrace.core.engines.native.searching.findings import SearchEvent
+from spectrace.core.engines.native.searching.finished import CarriedLevels, CarryFailed
+from spectrace.core.engines.native.searching.memory import PAGER, address_of, choose_budget
+from spectrace.core.engines.native.searching.memory_levels import LIMITS, MemoryLevels
+from spectrace.core.engines.native.searching.parallel import Rounds, count_workers
+from spectrace.core.engines.native.searching.partition import KERNELS, NO_LIMIT, TABLE_KERNELS
+from spectrace.core.engines.native.searching.running import REPORTED_LEVELS, SearchOutcome, Upgrade
+from spectrace.core.engines.native.searching.states import T
+from spectrace.core.engines.native.searching.worker import Kernel, Rows, Worker
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.memory import available_memory
+
+__all__ = ["Kernel", "Limits", "MemorySearch", "Progress", "SearchEvent", "SearchOutcome"]
+
+PARALLEL_LEVEL = 1 << 14  # least states of a level for which several threads are faster
+SERIAL_LEVELS = 16  # a search that is limited to so many such levels keeps to one thread
+SLICE_SECONDS = 0.04  # about how long a kernel runs before it returns
+ROUND_SECONDS = 0.15  # the same for a round, at most
+FIRST_SLICE = 1 << 14  # transitions
+MAX_RETRACED = 1 << 20  # most states that are searched again to find a path through carried levels
+THREAD_SECONDS = 0.002  # the least work for which another thread is woken
+NARROW_SECONDS = 0.3  # of a search, after which costly narrow levels get threads, too
+SCANNED_ROWS = 1 << 17  # the least rows that a thread gets when all are read
+COMPRESS_FROM_BYTES = 1 << 23  # of expanded rows
+COMPRESSED_BYTES = 1 << 22  # that are compressed at once, at least, so that threads can share them
+COMPRESSION_SHARE = 0.2  # of the time, at most, while memory is ample
+READ_COST = 0.3  # of a compressed row, relative to compressing it
+PENDING_FACTOR = 6  # a guess of the states still to come, for each that waits to be expanded
+
+
+def memory_budget(limits: Limits, freed: int = 0) -> int:
+    """How many bytes a search may use, if `freed` bytes are about to become available."""
+    if pager := PAGER.get():  # more than there is: the pager notices when the disk is full
+        return 4 * (pager.memory + pager.room)
+    if limits.max_memory is not None:
+        return limits.max_memory
+    return choose_budget(available_memory() + freed)
+
+
+def narrow_levels(sizes: list[int]) -> int:
+    """How many levels come before the first one with at least PARALLEL_LEVEL states."""
+    return next((level for level, size in enumerate(sizes) if size >= PARALLEL_LEVEL), len(sizes))
+
+
+def path_backwards(
+    kernel: Kernel,
+    memory: int,
+    sizes: list[int],
+    row: Rows,
+    depth: int,
+    least: Callable[[int, Rows], Rows],
+) -> Rows:
+    """The same path to a row as `MemorySearch.path`, for searches that store no parents.
+
+    sizes: the number of states in each level.
+    least: given a level and a row, returns the least predecessor of the row in that level.
+    """
+    path = [row]
+    narrow = min(depth, narrow_levels(sizes))
+    for level in reversed(range(narrow, depth)):
+        path.append(least(level, path[-1]))
+    if (first := _retrace_path(kernel, memory, path[-1], narrow)) is not None:
+        path[-1:] = first[::-1]
+    else:  # even the narrow levels do not fit
+        for level in reversed(range(narrow)):
+            path.append(least(level, path[-1]))
+    return np.array(path[::-1], np.uint64).reshape(-1, kernel.words)
+
+
+def _retrace_path(kernel: Kernel, memory: int, row: Rows, depth: int) -> Rows | None:
+    """The path to a row at this depth, found by a new search; None if memory runs out."""
+    search = MemorySearch(kernel, Limits(max_depth=depth, max_memory=memory))
+    if search.run().stopped_by == "interrupt":
+        raise KeyboardInterrupt
+    state_id = search.find(row)
+    path = None if state_id is None else search.path(state_id)
+    search.close()
+    return path
+
+
+class MemorySearch(MemoryLevels):
+    """A search that keeps its states in memory.
+
+    checkpoint: where finished levels are saved. If it has some, the search resumes from them.
+    carried: the levels of an earlier search to continue from, if they fit into memory.
+    """
+
+    may_compress = False
+    """Will no kernel read the arena after the search? Set it before `run`."""
+
+    def __init__(
+        self,
+        kernel: Kernel,
+        limits: Limits,
+        threads: int = 1,
+        progress: Callable[[Progress], None] | None = None,
+        upgrade: Upgrade | None = None,
+        checkpoint: Checkpoint | None = None,
+        carried: CarriedLevels | None = None,
+    ) -> None:
+        if threads < 1:
+            raise ValueError("a search needs a thread")
+        memory = memory_budget(limits, carried.levels.used_bytes if carried else 0)
+        self._carried = carried if carried and carried.fits(kernel.words, memory) else None
+        if carried and not self._carried:
+            carried.levels.close()
+        self.carried_states = 0  # states taken over from an earlier search
+        super().__init__(kernel, memory, limits, progress, upgrade)
+        self.memory = memory
+        self.threads = self.partition.pool.threads = count_workers(self.partition, threads)
+        self._rounds = Rounds(self.partition)
+        KERNELS.load()  # now, not within the time limit
+        TABLE_KERNELS.load()
+        self._checkpoint = checkpoint
+        self._slice = FIRST_SLICE  # adapted to SLICE_SECONDS
+        # for each state that the last slice or round has expanded
+        self._seconds_per_state = 0.0
+        self._new_per_state = 1.0
+
+    @property
+    def _workers(self) -> list[Worker]:
+        return self._rounds.workers
+
+    @property
+    def used_bytes(self) -> int:
+        return self.partition.used_bytes + self._rounds.used_bytes if self._parts else 0
+
+    def close(self) -> None:
+        if self._parts:
+            self.partition.pool.close()
+            del self._rounds
+        super().close()
+
+    # -- running
+
+    def run(self) -> SearchOutcome:
+        """Explores. Never raises for a limit or Ctrl-C: the outcome says what stopped it.
+
+        Raises CarryFailed.
+        """
+        self._began = self._reported = perf_counter()
+        self._cpu = time.process_time()
+        limit = self.limits.time_limit
+        self._end = None if limit is None else self._began + limit
+        with self._halt(self._end):
+            try:
+                stopped = self._start() or self._explore_levels()
+            except KeyboardInterrupt:
+                stopped = "interrupt"
+            except OSError:
+                if not self._checkpoint:
+                    raise
+                stopped = "disk"
+        if stopped not in ("done", "event"):  # events of an unfinished level are valid, too
+            if stopped != "disk":
+                self._save_all()
+            self._collect_events(self._depth if self._ends else -1)
+        if (cap := max(worker.cap for worker in self._workers)) > self.partition.cap:
+            self.partition.make_buffers(cap)  # later queries expand any state with these
+        stored = self.partition.used_bytes - self.partition.buffer_bytes
+        outcome = self._make_outcome(stopped, stored)
+        self._durations = outcome.seconds, outcome.cpu_seconds
+        return outcome
+
+    def _start(self) -> str | None:
+        """Stores level 0, or the saved or carried levels.
+
+        Returns what stopped the search there, if anything did.
+        """
+        if self._checkpoint and self._checkpoint.saved:
+            return self._restore(self._checkpoint, self._checkpoint.saved)
+        if self._carried:
+            carried = self._carried
+            self._carried = None
+            return self._carry(carried)
+        part = self.partition
+        rows, event = self._generate_initial()
+        if rows is None:
+            return self._halt_reason() or "memory"
+        part.put(WANT=self._findings.want, LAST=self._last_level, QUOTA=self._quota)
+        self._outside = int(event[CUT])
+        if event[ERROR_SITE]:
+            self._findings.events.append(SearchEvent("fault", int(event[ERROR_SITE]) - 1, -1, 0))
+        parents = np.full(len(rows), k.NO_PARENT, np.uint32)
+        return self._explain(part.absorb(rows, parents)) or self._end_level(-1)
+
+    def _explain(self, status: int) -> str | None:
+        """What has stopped an insertion with this status, if anything has."""
+        return None if status == k.RUNNING else LIMITS.get(status) or self._halt_reason() or "time"
+
+    def _carry(self, carried: CarriedLevels) -> str | None:
+        """Loads the states of a search with smaller capacities."""
+        saved = carried.saved
+        self._began -= carried.levels.durations[0]  # the time of the earlier search counts
+        self._cpu -= carried.levels.durations[1]
+        self._upgrade_if_due()
+        pieces = carried.pieces(self.partition.pool, self._take_loaders(saved))
+        if self._checkpoint:
+            pieces = self._checkpoint.take(pieces, saved.witnesses)
+        stopped = self._load(pieces, saved) or self._halt_reason()
+        if stopped == "memory":
+            raise CarryFailed
+        if stopped:
+            return stopped
+        stopped = self._resume(saved)
+        self.carried_states = saved.ends[-1]
+        self._update_peak(carried.levels.used_bytes)
+        carried.levels.close()
+        if self._checkpoint:
+            self._checkpoint.commit(self._ends, self.counters())
+        return stopped
+
+    def _take_loaders(self, saved: SavedLevels) -> list[Worker]:
+        is_large = saved.ends[-1] > SERIAL_LEVELS * PARALLEL_LEVEL
+        return self._rounds.take_workers(self.kernel, self.threads if is_large else 1)
+
+    def _load(self, pieces: Iterable[tuple[Rows, Ids]], saved: SavedLevels) -> str | None:
+        part = self.partition
+        workers = self._take_loaders(saved)
+        insert = partial(self._rounds.append, workers) if len(workers) > 1 else part.absorb
+        expanded = [0, *saved.ends][-2]
+        for rows, parents in pieces:
+            if stopped := self._explain(insert(rows, parents)) or self._halt_reason():
+                return stopped
+            self._compress(min(part.count, expanded))
+        return None
+
+    def _explore_levels(self) -> str:
+        part = self.partition
+        part.put(QUOTA=self._quota)
+        for worker in self._workers:  # a row of zeros in a cache might be a new state
+            worker.recent[:] = self.row(0)
+        while True:
+            status = self._advance()
+            stopped = self._end_level(self._depth) if status == k.LEVEL_DONE else None
+            stopped = LIMITS.get(status) or stopped or self._halt_reason()
+            if stopped:
+                return stopped
+            self._compress(part.source)
+            self._upgrade_if_due()
+            self._report_progress()
+
+    @property
+    def _quota(self) -> int:
+        max_states = self.limits.max_states
+        return NO_LIMIT if max_states is None else max(self._distinct, max_states)
+
+    def _compress(self, end: int) -> None:
+        """Compresses the rows before `end`, which are expanded, if that is worth its time."""
+        part = self.partition
+        width = 8 * part.words
+        if self._checkpoint:
+            end = min(end, self._checkpoint.copied)
+        if (
+            not (self.may_compress and part.arena.is_compressible)
+            or end * width < COMPRESS_FROM_BYTES
+            or (end - part.compressed) * width < COMPRESSED_BYTES
+            # the kernels compare the sources of equal events
+            or any(w.has_event and w.event_states[k.STEPS :].any() for w in self._workers)
+        ):
+            return
+        cost = part.arena.seconds * (1 + READ_COST * part.compressed_reads / (part.compressed or 1))
+        is_cheap = cost <= COMPRESSION_SHARE * (time.process_time() - self._cpu)
+        if is_cheap or 2 * self.used_bytes > self.memory:
+            self._update_peak()
+            # not all at once, since the old and the new form take memory together
+            part.compress(min(end, part.compressed + self.memory // (16 * width)))
+
+    def guess_growth(self) -> float:
+        """The states that a search without limits would still expand, for each expanded one."""
+        expanded = self.partition.source
+        if not expanded:  # before the levels of an earlier search are carried over
+            return 1.0
+        return PENDING_FACTOR * (self._distinct - expanded) / expanded
+
+    def _guess_remaining_share(self) -> float:
+        if self.limits.max_states is None or not self._distinct:
+            return self.guess_growth()
+        return min(self.guess_growth(), self.limits.max_states / self._distinct - 1)
+
+    def _measure_progress(self, transitions: int, seconds: float) -> Progress:
+        levels = tuple(b - a for a, b in pairwise(self._ends[-1 - REPORTED_LEVELS :]))
+        states = self._distinct
+        memory = self.used_bytes
+        return Progress(states, transitions, self._frontier, self._depth, seconds, memory, levels)
+
+    # -- the end of a level
+
+    def _end_level(self, level: int) -> str | None:
+        """Handles the events of the level, and starts the next one.
+
+        Returns what stopped the search, or None.
+        """
+        # After a halt, the last states may be unchecked.
+        if self._halt.cell[0]:
+            return self._halt_reason() or "time"
+        self._collect_events(level)
+        distinct = self._distinct
+        self._exhausted = distinct == (self._ends[-1] if self._ends else 0)
+        if not self._exhausted:
+            self._ends.append(distinct)
+        if self._findings.events:
+            return "event"
+        if self._exhausted:
+            return "done"
+        part = self.partition
+        part.put(END=part.count, DEPTH=level + 1)
+        part.level_counters[:] = part.counters
+        last = level + 1 == self.limits.max_depth
+        self._save()
+        return "depth" if last else None
+
+    def _collect_events(self, level: int) -> None:
+        """Turns the events that the kernels recorded in `level` into events and witnesses."""
+        by_index: dict[int, list[int]] = {}
+        for worker in self._workers:
+            for index, state in worker.take_events().items():
+                by_index.setdefault(index, []).append(state)
+        for index, states in sorted(by_index.items()):
+            self._findings.add(index, self._choose_state(states), level)
+        self.partition.put(WANT=self._findings.want)
+
+    def _choose_state(self, states: list[int]) -> int:
+        """The one to report, of the states in which the threads have found the same event."""
+        return min(states, key=lambda state: self.row(state).tolist())
+
+    # -- slices and rounds: each returns LEVEL_DONE (the level is finished), BUDGET_SPENT (it is
+    # not), or the code of a limit
+
+    def _advance(self) -> int:
+        part = self.partition
+        source = part.source
+        count = part.count
+        began = time.process_time()
+        status = self._run_round() if self._may_use_threads else None
+        if status is None:
+            status = self._run_slice()
+        if expanded := part.source - source:
+            self._seconds_per_state = (time.process_time() - began) / expanded
+            self._new_per_state = max(1.0, (part.count - count) / expanded)
+        return status
+
+    @property
+    def _may_use_threads(self) -> bool:
+        """Not under a small max_states: a round might find an overflow beyond it, and so change the
+        capacities of the next search.
+        """
+        return self.threads > 1 and self._quota > SERIAL_LEVELS * PARALLEL_LEVEL
+
+    def _run_round(self) -> int | None:
+        """None if one thread is better."""
+        spent = time.process_time() - self._cpu
+        frontier = self._frontier
+        if frontier < PARALLEL_LEVEL and len(self._workers) == 1 and spent < NARROW_SECONDS:
+            return None
+        # Early rounds are short, so that optimised code is soon used.
+        seconds = min(self.threads * ROUND_SECONDS, 2 * SLICE_SECONDS + spent / 8)
+        by_time = seconds / self._seconds_per_state if self._seconds_per_state else PARALLEL_LEVEL
+        by_memory = self._rounds.plan_rows(self.threads) / self._new_per_state
+        rounds = math.ceil(frontier / max(1, min(by_memory, max(by_time, 4 * self.threads))))
+        sources = math.ceil(frontier / max(1, rounds))
+        work = max(2 * sources / PARALLEL_LEVEL, sources * self._seconds_per_state / THREAD_SECONDS)
+        threads = min(self.threads, sources, int(work))
+        if threads < 2:
+            return None
+        workers = self._rounds.take_workers(self.kernel, threads)
+        return self._rounds.run(workers, sources, int(sources * self._new_per_state))
+
+    def _run_slice(self) -> int:
+        """The kernel continues into the next levels, unless this one is LAST."""
+        part = self.partition
+        has_event = any(worker.has_event for worker in self._workers)
+        must_return = has_event or (self._checkpoint and self._checkpoint.due())
+        part.put(LAST=part.depth if must_return else self._last_level)
+        part.put(WIDE_LEVEL=PARALLEL_LEVEL if self._may_use_threads else NO_LIMIT)
+        began = perf_counter()
+        status = part.explore(self._slice)
+        self._ends += part.take_ends()
+        if status == k.BUFFER_FULL:
+            return k.BUDGET_SPENT if part.enlarge() else k.ARENA_FULL
+        if status == k.BUDGET_SPENT:
+            self._adapt_slice(perf_counter() - began)
+        return status
+
+    def _adapt_slice(self, seconds: float) -> None:
+        if seconds > 2 * SLICE_SECONDS:
+            self._slice = max(1 << 8, self._slice // 2)
+        elif seconds < SLICE_SECONDS / 2:
+            self._slice = min(1 << 19, self._slice * 2)
+
+    # -- reading the states
+
+    def _scan(self, function: Callable[[Iterable[Rows]], T]) -> list[T]:
+        part = self.partition
+        shares = part.pool.split(range(part.count), SCANNED_ROWS)
+        return part.pool.map(function, map(part.arena.read_pieces, shares))
+
+    def thin_out(self, stride: int) -> Iterator[Rows]:
+        return self.partition.arena.read_pieces(range(0, self._distinct, stride))
+
+    def parent(self, state_id: int) -> int | None:
+        parent = int(self.partition.parent_ids()[state_id])
+        return None if parent == k.NO_PARENT else parent
+
+    def depth_of(self, state_id: int) -> int:
+        return bisect_right(self._ends, state_id)
+
+    def follow_parents(self, state_id: int) -> Rows:
+        """The path on which a state was first reached."""
+        ids = [state_id]
+        while (parent := self.parent(ids[-1])) is not None:
+            ids.append(parent)
+        return np.array([self.row(state) for state in reversed(ids)])
+
+    def path(self, state_id: int) -> Rows:
+        depth = self.depth_of(state_id)
+        first = min(depth, narrow_levels(self.finished_levels))
+        path = []
+        with self.halting() if depth > first else nullcontext():
+            for level in reversed(range(first, depth)):
+                path.append(self.row(state_id))
+                state_id = self._find_least_predecessor(state_id, level)
+        path.extend(self.follow_parents(state_id)[::-1])
+        self._halt.clear()  # a replay needs `canonical` to run, also after a limit
+        if self.carried_states and self._ends[min(first, len(self._ends) - 1)] <= MAX_RETRACED:
+            # These parents come from the earlier search, which had another layout and so another
+            # order of states.
+            free_bytes = self.memory - self.used_bytes
+            prefix = _retrace_path(self.kernel, free_bytes, path[depth - first], first)
+            if prefix is not None:
+                path[depth - first :] = prefix[::-1]
+        return np.array(path[::-1], np.uint64).reshape(-1, self.kernel.words)
+
+    def _find_least_predecessor(self, state_id: int, level: int) -> int:
+        """The id of the least predecessor of a state in a level; of any predecessor if halted."""
+        part = self.partition
+        target = self.row(state_id)
+        parent = int(part.parent_ids()[state_id])
+
+        def scan(worker: Worker, share: range) -> int:
+            best = parent
+            first = share.start
+            for rows in part.arena.read_pieces(share):
+                least = self.row(best)
+                arguments = address_of(rows), len(rows), address_of(target), address_of(least)
+                while (position := KERNELS.least_predecessor(worker.p, *arguments)) == -2:
+                    if not worker.enlarge_within(self.memory // 2):
+                        break
+                if position >= 0:
+                    best = first + position
+                first += len(rows)
+            return best
+
+        shares = part.pool.split(range(*[0, *self._ends][level : level + 2]), PARALLEL_LEVEL)
+        workers = self._rounds.take_workers(self.kernel, len(shares))
+        return self._choose_state(part.pool.map(scan, workers, shares))

@@ -1,0 +1,222 @@
+"""Runs walks until one fails, and minimises its path.
+
+The walks are divided into runs, which share nothing. The first run that fails decides, whichever
+thread is faster, so a seed gives the same counterexample on any number of cores.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
+from dataclasses import dataclass, replace
+from functools import partial
+from itertools import count, islice
+
+from spectrace.core.engines.native.kernels.walks import swarm_fields as f
+from spectrace.core.engines.native.swarm.crew import Crew, Pace
+from spectrace.core.engines.native.swarm.shortening import FailingPath, shorten, shorten_thoroughly
+from spectrace.core.engines.native.swarm.space import Rows, StateSpace
+from spectrace.core.engines.native.swarm.walker import Tally, Walker, WalkSettings
+
+RUN_WALKS = 4000  # of the shortest runs
+RUN_FACTORS = (1, 1, 2, 1, 1, 2, 4)  # repeated (Luby et al., 1993)
+SLICE_WALKS = 32
+SATURATION_STEPS = 1_000_000  # walks that have found no new state for as long may end
+# The search for counterexamples that can be made shorter than the first one.
+FURTHER_PATHS = 6
+FURTHER_STEPS = 300_000  # at a `step_cost` of 1
+STAGE_SECONDS = 10.0  # of CPU time for each stage of minimising, if steps are very slow
+
+
+@dataclass(frozen=True)
+class RunOutcome:
+    status: int
+    tally: Tally
+    rows: Rows | None
+    """The path of the last walk; None after a halt."""
+    which: int
+
+
+class Hunt:
+    """Its methods may get a new state space of the same spec, and continue there.
+
+    max_walks: None for no limit.
+    until_saturated: end when no new states have been seen for long.
+    progress: gets the numbers of walks and of steps after each run.
+    """
+
+    def __init__(
+        self,
+        settings: WalkSettings,
+        pace: Pace,
+        max_walks: int | None = None,
+        until_saturated: bool = False,
+        progress: Callable[[int, int], None] | None = None,
+    ) -> None:
+        self.settings = settings
+        self.pace = pace
+        self.max_walks = max_walks
+        self.until_saturated = until_saturated
+        self.progress = progress
+        self.finished_runs = 0
+        self.tally = Tally.empty(0)
+        """The statistics of all calls of `search`."""
+        self.cut_tally = self.tally
+        """Those of the run that a halt has cut short; it is repeated, unless it is skipped."""
+        self._last_growth = 0  # the steps until the last new state
+        self.deepest: Rows | None = None
+        """The longest among the last walks of its runs."""
+        self.is_halted = False
+        """Did the halt flag or the state space end it?"""
+        self.is_paused = False
+        self.stopped_by: str | None = None
+        """"interrupt" or "time", once that has happened."""
+
+    @contextmanager
+    def _halting(self, space: StateSpace) -> Iterator[None]:
+        """Halts the machine code at Ctrl-C and at the time limit, but only within the block."""
+        halt = self.pace.halt
+        halt.others = set(space.halts)
+        try:
+            with halt(self.pace.end):
+                yield
+        finally:
+            self.stopped_by = self.stopped_by or self.pace.stopped_by
+            halt.clear()
+            halt.others = set()
+
+    def search(
+        self, space: StateSpace, should_pause: Callable[[], bool] | None = None
+    ) -> FailingPath | None:
+        """The path of the first walk that fails or overflows. That run is not finished.
+
+        should_pause: is asked after each run.
+        """
+        if not self.tally.walks:
+            self.tally = Tally.empty(len(space.actions))
+        self.deepest = None
+        self.is_halted = False
+        self.is_paused = False
+        crew = Crew(space, self.settings, self.pace)
+        failures: list[RunOutcome] = []  # in any order
+        work = partial(_run, crew, failures)
+        with self._halting(space), closing(crew.map(work, self._list_runs())) as outcomes:
+            for outcome in outcomes:
+                if outcome.rows is None:  # also if the halt came after its last walk
+                    self.is_halted = True
+                    self.cut_tally = outcome.tally
+                    if self.pace.stopped_by:
+                        self.skip_cut_run()
+                    break
+                if outcome.status != f.FINE:
+                    path = FailingPath(outcome.rows, outcome.status, outcome.which)
+                    if not path.is_overflow:  # after an overflow the run will be repeated
+                        self._count(outcome.tally)
+                    return path
+                self._count(outcome.tally)
+                self.finished_runs += 1
+                if self.progress:
+                    self.progress(self.tally.walks, self.tally.steps)
+                if self.deepest is None or len(outcome.rows) > len(self.deepest):
+                    self.deepest = outcome.rows
+                idle_steps = self.tally.steps + self.tally.walks - self._last_growth
+                patience = max(self._last_growth, SATURATION_STEPS // space.step_cost)
+                if self.until_saturated and idle_steps > patience:
+                    return None
+                if should_pause and should_pause():
+                    self.is_paused = True
+                    break
+        for outcome in failures if self.stopped_by else ():
+            assert outcome.rows is not None
+            return FailingPath(outcome.rows, outcome.status, outcome.which)
+        return None
+
+    def skip_cut_run(self) -> None:
+        """Counts the run that a halt has cut short as finished."""
+        self._count(self.cut_tally)
+        self.finished_runs += 1
+
+    def _count(self, tally: Tally) -> None:
+        if (tally.registers > self.tally.registers).any():
+            self._last_growth = self.tally.steps + tally.steps
+        self.tally.add(tally)
+
+    def _list_runs(self) -> Iterator[range]:
+        """The numbers of the walks of each run that is not finished."""
+        return islice(_divide(self.max_walks), self.finished_runs, None)
+
+    def minimise(
+        self,
+        space: StateSpace,
+        path: FailingPath,
+        on_draft: Callable[[FailingPath], None] | None = None,
+    ) -> FailingPath:
+        """A path to a failure that is no longer. A halt ends this early.
+
+        Local search cannot change what a counterexample is about, so it is applied to several.
+
+        on_draft: gets the path after a first, quick search.
+        """
+        if self.stopped_by:
+            return path
+        settings = replace(self.settings, skips_overflows=True)
+        with self._halting(space):
+            (path,) = shorten(Crew(space, settings, self.pace, STAGE_SECONDS), [path])
+            if len(path.rows) == 1:
+                return path
+            if on_draft:
+                on_draft(path)
+            # Another seed, or the same failure would come again.
+            settings = replace(settings, seed=settings.seed + 1, depth=path.steps * 3 // 2)
+            others = _find_failures(Crew(space, settings, self.pace, STAGE_SECONDS))
+            crew = Crew(space, settings, self.pace, STAGE_SECONDS)
+            best = min([path, *shorten(crew, others)], key=lambda other: other.steps)
+            return shorten_thoroughly(crew, best)
+
+
+def _divide(max_walks: int | None) -> Iterator[range]:
+    """Divides the walks into runs. None is empty, since that would look like a halt."""
+    if max_walks == 0:
+        return
+    first = 0
+    for number in count():
+        last = first + RUN_WALKS * RUN_FACTORS[number % len(RUN_FACTORS)]
+        if max_walks is not None and last >= max_walks:
+            yield range(first, max_walks)
+            return
+        yield range(first, last)
+        first = last
+
+
+def _run(crew: Crew, failures: list[RunOutcome], walker: Walker, walks: range) -> RunOutcome:
+    walker.begin_run(walks.start)
+    status = f.FINE
+    for first in walks[::SLICE_WALKS]:
+        is_wanted = crew.may_continue()
+        status = (
+            walker.continue_run(min(first + SLICE_WALKS, walks.stop)) if is_wanted else f.HALTED
+        )
+        if status != f.FINE:
+            break
+    which = int(walker.q[f.WHICH])
+    tally = walker.take_tally(status)
+    outcome = RunOutcome(status, tally, None if status == f.HALTED else walker.retrace(), which)
+    if status >= f.PREDICATE and outcome.rows is not None:
+        failures.append(outcome)
+    return outcome
+
+
+def _find_failures(crew: Crew) -> list[FailingPath]:
+    """The failures of the first runs."""
+    paths: list[FailingPath] = []
+    steps_left = FURTHER_STEPS // crew.space.step_cost
+    with closing(crew.map(partial(_run, crew, []), _divide(None))) as outcomes:
+        for outcome in outcomes:
+            if outcome.rows is None:
+                break
+            if outcome.status != f.FINE:
+                paths.append(FailingPath(outcome.rows, outcome.status, outcome.which))
+            steps_left -= outcome.tally.steps + outcome.tally.walks
+            if steps_left <= 0 or len(paths) == FURTHER_PATHS:
+                break
+    return paths

@@ -1,0 +1,70 @@
+"""The code for the operators on bags: functions from elements to their numbers of copies."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from spectrace.core.engines.native.tla.emitter import Emitter, Rule
+from spectrace.core.engines.native.tla.expressions import strict
+from spectrace.core.engines.native.tla.library import (
+    ONE,
+    ZERO,
+    build_function,
+    filter_keys,
+    list_values,
+)
+from spectrace.core.engines.native.tla.writer import Operand
+from spectrace.core.tla.semantics.terms import Kind, Term
+
+
+def _read_bag(code: Emitter, term: Term) -> Operand:
+    return list_values(code, term)[0]
+
+
+def _count(code: Emitter, bag: Operand, element: Operand) -> Operand:
+    return code.call("add", code.call("count_copies", bag, element), ZERO)
+
+
+def _copies_in(code: Emitter, term: Term) -> Operand:
+    return _count(code, _read_bag(code, term.operands[1]), code.value(term.operands[0]))
+
+
+def _test_in(code: Emitter, term: Term) -> Operand:
+    return code.check("less", ZERO, _copies_in(code, term))
+
+
+def _from_set(code: Emitter, term: Term) -> Operand:
+    return build_function(code, code.value(term.operands[0]), lambda _: ONE)
+
+
+def _combine(code: Emitter, kernel: str, left: Operand, right: Operand, key: Operand) -> Operand:
+    return code.call(kernel, _count(code, left, key), _count(code, right, key))
+
+
+def _add(code: Emitter, term: Term) -> Operand:
+    left, right = (_read_bag(code, operand) for operand in term.operands)
+    keys = code.call("union", code.call("domain", left), code.call("domain", right))
+    return build_function(code, keys, partial(_combine, code, "add", left, right))
+
+
+def _subtract(code: Emitter, term: Term) -> Operand:
+    left = _read_bag(code, term.operands[0])
+    right, size = list_values(code, term.operands[1])
+    # every count must be a number
+    code.loop(
+        size, lambda index: code.negate(code.check("add", code.call("item", right, index), ZERO))
+    )
+    remaining = partial(_combine, code, "subtract", left, right)
+    keys = filter_keys(code, left, lambda key: code.check("less", ZERO, remaining(key)))
+    return build_function(code, keys, remaining)
+
+
+TESTS: dict[Kind | str, Rule] = {"Bags!BagIn": _test_in}
+
+VALUES: dict[Kind | str, Rule] = {
+    "Bags!BagToSet": strict("domain"),
+    "Bags!SetToBag": _from_set,
+    "Bags!CopiesIn": _copies_in,
+    "Bags!(+)": _add,
+    "Bags!(-)": _subtract,
+}

@@ -1,0 +1,33 @@
+"""Turns `A \\cdot B` into conjuncts, with a name for each variable of the state in between."""
+
+from __future__ import annotations
+
+from spectrace.core.tla.semantics.terms import Kind, Term, Variable, make, substitute, walk
+
+# The data of the COMPOSE terms that mark where the first action begins and ends.
+BEGIN = "begin"  # its operands are the names of the state in between
+END = "end"  # its operands are these names, and then the values that they have by default
+
+
+def expand_composition(term: Term, variables: tuple[Variable, ...]) -> tuple[Term, ...] | None:
+    """The conjuncts and marks; None if the variables of a part cannot be renamed."""
+    if term.kind is not Kind.COMPOSE:
+        return None if any(map(_reads_state_itself, walk([term]))) else (term,)
+    first, second = (expand_composition(operand, variables) for operand in term.operands)
+    if first is None or second is None:
+        return None
+    current = [make(Kind.VARIABLE, data=variable) for variable in variables]
+    following = [make(Kind.NEXT, data=variable) for variable in variables]
+    between = [make(Kind.NEXT, data=Variable(variable.name, -1)) for variable in variables]
+    return (
+        make(Kind.COMPOSE, *between, data=BEGIN),
+        *(substitute(part, dict(zip(following, between, strict=True))) for part in first),
+        make(Kind.COMPOSE, *between, *current, data=END),
+        *(substitute(part, dict(zip(current, between, strict=True))) for part in second),
+    )
+
+
+def _reads_state_itself(term: Term) -> bool:
+    return term.kind in (Kind.COMPOSE, Kind.ENABLED) or (
+        term.kind is Kind.CALL and bool(term.data.free)
+    )

@@ -1,0 +1,557 @@
+"""The search from disk that keeps the order of the states, and in which values leave memory too.
+
+States are serialised (serialiser.py) and stored in the order in which one thread finds them. So the
+heap is only a workspace, and is emptied when it grows large.
+
+A level is explored in *rounds* of a few *chunks* for each thread. A thread expands a chunk, drops
+the successors whose keys are stored, and checks and serialises the others: a *batch*. Meanwhile the
+main thread stores the batches in order. If memory runs out, the rest of the round is discarded and
+tried again in smaller chunks.
+
+Invariant: counts, events and paths are those of a search in memory with one thread.
+"""
+
+from __future__ import annotations
+
+import threading
+from bisect import bisect_right
+from collections.abc import Callable, Generator, Iterator
+from concurrent.futures import Future, wait
+from contextlib import closing, suppress
+from dataclasses import dataclass, field
+from functools import partial
+from itertools import pairwise
+from random import Random
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.base.deadline import MemoryLimitExceeded
+from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.base.threads import start_pool
+from spectrace.core.engines.native.kernels import fields as k
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching.checkpoint import Ids
+from spectrace.core.engines.native.searching.external import (
+    DiskSearch,
+    LimitReached,
+    SearchClock,
+    SpilledSearch,
+    catch_limits,
+)
+from spectrace.core.engines.native.searching.findings import SearchCounters
+from spectrace.core.engines.native.searching.keyset import KeySet
+from spectrace.core.engines.native.searching.partition import NO_LIMIT, Partition
+from spectrace.core.engines.native.searching.records import Records
+from spectrace.core.engines.native.searching.running import (
+    PROGRESS_SECONDS,
+    REPORTED_LEVELS,
+    SearchOutcome,
+)
+from spectrace.core.engines.native.searching.search import MemorySearch
+from spectrace.core.engines.native.searching.worker import Cells, Kernel, Rows
+from spectrace.core.engines.native.tla.heap import Context, Heap
+from spectrace.core.engines.native.tla.levels import SerialLevels
+from spectrace.core.engines.native.tla.machine import Machine
+from spectrace.core.engines.native.tla.serialiser import SERIAL
+from spectrace.core.engines.profiles import ActionCounts
+from spectrace.core.system.clocks import perf_counter
+
+# Shares of the memory. The heap may take half of it.
+PARTITION_SHARE = 1 / 4
+KEY_SHARE = 1 / 8
+BATCH_SHARE = 1 / 16
+EMPTIED_FROM = 1 / 2  # the heap and the partitions, so that a round rarely fills them
+
+THREAD_BYTES = 16 << 20  # with less memory for each, fewer threads run
+MIN_PARTITION_BYTES = 4 << 20
+MIN_CHUNK = 64  # states; fewer are not worth a thread
+MAX_CHUNK = 1 << 12
+CHUNKS_PER_THREAD = 8
+UNKNOWN_PARENT = -1  # sorted levels have no parents
+
+
+@dataclass
+class Batch:
+    """What a thread has made of the states first..last-1."""
+
+    first: int
+    last: int
+    keys: Records | None = None
+    successors: tuple[Records, Cells, Rows] | None = None
+    """The state, parent and action for each key; None if the keys are those of the chunk."""
+    counters: Cells | int = 0
+    events: dict[int, int] = field(default_factory=dict)
+    """The first source for each index of EVENT_STATES."""
+    violation: int = -1
+    """The position of the first successor in which an invariant is not true."""
+
+
+class _ParentFound(Exception):
+    """Its argument is the id."""
+
+
+Work = Callable[[Partition, int, int], Batch]
+
+
+class SortedSearch(DiskSearch):
+    """A level of sorted ids has no first error, so the counts end before a level with one."""
+
+    def __init__(self, heap: Heap, *settings: Any) -> None:
+        super().__init__(*settings)
+        self._heap = heap
+
+    def _explore(self, part: Partition, n: int) -> None:
+        if self._heap.has_too_many_atoms:
+            raise LimitReached("memory")
+        super()._explore(part, n)
+
+    def _expand(self, level: int) -> None:
+        counters = self._sum_counters()
+        super()._expand(level)
+        if failed := self._event_rows.get(int(k.FAULTS)):
+            self._base_counters += counters - self._sum_counters()
+            self._findings.add(int(k.FAULTS), self._new_id(failed, level), level)
+            raise LimitReached("event")
+
+
+class TlaDiskSearch(SpilledSearch):
+    """The id of a state is its number. The arguments are those of `DiskSearch`."""
+
+    sample_runs = 1 << 12  # a larger sample consists of this many runs of adjacent states
+
+    def __init__(
+        self,
+        machine: Machine,
+        kernel: Kernel,
+        limits: Limits,
+        threads: int,
+        memory: int,
+        levels: SerialLevels,
+        counters: SearchCounters,
+        clock: SearchClock,
+        progress: Callable[[Progress], None] | None,
+    ) -> None:
+        self.threads = threads = max(1, min(threads, memory // THREAD_BYTES))
+        partition_memory = max(MIN_PARTITION_BYTES, int(PARTITION_SHARE * memory) // threads)
+        machine.release_contexts()
+        super().__init__(kernel, partition_memory, limits, progress, None)
+        self._parts += [
+            Partition(kernel, partition_memory, halt=self._halt.cell) for _ in range(threads - 1)
+        ]
+        self.levels: SerialLevels = levels
+        self._ends = levels.ends
+        self._machine = machine
+        self._memory = memory
+        self._serialiser = levels.serialiser
+        self._began, self._cpu, self._end = clock.began, clock.cpu, clock.end
+        self._continue_counting(counters)
+        self._at_level_end = counters
+        self._keys: KeySet | None = None
+        self._events: dict[int, int] = {}  # of this level
+        self._unexpanded = 0
+        self._max_chunk = max(1, min(MAX_CHUNK, partition_memory // (256 * kernel.words)))
+        self._chunk = 1
+        self._futures: list[Future[Batch]] = []
+        # A partition drops the successors that it has seen, so it must get its chunks in order.
+        self._own = own = threading.local()
+        unowned = list(self._parts)
+        self._pool = start_pool(threads, initializer=lambda: setattr(own, "part", unowned.pop()))
+
+    # -- running
+
+    def take_over(self, search: MemorySearch | DiskSearch) -> str | None:
+        def store() -> None:
+            parents = search.list_parents() if isinstance(search, MemorySearch) else None
+            with self._machine.borrow() as context:
+                for pieces in search.hand_over():
+                    for rows in pieces:
+                        self._copy_rows(rows, parents, context)
+                    self.levels.end_level()
+
+        self._machine.heap.words[h.FULL] = 0
+        with self._halt(self._end):
+            return catch_limits(store)
+
+    def _copy_rows(self, rows: Rows, all_parents: Ids | None, context: Context) -> None:
+        """Stores the next states, in parts that fit into memory."""
+        self._check_limits()
+        if len(rows) <= MAX_CHUNK:
+            parents = np.full(len(rows), UNKNOWN_PARENT)
+            if all_parents is not None:
+                parents[:] = all_parents[self._distinct :][: len(rows)]
+            with suppress(MemoryLimitExceeded):
+                self.levels.states.add(self._write_states(rows, context), parents)
+                self.levels.reached.update(self._list_actions(rows).ravel().tolist())
+                return
+        if len(rows) == 1:
+            raise LimitReached("memory")
+        for half in np.array_split(rows, 2):
+            self._copy_rows(half, all_parents, context)
+
+    def run(self) -> SearchOutcome:
+        self._machine.heap.words[h.EXACT_ORDER] = 1
+        self._start_afresh()
+        with self._halt(self._end):
+            stopped = catch_limits(self._explore_levels)
+        self._stop_threads()  # a second Ctrl-C does not wait for them
+        for index, state in sorted(self._events.items()):
+            self._findings.add(index, state, len(self._ends) - 1)
+        outcome = self._make_outcome(stopped, self._disk_bytes)
+        outcome.distinct = min(outcome.distinct, self.limits.max_states or outcome.distinct)
+        if stopped not in ("done", "event"):
+            with suppress(OSError):  # what was saved before is still valid
+                self._remove_keys()  # first, in case the disk is full
+                self.levels.commit(vars(self._at_level_end))
+        self._start_afresh()
+        return outcome
+
+    def _explore_levels(self) -> str:
+        ends = self._ends
+        self._keys = KeySet(self.levels.folder, int(KEY_SHARE * self._memory), ends[-1])
+        self._run_rounds(self._list_keys, 0, ends[-1])
+        while self.limits.max_depth is None or len(ends) <= self.limits.max_depth:
+            if self.levels.due():
+                self.levels.commit(vars(self._at_level_end))
+            self._run_rounds(self._expand, ends[-2] if len(ends) > 1 else 0, ends[-1])
+            self._exhausted = self._distinct == ends[-1]
+            if self._events or self._exhausted:
+                return "event" if self._events else "done"
+            self.levels.end_level()
+            transitions, cut, *stats = self._sum_counters().tolist()
+            self._at_level_end = SearchCounters(transitions, stats, cut, self._outside)
+        return "depth"
+
+    def _check_limits(self) -> None:
+        if self._halt.interrupted or self._machine.fallback.error:
+            raise LimitReached("interrupt")
+        if self._end is not None and perf_counter() >= self._end:
+            raise LimitReached("time")
+
+    # -- rounds
+
+    def _run_rounds(self, work: Work, first: int, last: int) -> None:
+        """Stores the batches for the states first..last-1."""
+        is_last_try = False
+        while first < last:
+            self._update_peak(self._machine.used_bytes)
+            if self._is_heap_large:
+                self._start_afresh()
+            self._check_limits()
+            if self._keys:
+                self._keys.merge_if_due(self._check_limits)
+            bounds = [first, first + 1] if is_last_try else self._plan_round(first, last)
+            reached, is_full = self._run_round(work, bounds)
+            if reached < bounds[-1]:
+                self._start_afresh()
+                self._check_limits()
+            if is_full and is_last_try:
+                raise LimitReached("memory")
+            is_last_try = is_full and self._chunk == 1
+            if is_full:
+                self._chunk = max(1, self._chunk // 4)
+            first = reached
+
+    def _plan_round(self, first: int, last: int) -> list[int]:
+        """The bounds of its chunks."""
+        chunks = 1 if self.threads == 1 else CHUNKS_PER_THREAD * self.threads
+        size = min(self._chunk, max(MIN_CHUNK, -((first - last) // chunks)))
+        last = min(last, first + chunks * size)
+        return [*range(first, last, size), last]
+
+    def _run_round(self, work: Work, bounds: list[int]) -> tuple[int, bool]:
+        """Returns the first state that is not done, and whether memory ran out there."""
+        shared = self._machine.heap.words
+        top = shared[h.TOP]
+        disk_bytes = self._disk_bytes
+        began = perf_counter()
+        reached = bounds[0]
+        try:
+            with closing(self._make_batches(work, bounds)) as batches:
+                for batch in batches:
+                    # Only in the first batch are all states sure to be new.
+                    is_unsure = batch.violation >= 0 and reached > bounds[0]
+                    if is_unsure or not self._store(batch):
+                        return reached, False
+                    reached = batch.last
+                    self._report_progress()
+        except MemoryLimitExceeded:
+            return reached, True
+        load = max(
+            8 * (shared[h.TOP] - top) / shared[h.LIMIT],
+            (self._disk_bytes - disk_bytes) / (BATCH_SHARE * self._memory),
+            (perf_counter() - began) / (PROGRESS_SECONDS * (len(bounds) - 1)),
+        )
+        fitting = int((bounds[1] - bounds[0]) / load)
+        self._chunk = max(1, min(fitting, 2 * self._chunk, self._max_chunk))
+        return reached, False
+
+    def _make_batches(self, work: Work, bounds: list[int]) -> Generator[Batch]:
+        """When it is closed, no thread is running."""
+        if len(bounds) == 2:
+            yield work(self._parts[0], *bounds)
+            return
+
+        def run(first: int, last: int) -> Batch:
+            return work(self._own.part, first, last)
+
+        self._futures = [self._pool.submit(run, *chunk) for chunk in pairwise(bounds)]
+        try:
+            yield from (future.result() for future in self._futures)
+        finally:
+            self._stop_threads()
+
+    def _stop_threads(self) -> None:
+        wait([future for future in self._futures if not future.cancel()])
+        self._futures = []
+
+    def _store(self, batch: Batch) -> bool:
+        """False if the keys need more room."""
+        if batch.keys is None:
+            return True
+        assert self._keys
+        first = self._distinct if batch.successors else batch.first
+        new = self._keys.add(batch.keys, first)
+        if new is None or batch.successors is None:
+            return new is not None
+        states, parents, actions = batch.successors
+        self.levels.states.add(states.select(new), parents[new])
+        self.levels.reached.update(actions[new].ravel().tolist())
+        self._base_counters += batch.counters
+        self._unexpanded = self._ends[-1] - batch.last
+        if batch.violation >= 0:
+            batch.events[int(k.PREDICATES)] = first + batch.violation
+        self._events = batch.events | self._events
+        if self.limits.max_states is not None and self._distinct > self.limits.max_states:
+            raise LimitReached("states")
+        if k.FAULTS in self._events:  # the counts end here, though other threads have gone on
+            raise LimitReached("event")
+        if self._machine.heap.has_too_many_atoms:
+            raise LimitReached("memory")
+        return True
+
+    @property
+    def _is_heap_large(self) -> bool:
+        heap = self._machine.heap
+        return heap.used_bytes > EMPTIED_FROM * heap.words[h.LIMIT]
+
+    def _forget_values(self, kept_bytes: int = 0) -> None:
+        self._machine.forget_values(kept_bytes)
+        self._serialiser.forget_ids()
+
+    def _start_afresh(self) -> None:
+        """Empties the heap, and forgets what the threads have seen."""
+        self._forget_values()
+        self._halt.clear()
+        for part in self._parts:
+            self._clear(part)
+            part.take_events()
+            self._machine.context_of(part).words[h.REPORTED] = 0
+
+    def _clear(self, part: Partition) -> None:
+        part.clear(self._max_chunk, part.bits)
+        part.recent[:] = 0  # no state has this row
+
+    # -- the work of a thread. It raises MemoryLimitExceeded, also if the code is halted.
+
+    def _list_keys(self, part: Partition, first: int, last: int) -> Batch:
+        context = self._machine.context_of(part)
+        return Batch(first, last, self._write_keys(self._read_rows(first, last, context), context))
+
+    def _list_successors(self, part: Partition, first: int, last: int) -> tuple[Rows, Cells]:
+        """Those that the partition has not seen, and their parents."""
+        context = self._machine.context_of(part)
+        if part.count * 8 * (part.words + 3) > EMPTIED_FROM * part.memory:
+            self._clear(part)
+        sources, _ = self.levels.states.read(first, last)
+        self._serialiser.read(sources, part.rows()[: last - first], context, with_keys=False)
+        known = part.count
+        part.put(SOURCE=0, END=last - first, DEPTH=0, LAST=0)
+        while (status := part.explore(NO_LIMIT)) != k.LEVEL_DONE:
+            if status != k.BUFFER_FULL or not part.enlarge():
+                raise MemoryLimitExceeded
+        self._require_running()
+        return part.rows()[known:], first + part.parent_ids()[known:].astype(np.int64)
+
+    def _expand(self, part: Partition, first: int, last: int) -> Batch:
+        assert self._keys
+        context = self._machine.context_of(part)
+        counters = part.counters
+        rows, parents = self._list_successors(part, first, last)
+        keys = self._write_keys(rows, context)
+        new = np.flatnonzero(self._keys.find(keys) < 0)
+        rows = rows[new]
+        successors = self._write_states(rows, context), parents[new], self._list_actions(rows)
+        batch = Batch(first, last, keys.select(new), successors, part.counters - counters)
+        batch.events = {index: first + source for index, source in part.take_events().items()}
+        if k.PREDICATES not in self._events:
+            batch.violation = SERIAL.find_violation(context.address, rows)
+        self._require_running()
+        return batch
+
+    def _seek_parent(self, state_id: int, part: Partition, first: int, last: int) -> Batch:
+        wanted = self._read_rows(state_id, state_id + 1, self._machine.context_of(part))
+        rows, parents = self._list_successors(part, first, last)
+        for parent in parents[(rows == wanted).all(axis=1)]:
+            raise _ParentFound(int(parent))
+        return Batch(first, last)
+
+    def _require_running(self) -> None:
+        if self._halt.cell[0] or self._machine.heap.words[h.HALT]:
+            raise MemoryLimitExceeded
+
+    def _write_keys(self, rows: Rows, context: Context) -> Records:
+        return self._serialiser.write(rows[:, : self.kernel.compared or None], context)
+
+    def _write_states(self, rows: Rows, context: Context) -> Records:
+        return self._serialiser.write(rows[:, self._machine.key_words :], context)
+
+    def _list_actions(self, rows: Rows) -> Rows:
+        """The word that names the action, if rows have one."""
+        return rows[:, self.kernel.compared : self._machine.key_words].copy()
+
+    def _read_rows(self, first: int, last: int, context: Context, stride: int = 1) -> Rows:
+        states = self.levels.states.read(first, last)[0].select(np.arange(0, last - first, stride))
+        rows = np.zeros((len(states), self.kernel.words), np.uint64)
+        self._serialiser.read(states, rows, context, with_keys=True)
+        return rows
+
+    # -- figures
+
+    def _sum_counters(self) -> Cells:
+        """The partitions have also counted what was discarded."""
+        return self._base_counters
+
+    @property
+    def _distinct(self) -> int:
+        return len(self.levels.states)
+
+    @property
+    def _disk_bytes(self) -> int:
+        files = self.levels.files + (self._keys.files if self._keys else [])
+        return sum(file.size for file in files)
+
+    @property
+    def used_bytes(self) -> int:
+        partitions = sum(part.used_bytes for part in self._parts)
+        keys = self._keys.used_bytes if self._keys else 0
+        return partitions + keys + self._serialiser.used_bytes
+
+    def count_actions(self) -> ActionCounts:
+        steps = self._base_counters[3:].tolist()
+        reached = [self.levels.reached[action] for action in range(1, 1 + len(steps))]
+        return ActionCounts(self._machine.initial_generated or 0, tuple(steps), tuple(reached))
+
+    def _measure_progress(self, transitions: int, seconds: float) -> Progress:
+        levels = tuple(b - a for a, b in pairwise(self._ends[-1 - REPORTED_LEVELS :]))
+        counts = self._distinct, transitions, self._unexpanded, len(self._ends) - 1
+        return Progress(*counts, seconds, self.used_bytes, levels, self._disk_bytes)
+
+    # -- the states. Their rows take room in the heap.
+
+    def parent(self, state_id: int) -> int | None:
+        if state_id < self._ends[0]:
+            return None
+        parent = int(self.levels.states.read(state_id, state_id + 1)[1][0])
+        return self._find_parent(state_id) if parent == UNKNOWN_PARENT else parent
+
+    def _find_parent(self, state_id: int) -> int:
+        """Expands the level before a state again."""
+        first, last = [0, *self._ends][self.depth_of(state_id) - 1 :][:2]
+        self._end = self.progress = None  # a violation always gets its path
+        self._start_afresh()
+        try:
+            with self._halt(None):
+                self._run_rounds(partial(self._seek_parent, state_id), first, last)
+        except _ParentFound as found:
+            return int(found.args[0])
+        except LimitReached as limit:
+            self._machine.raise_error()
+            raise MemoryLimitExceeded if limit.kind == "memory" else KeyboardInterrupt from None
+        finally:
+            self._start_afresh()
+        raise AssertionError("a state has no predecessor")
+
+    def depth_of(self, state_id: int) -> int:
+        return bisect_right(self._ends, state_id)
+
+    def follow_path(self, state_id: int) -> Iterator[Rows]:
+        """The rows from an initial state to this one. Each is valid until the next is read."""
+        ids = [state_id]
+        while (parent := self.parent(ids[-1])) is not None:
+            ids.append(parent)
+        for state in reversed(ids):
+            if self._is_heap_large:
+                self._forget_values()
+            yield self.row(state)
+
+    def _load(self, first: int, last: int, stride: int = 1) -> Rows:
+        try:
+            with self._machine.borrow() as context:
+                return self._read_rows(first, last, context, stride)
+        except MemoryLimitExceeded:
+            self._machine.raise_error()
+            self.check_halt(True)
+            raise
+
+    def row(self, state_id: int) -> Rows:
+        return np.array(self._load(state_id, state_id + 1)[0])
+
+    def _find_all(self, rows: Rows) -> Cells:
+        assert self._keys, "the search was stopped by a limit"
+        with self._machine.borrow() as context:
+            pieces = np.split(rows, range(self._chunk, len(rows), self._chunk))
+            return np.concatenate([self._keys.find(self._write_keys(p, context)) for p in pieces])
+
+    def find(self, row: Rows) -> int | None:
+        state_id = int(self._find_all(row[None])[0])
+        return None if state_id < 0 else state_id
+
+    def contains(self, rows: Rows) -> NDArray[np.bool_]:
+        return self._find_all(rows) >= 0
+
+    def sample(self, count: int) -> Rows:
+        """Fewer than `count` if they would fill a quarter of the heap."""
+        heap = self._machine.heap
+        length = 1 + min(count, self._distinct) // self.sample_runs
+        starts = range(0, self._distinct, length)
+        runs = []
+        for first in Random(0).sample(starts, min(len(starts), count // length)):
+            runs.append(self._load(first, min(first + length, self._distinct)))
+            if 4 * heap.used_bytes > heap.words[h.LIMIT]:
+                break
+        return np.random.default_rng(0).permutation(np.concatenate(runs))
+
+    def thin_out(self, stride: int) -> Iterator[Rows]:
+        """Each block is valid until the next is read. Rows from before stay valid."""
+        shared = self._machine.heap.words
+        top = self._machine.heap.close_blocks()
+        count = max(1, self._chunk // stride)
+        remaining = range(0, self._distinct, stride)
+        while remaining:
+            if 8 * (shared[h.TOP] - top) > shared[h.LIMIT]:
+                self._forget_values(top)
+            try:
+                yield self._load(remaining[0], remaining[:count][-1] + 1, stride)
+                remaining = remaining[count:]
+            except MemoryLimitExceeded:
+                if count == 1:
+                    raise
+                count //= 2
+                self._forget_values(top)
+                self._halt.clear()
+
+    def states(self) -> Iterator[Rows]:
+        return self.thin_out(1)
+
+    def _remove_keys(self) -> None:
+        keys, self._keys = self._keys, None
+        if keys:
+            keys.remove()
+
+    def close(self) -> None:
+        self._pool.shutdown()
+        self._remove_keys()
+        self.levels.close()
+        super().close()

@@ -1,0 +1,294 @@
+"""The code for the operators of the language itself."""
+
+from __future__ import annotations
+
+from functools import partial
+
+from spectrace.core.engines.native.tla.analysis import (
+    are_parallel_tuples,
+    find_written_part,
+    list_updates,
+)
+from spectrace.core.engines.native.tla.emitter import Emitter, Rule
+from spectrace.core.engines.native.tla.units import Mode
+from spectrace.core.engines.native.tla.writer import Code, Operand
+from spectrace.core.tla.semantics.terms import Kind, Term, make, number, string
+
+_ATOMS = frozenset({Kind.BOOLEAN, Kind.STRING, Kind.MODEL_VALUE})
+
+
+def strict(kernel: str) -> Rule:
+    """The rule that calls a kernel with the values of all operands."""
+    return lambda code, term: code.call(kernel, *map(code.value, term.operands))
+
+
+def strict_test(kernel: str) -> Rule:
+    return lambda code, term: code.check(kernel, *map(code.value, term.operands))
+
+
+# logic
+
+
+def _test_not(code: Emitter, term: Term) -> Operand:
+    return code.negate(code.test(term.operands[0]))
+
+
+def _test_and(code: Emitter, term: Term) -> Operand:
+    return code.all_of([partial(code.test, operand) for operand in term.operands])
+
+
+def _test_or(code: Emitter, term: Term) -> Operand:
+    return code.any_of([partial(code.test, operand) for operand in term.operands])
+
+
+def _test_equivalent(code: Emitter, term: Term) -> Operand:
+    left, right = map(code.test, term.operands)
+    return code.compute(f"icmp eq i1 {left}, {right}")
+
+
+def _test_equal(code: Emitter, term: Term) -> Operand:
+    left, right = term.operands
+    if are_parallel_tuples(left, right):
+        return code.all_of(_compare_parts(code, left, right))
+    if _choose_equality(left) != "equal":
+        left, right = right, left
+    return code.check(_choose_equality(right), code.value(left), code.value(right))
+
+
+def _choose_equality(term: Term) -> str:
+    """The kernel that compares a value with this term."""
+    if term.kind in (Kind.SET, Kind.TUPLE) and not term.operands:
+        return "equal_empty"
+    return "equal_atom" if term.kind in _ATOMS else "equal"
+
+
+def _compare_parts(code: Emitter, left: Term, right: Term) -> list[Code]:
+    """Evaluates all parts of written tuples, since any may fail. The tests are left to do."""
+    if not are_parallel_tuples(left, right):
+        return [partial(code.check, "equal", code.value(left), code.value(right))]
+    pairs = zip(left.operands, right.operands, strict=True)
+    return [test for parts in pairs for test in _compare_parts(code, *parts)]
+
+
+def _evaluate_if(code: Emitter, term: Term) -> Operand:
+    condition, then, otherwise = term.operands
+    branches = partial(code.value, then), partial(code.value, otherwise)
+    return code.choose(code.test(condition), *branches)
+
+
+# binders
+
+
+def list_set(code: Emitter, term: Term) -> tuple[Operand, Operand]:
+    """A set to loop over, and its size."""
+    elements = code.value(term)
+    return elements, code.call("count_elements", elements)
+
+
+def _test_forall(code: Emitter, term: Term) -> Operand:
+    return code.for_all(term.data, *code.list_candidates(term), term.operands[1])
+
+
+def _find_witness(code: Emitter, term: Term) -> tuple[Operand, Operand, Operand]:
+    """The set of a binder, the position of its first witness, and whether there is one."""
+    elements, size = code.list_candidates(term)
+    index = code.each(term.data, elements, size, lambda _: code.test(term.operands[1]))
+    return elements, index, code.compare("slt", index, size)
+
+
+def _test_exists(code: Emitter, term: Term) -> Operand:
+    return _find_witness(code, term)[2]
+
+
+def _evaluate_choose(code: Emitter, term: Term) -> Operand:
+    elements, index, is_found = _find_witness(code, term)
+    witness = partial(code.call, "item", elements, index)
+    return code.choose(is_found, witness, partial(code.call, "doubt"))
+
+
+def push_matches(
+    code: Emitter, name: Term, collection: Operand, size: Operand, formula: Term
+) -> Operand:
+    """Pushes the items that satisfy a formula, and returns the address of the first."""
+
+    def visit(_: str) -> None:
+        with code.when(code.test(formula)):
+            code.call("push", code.value(name))
+
+    first = code.mark()
+    code.each(name, collection, size, visit)
+    return first
+
+
+def _evaluate_filter(code: Emitter, term: Term) -> Operand:
+    elements, size = code.list_candidates(term)
+    first = push_matches(code, term.data, elements, size, term.operands[1])
+    return code.call("make_subset", first, elements)
+
+
+def _push_images(code: Emitter, term: Term) -> tuple[Operand, Operand]:
+    """Pushes the body of a binder for each element. Returns the first address and the set."""
+
+    def visit(_: str) -> None:
+        code.call("push", code.value(term.operands[1]))
+
+    elements, size = list_set(code, term.operands[0])
+    first = code.mark()
+    code.each(term.data, elements, size, visit)
+    return first, elements
+
+
+def _evaluate_map(code: Emitter, term: Term) -> Operand:
+    return code.call("make_set", _push_images(code, term)[0], 0)
+
+
+def _evaluate_function(code: Emitter, term: Term) -> Operand:
+    return code.call("make_function", *_push_images(code, term))
+
+
+def evaluate_call(code: Emitter, term: Term, mode: Mode = Mode.VALUE) -> Operand:
+    function = term.data
+    arguments = [code.value(operand) for operand in term.operands]
+    with code.bind(dict(zip(function.parameters, arguments, strict=True))):
+        return code.recall(code.units.get(mode, function.body))
+
+
+# sets
+
+
+def _evaluate_set(code: Emitter, term: Term) -> Operand:
+    return code.call("make_set", code.push_all(list(map(code.value, term.operands))), 0)
+
+
+def _only_element(term: Term) -> Term | None:
+    is_singleton = term.kind is Kind.SET and len(term.operands) == 1
+    return term.operands[0] if is_singleton else None
+
+
+def _evaluate_cup(code: Emitter, term: Term) -> Operand:
+    for elements, other in (term.operands, term.operands[::-1]):
+        if element := _only_element(other):
+            return code.call("insert", code.value(elements), code.value(element))
+    return strict("union")(code, term)
+
+
+def _evaluate_difference(code: Emitter, term: Term) -> Operand:
+    if element := _only_element(term.operands[1]):
+        return code.call("remove", code.value(term.operands[0]), code.value(element))
+    return strict("difference")(code, term)
+
+
+def keys_of(term: Term) -> Term:
+    """The domain of a TUPLE or RECORD, or of the elements of a PRODUCT or RECORD_SET."""
+    if term.kind in (Kind.RECORD, Kind.RECORD_SET):
+        return make(Kind.SET, *map(string, term.data))
+    return make(Kind.SET, *[number(index + 1) for index in range(len(term.operands))])
+
+
+def _push_fields(code: Emitter, term: Term) -> tuple[Operand, Operand]:
+    """Pushes the operands in the order of their keys. Returns the first address and the keys."""
+    keys = keys_of(term)
+    # the ids of strings, and those of positive numbers, are in their order
+    ranks = map(code.units.encode_constant, keys.operands)
+    values = dict(zip(ranks, map(code.value, term.operands), strict=True))
+    return code.push_all([values[rank] for rank in sorted(values)]), code.value(keys)
+
+
+def _evaluate_product(code: Emitter, term: Term) -> Operand:
+    return code.call("product", *_push_fields(code, term))
+
+
+# functions
+
+
+def _evaluate_record(code: Emitter, term: Term) -> Operand:
+    if term.kind is Kind.TUPLE and len(term.operands) == 2:
+        return strict("pair")(code, term)
+    return code.call("make_function", *_push_fields(code, term))
+
+
+def _evaluate_domain(code: Emitter, term: Term) -> Operand:
+    """A loop over the result finds the function's values by their position."""
+    (function,) = term.operands
+    values = code.value(function)
+    domain = code.call("domain", values)
+    if not function.has_effects:
+        code.domains[domain] = function, values
+    return domain
+
+
+def _evaluate_apply(code: Emitter, term: Term) -> Operand:
+    part = find_written_part(term)
+    if part is None:
+        return strict("apply")(code, term)
+    values = {operand: code.value(operand) for operand in term.operands[0].operands}  # any may fail
+    return values[part]
+
+
+def _evaluate_updates(code: Emitter, term: Term) -> Operand:
+    """Nested EXCEPT terms, without interning the functions in between."""
+    original, updates = list_updates(term)
+    function = code.value(original)
+    changes = []
+    for key, value in updates:
+        position = code.call("locate", function, code.value(key))
+        is_inside = code.compare("sge", position, 0)
+        changes.append((position, code.choose(is_inside, partial(code.value, value), lambda: 0)))
+    first = code.mark()
+    code.call("push_values", function)
+    for change in changes:
+        code.call("set_pushed", first, *change)
+    return code.call("make_function", first, code.call("domain", function))
+
+
+def _evaluate_except(code: Emitter, term: Term) -> Operand:
+    earlier = term.operands[0]
+    is_needed = earlier in code.known or make(Kind.APPLY, *term.operands[:2]) in code.units.uses
+    if earlier.kind is Kind.EXCEPT and not is_needed:
+        return _evaluate_updates(code, term)
+    function, key = map(code.value, term.operands[:2])
+    position = code.call("locate", function, key)
+
+    def replace() -> Operand:
+        old = make(Kind.APPLY, *term.operands[:2])
+        if code.units.uses[old] and not old.has_effects:
+            code.known[old] = code.call("item", function, position)
+        return code.call("replace", function, position, code.value(term.operands[2]))
+
+    return code.choose(code.compare("sge", position, 0), replace, lambda: function)
+
+
+TESTS: dict[Kind | str, Rule] = {
+    Kind.NOT: _test_not,
+    Kind.AND: _test_and,
+    Kind.OR: _test_or,
+    Kind.EQUIVALENT: _test_equivalent,
+    Kind.EQUAL: _test_equal,
+    Kind.FORALL: _test_forall,
+    Kind.EXISTS: _test_exists,
+}
+
+VALUES: dict[Kind | str, Rule] = {
+    Kind.IF: _evaluate_if,
+    Kind.FAIL: lambda code, _: code.call("doubt"),
+    Kind.ACTION: lambda code, term: code.value(term.operands[0]),
+    Kind.CHOOSE: _evaluate_choose,
+    Kind.FILTER: _evaluate_filter,
+    Kind.MAP: _evaluate_map,
+    Kind.FUNCTION: _evaluate_function,
+    Kind.CALL: evaluate_call,
+    Kind.SET: _evaluate_set,
+    Kind.CUP: _evaluate_cup,
+    Kind.CAP: strict("intersection"),
+    Kind.DIFFERENCE: _evaluate_difference,
+    Kind.POWERSET: strict("powerset"),
+    Kind.UNION: strict("flatten"),
+    Kind.PRODUCT: _evaluate_product,
+    Kind.RECORD_SET: _evaluate_product,
+    Kind.FUNCTION_SET: strict("function_set"),
+    Kind.TUPLE: _evaluate_record,
+    Kind.RECORD: _evaluate_record,
+    Kind.APPLY: _evaluate_apply,
+    Kind.DOMAIN: _evaluate_domain,
+    Kind.EXCEPT: _evaluate_except,
+}

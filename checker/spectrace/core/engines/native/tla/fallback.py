@@ -1,0 +1,239 @@
+"""The calls from machine code to the reference evaluator, for whatever the code leaves open."""
+
+from __future__ import annotations
+
+import ctypes
+import threading
+import time
+from collections import defaultdict
+from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext, suppress
+from functools import partial
+
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.tla.heap import (
+    STEPS,
+    Context,
+    Heap,
+    NotCompilable,
+    Unrepresentable,
+    decode_text,
+)
+from spectrace.core.engines.native.tla.units import CULPRIT, Mode, Unit, Units, is_in_state
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator, Step
+from spectrace.core.tla.semantics.terms import Kind, Term
+from spectrace.core.tla.semantics.values import State, Value
+
+# An error need not be final: the reference evaluator is lazy, and may not need that part of the
+# enclosing unit. But in deep recursion it would be slow to try every one of these.
+MAX_FAILURES = 8
+LINES_PER_TIMING = 17  # of output, since reading the clock takes as long as printing
+
+_EVALUATE = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_int64, ctypes.c_int64)
+_EXPAND = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_int64)
+
+
+class _Stopped(Exception):
+    """No more steps are wanted."""
+
+
+class _HaltingMeter(Meter):
+    """Ends an evaluation when the search is halted."""
+
+    def __init__(self, heap: Heap) -> None:
+        super().__init__(float("inf"))
+        self._shared = heap.words
+
+    def spend(self, units: int) -> None:
+        if self._shared[h.HALT]:
+            raise WorkLimitExceeded
+
+
+class Fallback:
+    """Serves the threads of one search, one at a time.
+
+    level: the name that stands for `TLCGet("level")`, if states hold it.
+    """
+
+    def __init__(self, evaluator: Evaluator, heap: Heap, units: Units, level: Term | None) -> None:
+        self.evaluator = evaluator
+        self.contexts: dict[int, Context] = {}
+        """By their addresses."""
+        self.error: BaseException | None = None
+        """What has halted the search, and could not be raised through the machine code."""
+        self.evaluations = 0
+        """The units that the reference evaluator has evaluated."""
+        self.expansions = 0
+        """The states that it has expanded."""
+        self.prepare: Callable[[Context], AbstractContextManager[object]] = nullcontext
+        """Gives a block in which the evaluator has the registers of a context."""
+        self.emit_steps: Callable[[Context], int] = self._emit_steps
+        self.emit: Callable[[int], object] = STEPS.emit
+        self.seconds: defaultdict[int, float] = defaultdict(float)
+        """The CPU time in Python, by the number of the unit that has caused it; 0 for output."""
+        self.synchronise: Callable[[], None] = lambda: None
+        """Is called before and after each evaluation, to exchange facts with the search."""
+        self._lines = 0
+        self._culprit = units.word_of(CULPRIT)
+        self._heap = heap
+        self._units = units
+        self._level = level
+        self.lock = threading.RLock()
+        """Held while the evaluator is used, or values are converted."""
+        self._first_thread = threading.get_ident()
+        self._meter = _HaltingMeter(heap)
+        model = evaluator.model
+        self._layout = units.layout
+        self._actions = {action.term: index for index, action in enumerate(model.actions, 1)}
+        self._callbacks = _EVALUATE(self._evaluate), _EXPAND(self._expand), _EVALUATE(self._print)
+        for field, callback in zip((h.EVALUATE, h.EXPAND, h.PRINT), self._callbacks, strict=True):
+            heap.words[field] = ctypes.cast(callback, ctypes.c_void_p).value or 0
+
+    def _evaluate(self, address: int, number: int) -> int:
+        context = self.contexts[address]
+        unit = self._units.by_number[number]
+        context.words[self._culprit] = context.words[self._culprit] or number
+        is_term = unit.mode in (Mode.VALUE, Mode.REFERENCE)
+        if unit.mode is not Mode.FORMULA and not (is_term and context.failures < MAX_FAILURES):
+            context.words[h.STATUS] = h.DOUBT
+            return 0
+        return self._serve(context, partial(self._evaluate_unit, context, unit))
+
+    def _expand(self, address: int) -> int:
+        context = self.contexts[address]
+        return self._serve(context, partial(self.emit_steps, context))
+
+    def _print(self, first: int, end: int) -> int:
+        try:
+            with self.lock:
+                self._lines += 1
+                started = 0 if self._lines % LINES_PER_TIMING else time.thread_time()
+                options = self.evaluator.context.options
+                if options.print and not options.quiet:
+                    options.print(decode_text(ctypes.string_at(first, end - first)))
+                if started:
+                    self.seconds[0] += LINES_PER_TIMING * (time.thread_time() - started)
+        except BaseException as error:
+            self.halt(error)
+        return 0
+
+    def _measure(self, context: Context, work: Callable[[], int], started: float) -> int:
+        culprit = context.words[self._culprit] or self._heap.words[h.STEPS]
+        self.synchronise()
+        result = work()
+        self.synchronise()
+        if context.words[h.STATUS] != h.DOUBT:
+            context.words[self._culprit] = 0
+        self.seconds[culprit] += time.thread_time() - started
+        return result
+
+    def _serve(self, context: Context, work: Callable[[], int]) -> int:
+        started = time.thread_time()
+        # Only the first thread is in a session, which allows deep recursion.
+        is_first = threading.get_ident() == self._first_thread
+        try:
+            with (
+                self.lock,
+                self._meter.running(),
+                self.prepare(context),
+                nullcontext() if is_first else self.evaluator.session(),
+            ):
+                return self._measure(context, work, started)
+        except WorkLimitExceeded:  # the search is halted
+            pass
+        except Unrepresentable:
+            self.halt(NotCompilable("a state holds a set that is infinite or too large to list"))
+        except BaseException as error:
+            if not self._heap.words[h.FULL]:
+                self.halt(error)
+        context.words[h.STATUS] = h.FAILED
+        return 0
+
+    def halt(self, error: BaseException) -> None:
+        """Ends the search, since an exception cannot pass through machine code."""
+        self.error = self.error or error
+        self._heap.words[h.HALT] = 1
+        ctypes.c_int64.from_address(self._heap.words[h.SEARCH_HALT]).value = 1
+
+    def _evaluate_unit(self, context: Context, unit: Unit) -> int:
+        self.evaluations += 1
+        is_final = unit.mode is Mode.FORMULA
+        try:
+            value = self.evaluator.evaluate(unit.term, bound=self._read_names(context, unit.term))
+            result = self._heap.encode(value, context)
+        except (EvaluationError, Unrepresentable) as error:
+            if is_final and isinstance(error, Unrepresentable):
+                raise
+            context.failures = 0 if is_final else context.failures + 1
+            context.words[h.STATUS] = h.FAILED if is_final else h.DOUBT
+            return 0
+        context.failures = 0
+        context.words[h.STATUS] = 0
+        return result
+
+    def _read_names(self, context: Context, term: Term) -> dict[Term, Value]:
+        """The values that a term may read. Also tells the evaluator the level."""
+        states = {
+            Kind.VARIABLE: context.read_ids(h.CURRENT, self._layout.size + bool(self._level)),
+            Kind.NEXT: context.read_ids(h.NEXT, self._layout.size),
+        }
+        values = {}
+        for name in term.free:
+            if is_in_state(name):
+                value = states[name.kind][self._layout.place_of(name)]
+            else:
+                value = context.words[self._units.word_of(name)]
+            values[name] = self._heap.decode(value)
+        if self._level:
+            level = self._heap.decode(states[Kind.VARIABLE][-1])
+            self.evaluator.level = values[self._level] = level
+        return values
+
+    def read_state(self, context: Context, field: int) -> State:
+        """The state at the address that a field holds."""
+        ids = context.read_ids(field, self._layout.size)
+        return tuple([self._heap.decode(ids[place]) for place in self._layout.places])
+
+    def _emit_steps(self, context: Context) -> int:
+        """Emits all steps from the source, or all initial states."""
+        self.expansions += 1
+        context.failures = 0
+        context.words[h.STATUS] = 0
+        try:
+            with suppress(_Stopped):
+                if context.words[h.SOURCE]:
+                    self._emit_successors(context)
+                else:
+                    for state in self.evaluator.initial_states():
+                        self._emit(context, state)
+        except EvaluationError:
+            context.words[h.STATUS] = h.FAILED
+        return 0
+
+    def _emit_successors(self, context: Context) -> None:
+        evaluator = self.evaluator
+        if self._level:
+            evaluator.level = self._heap.decode(
+                context.read_ids(h.SOURCE, self._layout.size + 1)[-1]
+            )
+        level = evaluator.level
+
+        def visit(step: Step) -> None:
+            context.words[h.ACTION] = self._actions.get(step.term, 1) if step.term else 1
+            self._emit(context, step.state)
+            evaluator.level = level
+
+        evaluator.context.intermediate_states = 0
+        evaluator.visit_successors(self.read_state(context, h.SOURCE), visit)
+        counter = ctypes.c_int64.from_address(context.words[h.FIRED])
+        counter.value = evaluator.context.intermediate_states
+
+    def _emit(self, context: Context, state: State) -> None:
+        ids = [self._heap.encode(value, context) for value in state]
+        context.write_ids(h.SUCCESSOR, self._layout.arrange(ids))
+        self.emit(context.address)
+        self.synchronise()
+        if context.words[h.STATUS]:
+            raise _Stopped

@@ -1,0 +1,227 @@
+"""The graph of the stored states, and the values of formulas in it, for temporal properties."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import AbstractContextManager, nullcontext
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.liveness.chunks import (
+    EdgeChunk,
+    Work,
+    enlarge,
+    join_edges,
+    run_in_chunks,
+)
+from spectrace.core.engines.native.liveness.graph import Array
+from spectrace.core.engines.native.searching.memory import address_of
+from spectrace.core.engines.native.searching.running import SearchOutcome
+from spectrace.core.engines.native.searching.worker import Rows
+from spectrace.core.engines.native.tla.heap import STEPS, NotCompilable, reserve
+from spectrace.core.engines.native.tla.machine import Machine
+from spectrace.core.engines.native.tla.search import TlaMemorySearch
+from spectrace.core.engines.native.tla.sequential import SequentialSearch
+from spectrace.core.tla.semantics.terms import Term
+from spectrace.core.tla.semantics.values import State
+
+ROUND = 1 << 16  # states or steps for each thread, between two chances to optimise the code
+SAMPLE = 1 << 11  # so few states or steps are not worth interrupting
+
+Numbers = NDArray[np.int32]
+Edges = NDArray[np.int64]
+NO_EDGES: Edges = np.zeros(0, np.int64)
+
+
+def _allocate(dtype: type[np.integer], count: int) -> Array:
+    region = reserve(count * np.dtype(dtype).itemsize)
+    region.grow(region.reserved)
+    return region.view(dtype, count)
+
+
+class TlaGraph:
+    """A `StateGraph` (../liveness/graph.py).
+
+    state_atoms, action_atoms: formulas without free bound names, each list numbered from 0. Those
+        with effects are not compiled, and cannot be evaluated here.
+    searched: if it was stopped, the edges end before the first state with an unknown successor.
+
+    Everything raises EvaluationError, TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt.
+    """
+
+    def __init__(
+        self,
+        machine: Machine,
+        search: TlaMemorySearch,
+        state_atoms: Sequence[Term],
+        action_atoms: Sequence[Term],
+        searched: SearchOutcome,
+    ) -> None:
+        self._machine = machine
+        self._search = search
+        self._since_optimising = 0  # states and steps
+        self._atoms = [*state_atoms, *action_atoms]
+        self._first_action = len(state_atoms)
+        self._units: dict[Term, int] = {}
+        self._compile(state_atoms)
+        self._partition = search.plain_partition
+        self._rows = self._partition.rows()
+        self._parents = self._partition.parent_ids().view(np.int32)
+        self._arrivals: Rows | None = None  # the successor of each edge, if a view may hide it
+        self._build(searched, bool(machine.model.view and action_atoms))
+
+    def _build(self, searched: SearchOutcome, keeps_arrivals: bool) -> None:
+        max_edges = searched.transitions
+        self.initial = np.arange(sum(self._search.level_sizes[:1]), dtype=np.int32)
+        self.ends = np.zeros(len(self._rows) + 1, np.int64)
+        if keeps_arrivals:
+            size = (max_edges + 1) * self._machine.state_words
+            self._arrivals = _allocate(np.uint64, size).reshape(max_edges + 1, -1)
+        self.targets = self._collect_edges(max_edges, searched.exhausted)
+
+    def state(self, number: int) -> State:
+        return self._machine.decode_row(self._rows[number])
+
+    def successor(self, edge: int) -> State:
+        if self._arrivals is None:
+            return self.state(self.targets[edge])
+        key = np.zeros(self._machine.key_words, np.uint64)
+        return self._machine.decode_row(np.concatenate([key, self._arrivals[edge]]))
+
+    def list_parents(self) -> list[int]:
+        """The state from which each was first reached, or -1."""
+        parents: list[int] = self._parents.tolist()
+        return parents
+
+    def state_truth(self, atom: int, states: Numbers) -> NDArray[np.bool_]:
+        return self._evaluate(atom, states, NO_EDGES)
+
+    def step_truth(self, atom: int, sources: Numbers, edges: Edges) -> NDArray[np.bool_]:
+        if self._atoms[self._first_action + atom] not in self._units:  # only cycles may need them
+            self._compile(self._atoms[self._first_action :])
+        return self._evaluate(self._first_action + atom, sources, edges)
+
+    def _compile(self, atoms: Sequence[Term]) -> None:
+        pure = [atom for atom in atoms if not atom.has_effects]
+        self._units.update(zip(pure, self._machine.add_formulas(pure), strict=True))
+
+    def _locate_successors(self, edges: Edges) -> NDArray[np.int64]:
+        machine = self._machine
+        if self._arrivals is not None:
+            return address_of(self._arrivals) + 8 * machine.state_words * edges.astype(np.int64)
+        targets = self.targets[edges].astype(np.int64)
+        return address_of(self._rows) + 8 * machine.key_words + 8 * machine.words * targets
+
+    def _collect_edges(self, max_edges: int, is_whole: bool) -> Numbers:
+        targets = _allocate(np.int32, max_edges + 1)
+        columns = [targets] if self._arrivals is None else [targets, self._arrivals]
+        degree = 1 + 2 * max_edges // len(self.ends)
+
+        def collect(_thread: int, states: range) -> EdgeChunk:
+            empty = [column[:0] for column in columns]
+            return self._collect_chunk(states, enlarge(empty, degree * len(states)))
+
+        # The steps were taken before, so they print and write nothing now.
+        fallback = self._machine.fallback
+        evaluator = fallback.evaluator
+        fallback.evaluator = evaluator.copy(quiet=True) if self._machine.has_effects else evaluator
+        try:
+            with self._watching(len(self._rows)):
+                whole = EdgeChunk(self.ends, columns)
+                done = join_edges(self._partition.pool, whole, collect, self._end_round)
+        finally:
+            fallback.evaluator = evaluator
+        if is_whole and done < len(self.ends) - 1:
+            raise NotCompilable("the steps from a state are not the same each time")
+        self.ends[done:] = self.ends[done]
+        return targets[: self.ends[-1]]
+
+    def _collect_chunk(self, states: range, columns: list[Array]) -> EdgeChunk:
+        ends = np.zeros(len(states) + 1, np.int64)
+        buffer = np.empty((self._partition.cap, self._machine.words), np.uint64)
+        done = 0
+        with self._machine.borrow() as context:
+            while True:
+                arrivals = 0 if self._arrivals is None else address_of(columns[1])
+                rest = states.start + done, ends[done:], columns[0], arrivals
+                done += STEPS.collect_edges(context.address, self._partition.p, buffer, *rest)
+                rows = context.words[h.ROWS] if done < len(states) else 0
+                if rows > len(buffer):
+                    (buffer,) = enlarge([buffer], 2 * rows)
+                elif ends[done] + rows > len(columns[0]):
+                    columns = enlarge(columns, 2 * (ends[done] + rows))
+                else:
+                    return EdgeChunk(ends[: done + 1], columns)
+
+    def _evaluate(self, atom: int, sources: Numbers, edges: Edges) -> NDArray[np.bool_]:
+        sources = np.ascontiguousarray(sources, np.int32)
+        results = np.zeros(len(sources), np.bool_)
+        unit = self._units[self._atoms[atom]]
+
+        def evaluate(_thread: int, chunk: range) -> int:
+            part = slice(chunk.start, chunk.stop)
+            targets = self._locate_successors(edges[part]) if len(edges) else NO_EDGES
+            arrays = self._rows, sources[part], targets, results[part]
+            with self._machine.borrow() as context:
+                return chunk.start + STEPS.evaluate_formula(context.address, unit, *arrays)
+
+        done = self._run_in_rounds(evaluate, len(sources))
+        if done < len(sources):
+            following = self.successor(edges[done]) if len(edges) else None
+            evaluator = self._machine.fallback.evaluator
+            evaluator.holds(self._atoms[atom], self.state(sources[done]), following)
+            raise NotCompilable("a temporal formula does not have the same value each time")
+        return results
+
+    def _run_in_rounds(self, work: Work, count: int) -> int:
+        """Returns how many items are done."""
+        pool = self._partition.pool
+        done = 0
+        with self._watching(count):
+            while done < count:
+                # Early rounds are short, so that optimised code is soon used.
+                items = range(done, count)[: min(ROUND * pool.threads, ROUND + done)]
+                done = run_in_chunks(pool, items, work)
+                self._end_round(len(items))
+                if done < items.stop:
+                    break
+        return done
+
+    def _watching(self, count: int) -> AbstractContextManager[object]:
+        """Many calls are for a small sample, and watching for a halt costs a thread."""
+        return self._search.halting() if count > SAMPLE else nullcontext()
+
+    def _end_round(self, items: int = ROUND) -> None:
+        self._machine.raise_error()
+        self._search.check_halt(True)
+        self._machine.heap.make_room()
+        self._since_optimising += items
+        if self._since_optimising >= ROUND:
+            self._since_optimising = 0
+            self._machine.optimise()
+
+
+class RecordedGraph(TlaGraph):
+    """The states that a sequential search has expanded, numbered in that order."""
+
+    def _build(self, _searched: SearchOutcome, keeps_arrivals: bool) -> None:
+        assert isinstance(self._search, SequentialSearch)
+        records = np.concatenate(self._search.edges)
+        self._search.edges = [records]
+        sources, targets = records.view(np.int32).T[:2]
+        expanded = sources[np.diff(sources, prepend=np.int32(-1)) != 0]
+        order = np.concatenate([expanded, np.delete(np.arange(len(self._rows)), expanded)])
+        numbers = np.full(len(order) + 1, -1, np.int32)  # -1 stays -1
+        numbers[order] = np.arange(len(order))
+        is_kept = sources != targets
+        if keeps_arrivals:
+            is_kept |= (records[:, 1:] != self._rows[sources, self._machine.key_words :]).any(1)
+        is_kept &= (targets >= 0) & (numbers[targets] < len(expanded))
+        self._arrivals = np.ascontiguousarray(records[is_kept, 1:]) if keeps_arrivals else None
+        self.ends = np.searchsorted(numbers[sources[is_kept]], np.arange(len(expanded) + 1))
+        self.targets = numbers[targets[is_kept]]
+        self._rows = self._rows[expanded]
+        self._parents = numbers[self._parents[order]]
+        self.initial = np.flatnonzero(self._parents[: len(expanded)] < 0).astype(np.int32)

@@ -1,0 +1,374 @@
+"""The code for the built-in operators that the definitions of the others are made of."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.tla.analysis import operator_of
+from spectrace.core.engines.native.tla.emitter import Emitter, Rule
+from spectrace.core.engines.native.tla.expressions import (
+    list_set,
+    push_matches,
+    strict,
+    strict_test,
+)
+from spectrace.core.engines.native.tla.heap import encode_number
+from spectrace.core.engines.native.tla.writer import Operand
+from spectrace.core.tla.semantics.builtins import APPLY_OPERATOR
+from spectrace.core.tla.semantics.terms import Kind, Term, make
+
+ZERO = encode_number(0)
+ONE = encode_number(1)
+TWO = encode_number(2)
+
+_OPERATIONS: dict[Kind | str, int] = {
+    "Naturals!+": h.ADD,
+    "Naturals!-": h.SUBTRACT,
+    "Integers!-.": h.SUBTRACT,
+    "Naturals!*": h.MULTIPLY,
+    "Naturals!\\div": h.DIVIDE,
+    "Naturals!%": h.MODULO,
+    "Naturals!^": h.POWER,
+    "Bitwise!&": h.AND,
+    "Bitwise!|": h.OR,
+    "Bitwise!^^": h.XOR,
+    "Bitwise!shiftR": h.SHIFT_RIGHT,
+}
+
+Combine = Callable[[Operand, Operand], Operand]
+"""Gives the next result of a fold, from an item and the result so far."""
+
+
+def _list_sequence(code: Emitter, term: Term) -> tuple[Operand, Operand]:
+    sequence = code.value(term)
+    return sequence, code.call("count_entries", sequence)
+
+
+def list_values(code: Emitter, term: Term) -> tuple[Operand, Operand]:
+    function = code.value(term)
+    return function, code.call("count_values", function)
+
+
+# numbers and sets
+
+
+def _calculate(code: Emitter, term: Term, flags: int = 0) -> Operand:
+    """The product in `(a * b) % c` is intermediate: however big it is, it takes no memory."""
+
+    def evaluate(part: Term) -> Operand:
+        is_own = code.units.uses[part] == 1 and not code.is_separate(part)
+        if operator_of(part) in _OPERATIONS and is_own:
+            return _calculate(code, part, h.INTERMEDIATE)
+        return code.value(part)
+
+    operands = [ZERO, *map(evaluate, term.operands)][-2:]  # a negation subtracts from 0
+    return code.call("calculate", _OPERATIONS[term.data] | flags, *operands)
+
+
+def _cardinality(code: Emitter, term: Term) -> Operand:
+    elements = term.operands[0]
+    if elements.kind is Kind.FILTER and code.units.uses[elements] == 1:
+        return _count_matches(code, elements)
+    return code.to_id(list_set(code, elements)[1])
+
+
+def _quantify(code: Emitter, term: Term) -> Operand:
+    elements, test = term.operands
+    return _count_matches(code, make(Kind.FILTER, elements, test.operands[0], data=test.data[0]))
+
+
+def _count_matches(code: Emitter, matches: Term) -> Operand:
+    """The size of a FILTER."""
+    total = code.cell(ZERO)
+
+    def visit(_: str) -> None:
+        step = code.select(code.test(matches.operands[1]), ONE - ZERO, 0)
+        code.store(total, code.compute(f"add i64 {code.load(total)}, {step}"))
+
+    code.each(matches.data, *code.list_candidates(matches), visit)
+    return code.load(total)
+
+
+def _test_finite(code: Emitter, term: Term) -> Operand:
+    list_set(code, term.operands[0])
+    return 1
+
+
+def _extreme(is_greatest: bool) -> Rule:
+    return lambda code, term: code.call("extreme", code.value(term.operands[0]), int(is_greatest))
+
+
+# sequences
+
+
+def _head(code: Emitter, term: Term) -> Operand:
+    return code.call("apply", _list_sequence(code, term.operands[0])[0], ONE)
+
+
+def _last(code: Emitter, term: Term) -> Operand:
+    sequence, length = _list_sequence(code, term.operands[0])
+    return code.call("apply", sequence, code.to_id(length))
+
+
+def _tail(code: Emitter, term: Term) -> Operand:
+    sequence = code.value(term.operands[0])
+    length = code.call("length", sequence)
+    tail = partial(code.call, "subsequence", sequence, TWO, length)
+    return code.choose(code.compare("ne", length, ZERO), tail, partial(code.call, "doubt"))
+
+
+def _flatten(code: Emitter, term: Term) -> Operand:
+    parts, length = _list_sequence(code, term.operands[0])
+
+    def visit(index: str) -> None:
+        part = code.call("item", parts, index)
+        code.call("count_entries", part)
+        code.call("push_values", part)
+
+    def join_sequences() -> Operand:
+        first = code.mark()
+        code.loop(length, visit)
+        return code.call("make_sequence", first)
+
+    def join_strings() -> Operand:
+        rest = code.call("subsequence", parts, TWO, code.to_id(length))
+        size = code.call("count_entries", rest)
+        return _fold(
+            code, rest, size, head, lambda part, text: code.call("concatenate", text, part)
+        )
+
+    head = code.call("peek", parts, ONE)
+    return code.choose(_is_string(code, head), join_strings, join_sequences)
+
+
+def _is_string(code: Emitter, value: Operand) -> Operand:
+    return code.compare("eq", code.compute(f"and i64 {value}, {h.CLASS_MASK}"), h.STRING)
+
+
+def _list_texts(code: Emitter, term: Term) -> tuple[Operand, list[Operand]]:
+    """Whether the operands are strings, and the operands as sequences.
+
+    A search among code points makes no strings on the way, which would each get a rank.
+    """
+    values = list(map(code.value, term.operands))
+    is_text = _is_string(code, values[-1])
+
+    def convert(value: Operand) -> Operand:
+        push = partial(code.call, "push_code_points", value)
+        return code.choose(is_text, lambda: code.call("make_sequence", push()), lambda: value)
+
+    return is_text, list(map(convert, values))
+
+
+def _search(code: Emitter, term: Term) -> Operand:
+    is_text, values = _list_texts(code, term)
+    names = [code.units.name_for((term, index)) for index in range(len(values))]
+    call = make(term.kind, *names, data=term.data)
+    code.units.origins[call] = term
+    with code.bind(dict(zip(names, values, strict=True))):
+        result = code.value(code.expand(call))
+    join = partial(code.call, "join_code_points", result)
+    return result if "Index" in term.data else code.choose(is_text, join, lambda: result)
+
+
+def _sort(code: Emitter, term: Term) -> Operand:
+    """By insertion from the right, which decides the result for ties and for partial orders."""
+    collection, precedes = term.operands
+    items, length = (_list_sequence if term.data == "TLC!SortSeq" else list_set)(code, collection)
+    first = code.mark()
+
+    def insert(index: str) -> None:
+        item = code.call("item", items, index)
+        code.call("push", item)
+
+        def move(moved: str) -> Operand:
+            position = code.compute(f"sub i64 {index}, {moved}")
+            before = code.compute(f"sub i64 {position}, 1")
+            other = code.call("get_pushed", first, before)
+            is_less = code.check("truth", apply_operator(code, precedes, item, other))
+            with code.when(is_less):
+                code.call("set_pushed", first, position, other)
+                code.call("set_pushed", first, before, item)
+            return code.negate(is_less)
+
+        code.loop(index, move)
+
+    code.loop(length, insert)
+    return code.call("make_sequence", first)
+
+
+def _select_sequence(code: Emitter, term: Term) -> Operand:
+    sequence, test = term.operands
+    first = push_matches(code, test.data[0], *_list_sequence(code, sequence), test.operands[0])
+    return code.call("make_sequence", first)
+
+
+def _set_to_sequence(code: Emitter, term: Term) -> Operand:
+    return code.call("make_sequence", code.push_each(*list_set(code, term.operands[0])))
+
+
+def _select_in_sequence(code: Emitter, term: Term) -> Operand:
+    """The position of the first or the last match, or 0."""
+    sequence, length = _list_sequence(code, term.operands[0])
+
+    def position(index: str) -> str:
+        step = f"sub i64 {length}," if "Last" in term.data else "add i64 1,"
+        return code.to_id(code.compute(f"{step} {index}"))
+
+    def matches(index: str) -> Operand:
+        item = code.call("apply", sequence, position(index))
+        return code.check("truth", apply_operator(code, term.operands[1], item))
+
+    found = code.loop(length, matches)
+    return code.choose(code.compare("slt", found, length), partial(position, found), lambda: ZERO)
+
+
+def _reverse_items(code: Emitter, sequence: Operand, length: Operand) -> Operand:
+    first = code.mark()
+    last = code.compute(f"sub i64 {length}, 1")
+
+    def visit(index: str) -> None:
+        code.call("push", code.call("item", sequence, code.compute(f"sub i64 {last}, {index}")))
+
+    code.loop(length, visit)
+    return code.call("make_sequence", first)
+
+
+def _reverse(code: Emitter, term: Term) -> Operand:
+    return _reverse_items(code, *_list_sequence(code, term.operands[0]))
+
+
+# functions
+
+
+def build_function(code: Emitter, keys: Operand, image: Callable[[Operand], Operand]) -> Operand:
+    first = code.push_each(keys, code.call("count_elements", keys), image)
+    return code.call("make_function", first, keys)
+
+
+def filter_keys(code: Emitter, function: Operand, test: Callable[[Operand], Operand]) -> Operand:
+    keys = code.call("domain", function)
+    first = code.push_each(keys, code.call("count_elements", keys), test=test)
+    return code.call("make_subset", first, keys)
+
+
+# folds
+
+
+def _fold(
+    code: Emitter, collection: Operand, size: Operand, base: Operand, combine: Combine
+) -> Operand:
+    result = code.cell(base)
+
+    def visit(index: str) -> None:
+        code.store(result, combine(code.call("item", collection, index), code.load(result)))
+
+    code.loop(size, visit)
+    return code.load(result)
+
+
+def apply_operator(code: Emitter, operator: Term, *arguments: Operand) -> Operand:
+    with code.bind(dict(zip(operator.data, arguments, strict=True))):
+        return code.value(operator.operands[0])
+
+
+def _apply(code: Emitter, term: Term) -> Operand:
+    return apply_operator(code, term.operands[0], *map(code.value, term.operands[1:]))
+
+
+def _fold_set(code: Emitter, term: Term) -> Operand:
+    operator, base, elements = term.operands
+    combine = partial(apply_operator, code, operator)
+    return _fold(code, *list_set(code, elements), code.value(base), combine)
+
+
+def _fold_function(code: Emitter, term: Term) -> Operand:
+    operator, base, function = term.operands
+    combine = partial(apply_operator, code, operator)
+    return _fold(code, *list_values(code, function), code.value(base), combine)
+
+
+def _fold_left(code: Emitter, term: Term) -> Operand:
+    operator, base, sequence = term.operands
+
+    def combine(item: Operand, result: Operand) -> Operand:
+        return apply_operator(code, operator, result, item)
+
+    return _fold(code, *_list_sequence(code, sequence), code.value(base), combine)
+
+
+def _map_then_fold(code: Emitter, term: Term) -> Operand:
+    """The element that is chosen first is combined last."""
+    operator, base, image, choose, collection = term.operands
+    elements, size = list_set(code, collection)
+    remaining = code.cell(elements)
+    first = code.mark()
+
+    def take(_: str) -> None:
+        rest = code.load(remaining)
+        chosen = apply_operator(code, choose, rest)
+        with code.when(code.negate(code.check("contains", rest, chosen))):
+            code.call("doubt")
+        code.call("push", chosen)
+        code.store(remaining, code.call("remove", rest, chosen))
+
+    def combine(item: Operand, result: Operand) -> Operand:
+        return apply_operator(code, operator, apply_operator(code, image, item), result)
+
+    code.loop(size, take)
+    taken = code.call("make_sequence", first)
+    items = _reverse_items(code, taken, code.call("count_values", taken))
+    return _fold(code, items, code.call("count_values", items), code.value(base), combine)
+
+
+TESTS: dict[Kind | str, Rule] = {
+    "Naturals!<": strict_test("less"),
+    "Naturals!<=": strict_test("at_most"),
+    "SequencesExt!IsPrefix": lambda code, term: code.check(
+        "is_prefix", *_list_texts(code, term)[1]
+    ),
+    "FiniteSets!IsFiniteSet": _test_finite,
+}
+
+VALUES: dict[Kind | str, Rule] = {
+    **dict.fromkeys(_OPERATIONS, _calculate),
+    "Naturals!..": strict("interval"),
+    "FiniteSets!Cardinality": _cardinality,
+    "Sequences!Len": strict("length"),
+    "Sequences!Head": _head,
+    "Sequences!Tail": _tail,
+    "Sequences!Append": strict("append"),
+    "Sequences!\\o": strict("concatenate"),
+    "Sequences!SubSeq": strict("subsequence"),
+    "Sequences!SelectSeq": _select_sequence,
+    "Json!ToJson": strict("to_json"),
+    "TLCExt!TLCFP": strict("hash_value"),
+    "TLC!:>": strict("singleton"),
+    "TLC!@@": strict("override"),
+    APPLY_OPERATOR: _apply,
+    "Folds!MapThenFoldSet": _map_then_fold,
+    "Functions!Range": strict("image"),
+    "Functions!FoldFunction": _fold_function,
+    "FiniteSetsExt!FoldSet": _fold_set,
+    "FiniteSetsExt!Quantify": _quantify,
+    "FiniteSetsExt!FlattenSet": strict("flatten"),
+    "FiniteSetsExt!Max": _extreme(is_greatest=True),
+    "FiniteSetsExt!Min": _extreme(is_greatest=False),
+    "FiniteSetsExt!kSubset": strict("subsets_of_size"),
+    "TLC!SortSeq": _sort,
+    "SequencesExt!SetToSortSeq": _sort,
+    "SequencesExt!FlattenSeq": _flatten,
+    "SequencesExt!IndexFirstSubSeq": _search,
+    "SequencesExt!ReplaceFirstSubSeq": _search,
+    "SequencesExt!ReplaceAllSubSeqs": _search,
+    "SequencesExt!ToSet": strict("image"),
+    "SequencesExt!SetToSeq": _set_to_sequence,
+    "SequencesExt!Last": _last,
+    "SequencesExt!Reverse": _reverse,
+    "SequencesExt!SelectInSeq": _select_in_sequence,
+    "SequencesExt!SelectLastInSeq": _select_in_sequence,
+    "SequencesExt!FoldSeq": _fold_function,
+    "SequencesExt!FoldLeft": _fold_left,
+}

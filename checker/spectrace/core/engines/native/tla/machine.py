@@ -1,0 +1,518 @@
+"""A TLA+ model as machine code, with the heap of its values and the contexts of its threads."""
+
+from __future__ import annotations
+
+import ctypes
+import hashlib
+import weakref
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, nullcontext
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+import numpy as np
+
+from spectrace.core.base.deadline import MemoryLimitExceeded
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.kernels.heap.register_fields import BANK, RANDOM
+from spectrace.core.engines.native.searching.memory import PAGER, address_of
+from spectrace.core.engines.native.searching.worker import Kernel, Rows, Worker
+from spectrace.core.engines.native.tla.analysis import Analysis, operator_of
+from spectrace.core.engines.native.tla.definitions import expand_builtin
+from spectrace.core.engines.native.tla.fallback import Fallback
+from spectrace.core.engines.native.tla.heap import (
+    CONTEXT_BYTES,
+    OPERATORS,
+    STEPS,
+    Context,
+    Heap,
+    NotCompilable,
+    encode_number,
+    reserve,
+)
+from spectrace.core.engines.native.tla.layout import plan_layout, plan_layout_with_action
+from spectrace.core.engines.native.tla.linker import BUSY_RUNS, RULES, STATEFUL_RULES, Linker
+from spectrace.core.engines.native.tla.registers import Bank
+from spectrace.core.engines.native.tla.rewriting import Rewriter
+from spectrace.core.engines.native.tla.units import ACTION_NUMBER, Goal, Mode, Units
+from spectrace.core.system.cores import count_cores
+from spectrace.core.system.memory import UNLIMITED, address_space_left
+from spectrace.core.tla.semantics.builtins import GET_RECENT
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.expressions import literal_value
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.symmetry import Canonicalizer
+from spectrace.core.tla.semantics.terms import LITERALS, Kind, Term, Variable, make, number, walk
+from spectrace.core.tla.semantics.values import Function, LazySet, State
+
+FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
+ADDRESS_SHARE = 10  # under `ulimit -v`; the heap reserves three times what it may use
+MEMO_SHARE = 16  # the memos of all threads get one part in this many of the memory
+CONSTANT_SHARE = 8  # when the heap is emptied, one part in this many may stay for constants
+MANY_INITIAL_STATES = 1 << 20
+MAX_MEMO_BYTES = 1 << 29  # of one thread
+GENEROUS_CONTEXTS = 2  # further ones are thrifty, and rely on the shared memo
+SHARED_MEMO_BYTES = 1 << 19  # for each thread
+
+_GENERATE = ctypes.CFUNCTYPE(*[ctypes.c_int64] * 6)
+# Constants that are built from these are evaluated at compile time.
+_CHEAP_OPERATORS = frozenset(
+    {
+        *(Kind.SET, Kind.TUPLE, Kind.RECORD, Kind.APPLY, Kind.DOMAIN, Kind.IF),
+        *(Kind.CUP, Kind.CAP, Kind.DIFFERENCE, Kind.EQUAL, Kind.IN, Kind.NOT, Kind.AND, Kind.OR),
+        *(f"Naturals!{name}" for name in ("+", "-", "*", "^", "<", "<=", "%", r"\div", "..")),
+        *("Integers!-.", "Sequences!Len", "FiniteSets!Cardinality"),
+    }
+)
+
+
+@dataclass(frozen=True)
+class Tuning:
+    """Optimisations that tests switch on and off. None of them changes a result."""
+
+    memos: bool = True
+    busy_runs: int = BUSY_RUNS
+    """After how many runs a unit is optimised."""
+    interpreted: frozenset[Kind | str] = frozenset()
+    """Operators to leave to the reference evaluator."""
+
+
+def limit_threads(threads: int) -> int:
+    """As many of them as can have a context in half of the address space."""
+    return max(1, min(threads, address_space_left() // (2 * CONTEXT_BYTES) - 1))
+
+
+class Machine:
+    """Rewrites and compiles a model, and runs its code for a search or for walks.
+
+    Call `compile` before anything that runs code. Raises NotCompilable.
+
+    memory: the bytes that the whole search may use.
+    names_actions: each row also has the number of the action that has reached its state.
+    """
+
+    make_rewriter: Callable[[Analysis, Term], Rewriter] = Rewriter
+    emit_kernel = "emit"
+
+    def __init__(
+        self,
+        model: Model,
+        evaluator: Evaluator,
+        memory: int,
+        threads: int,
+        tuning: Tuning,
+        names_actions: bool = False,
+    ) -> None:
+        if not model.variables or model.init is None or model.next is None:
+            raise NotCompilable("the model has no states")
+        self.model = model
+        self.tuning = tuning
+        address_space = address_space_left()
+        memory = min(memory, address_space // ADDRESS_SHARE)
+        if address_space < 3 * CONTEXT_BYTES:
+            raise NotCompilable("`ulimit -v` leaves too little address space")
+        self.heap = Heap(evaluator.order, memory)
+        if pager := PAGER.get():  # memos stay in memory
+            memory = min(memory, pager.memory)
+        self.heap.words[h.IS_SHARED] = int(threads > 1)
+        self.initial_generated: int | None = None
+        """How many initial states TLC generates, once they have been listed."""
+        self.failed_initial: State | None = None
+        """An initial state that violates a property, though a constraint may exclude it."""
+        analysis = Analysis(evaluator.order.rank)
+        level = make(Kind.VARIABLE, data=Variable("level", len(model.variables)))
+        self._rewriter = self.make_rewriter(analysis, level)
+        for_init = self.make_rewriter(analysis, number(0))
+        self._roots = self._rewrite_model(for_init)
+        self.has_level = self._rewriter.uses_level
+        self.sets_registers = self._rewriter.sets_registers or for_init.sets_registers
+        self.may_exit = self._rewriter.may_exit or for_init.may_exit
+        self._rewriters = for_init, self._rewriter
+        self.has_effects = any(term.has_effects for term in self._roots.values())
+        self.has_varying_steps = self.sets_registers or any(
+            map(_reads_clock_or_chance, walk(self._roots.values()) if self.has_effects else ())
+        )
+        """May a state have other steps when it is expanded again?"""
+        self.canonicalizer = Canonicalizer(evaluator)
+        self._group = self.canonicalizer.permutations
+        self.layout = plan_layout(
+            len(model.variables), self._roots.get(h.VIEW), bool(self._group), self.has_level
+        )
+        self._names_actions = names_actions
+        if names_actions:
+            view = self._roots[h.VIEW] = self._fill_view()
+            self.layout = plan_layout_with_action(len(model.variables), view, self.has_level)
+        self.state_words = self.layout.state_words
+        self.key_words = self.layout.key_words
+        self.words = self.key_words + self.state_words
+        if not self.key_words:
+            self._roots.pop(h.VIEW, None)
+        expand = partial(expand_builtin, model, Rewriter(analysis, level))
+        self.units = Units(
+            analysis, self._encode_constant, expand, tuning.memos, model.variables, self.layout
+        )
+        self.fallback = Fallback(
+            evaluator, self.heap, self.units, level if self.has_level else None
+        )
+        # With more threads than cores, one more would hardly get to run.
+        in_background = 1 < threads <= count_cores()
+        self.units.is_stateful = self._rewriter.is_stateful or for_init.is_stateful
+        self._first_registers = dict(evaluator.context.registers)
+        self.bank = bank = Bank(self.heap) if self.units.is_stateful else None
+        if bank is not None:
+            bank.words[RANDOM] = evaluator.context.options.seed % 2**64
+            self.fallback.prepare = lambda _: bank.lend(evaluator)
+        rules = STATEFUL_RULES if self.units.is_stateful else RULES
+        self._linker = Linker(self.units, rules.without(tuning.interpreted), in_background)
+        # the states in the middle of compositions, and then the steps of each action
+        self._counters = 1 + len(model.actions)
+        self._constants = np.zeros(h.MAX_UNITS, np.int64)
+        self._known_constants: dict[Term, int] = {}
+        self._variable_order = np.array(self._rank_variables(), np.int64)
+        self._memo_bytes = min(MAX_MEMO_BYTES, memory // (MEMO_SHARE * threads))
+        is_shared = threads > GENEROUS_CONTEXTS
+        self._shared_bytes = is_shared * threads * min(SHARED_MEMO_BYTES, self._memo_bytes // 2)
+        self._shared_memo = reserve(self._shared_bytes)
+        self._expected_initial = min(MANY_INITIAL_STATES, memory // (64 * self.words))
+        self._idle: list[Context] = []
+        self._leases: weakref.WeakKeyDictionary[Worker, Context] = weakref.WeakKeyDictionary()
+        self._returns: list[Callable[[], object]] = []  # each ends a lease, once
+        self._callbacks = list(
+            map(self._make_callback, (self._list_initial, self._list_successors))
+        )
+        if address_space < UNLIMITED:  # the search would take it, though it can do without
+            self._idle = [self._take_context() for _ in range(threads + 1)]
+
+    # compiling
+
+    def _rewrite_model(self, for_init: Rewriter) -> dict[int, Term]:
+        """The term for each of the heap's fields that name a unit."""
+        model = self.model
+        assert model.init and model.next
+        roots = {
+            h.INIT: for_init.rewrite(model.init),
+            h.STEPS: self._rewriter.number_actions(model.next),
+        }
+        formulas: dict[int, tuple[Formula, ...]] = {
+            h.INVARIANT: model.invariants,
+            h.INITIAL_PROPERTY: model.initial_properties,
+            h.STEP_PROPERTY: model.action_properties,
+            h.CONSTRAINT: model.constraints,
+            h.STEP_CONSTRAINT: model.action_constraints,
+        }
+        for field, listed in formulas.items():
+            if listed:
+                terms = [self._rewriter.rewrite(formula.term) for formula in listed]
+                roots[field] = make(Kind.AND, *terms)
+        if model.view:
+            roots[h.VIEW] = make(Kind.TUPLE, *_flatten(self._rewriter.rewrite(model.view.term)))
+        return roots
+
+    def find_originals(self) -> dict[Term, Term]:
+        """For each rewritten term, one as it was written."""
+        return self._rewriters[0].find_originals() | self._rewriters[1].find_originals()
+
+    def _fill_view(self) -> Term:
+        """A view that fills whole words. Without one in the model, it lists the variables."""
+        view = self._roots.get(h.VIEW)
+        variables = (make(Kind.VARIABLE, data=variable) for variable in self.model.variables)
+        parts = view.operands if view else tuple(variables)
+        return make(Kind.TUPLE, *parts, *[number(0)] * (len(parts) % 2 if parts else 2))
+
+    def _rank_variables(self) -> list[int]:
+        """The order in which permuted states are compared, as far as it matters for the view."""
+        order = list(self.model.comparison_order or range(len(self.model.variables)))
+        view = self._roots.get(h.VIEW)
+        if view is None:
+            return order
+        shown = {name.data.index for name in view.free}
+        while order and order[-1] not in shown:
+            order.pop()
+        return [index if index in shown else index | h.HIDDEN for index in order]
+
+    def hash_layout(self) -> str:
+        names = [variable.name for variable in self.model.variables]
+        layout = FORMAT_VERSION, names, self.layout
+        return hashlib.sha256(repr(layout).encode()).hexdigest()
+
+    def compile(self) -> None:
+        """The heap must already have the values of a saved search."""
+        variables = self.model.variables
+        goals = {
+            field: Goal(frozenset(make(kind, data=v) for v in variables), kernel=self.emit_kernel)
+            for field, kind in ((h.INIT, Kind.VARIABLE), (h.STEPS, Kind.NEXT))
+        }
+        modes = {h.INIT: Mode.STEPS, h.STEPS: Mode.STEPS, h.VIEW: Mode.VIEW}
+        shared = self.heap.words
+        for field, term in self._roots.items():
+            unit = self.units.get(modes.get(field, Mode.FORMULA), term, goals.get(field))
+            shared[field] = unit.number
+        if self._names_actions:
+            named = make(Kind.TUPLE, *self._roots[h.VIEW].operands, ACTION_NUMBER)
+            shared[h.VIEW] = self.units.get(Mode.VIEW, named).number
+        shared[h.FUNCTIONS] = address_of(self._linker.functions)
+        shared[h.CONSTANTS] = address_of(self._constants)
+        shared[h.VARIABLES] = self.layout.size
+        shared[h.STATE_WORDS] = self.state_words
+        shared[h.KEY_WORDS] = self.key_words
+        shared[h.HAS_LEVEL] = int(self.has_level)
+        shared[h.CANONICAL] = OPERATORS.address("canonical")
+        shared[h.GROUP] = group = self._encode_group()
+        shared[h.IDENTITY] = self.heap.items(group)[0] if group else 0  # it is the least
+        shared[h.RANKED_VARIABLES] = len(self._variable_order)
+        shared[h.VARIABLE_ORDER] = address_of(self._variable_order)
+        shared[h.ACTIONS] = self._counters
+        shared[h.SKIPS_STUTTERING] = int(self._can_skip_stuttering())
+        if self.bank is not None:
+            self.bank.update(self._first_registers)
+        self._linker.compile_pending()
+
+    def stop_naming_actions(self) -> None:
+        """From now on, rows have 0 in place of an action."""
+        self.heap.words[h.VIEW] = self.units.get(Mode.VIEW, self._roots[h.VIEW]).number
+
+    def _can_skip_stuttering(self) -> bool:
+        """A step property allows stuttering only if its subscript is the same in equal states."""
+        checked = (h.CONSTRAINT, h.STEP_CONSTRAINT, h.STEP_PROPERTY, h.VIEW)
+        has_effects = any(
+            self._roots[field].has_effects for field in checked if field in self._roots
+        )
+        return not (self.has_level or has_effects or h.STEP_CONSTRAINT in self._roots)
+
+    def _encode_group(self) -> int:
+        if not self._group:
+            return 0
+        moved = {value for permutation in self._group for value in permutation}
+        total = [
+            Function({value: permutation.get(value, value) for value in moved})
+            for permutation in [{}, *self._group]
+        ]
+        order = self.fallback.evaluator.order
+        with self.borrow() as context:  # in order, so that the ids are the same in every run
+            ids = [
+                self.heap.encode(permutation, context)
+                for permutation in sorted(total, key=order.key)
+            ]
+            return context.intern("make_set", ids, True)
+
+    def _encode_constant(self, term: Term) -> int:
+        """The id of a constant that is quick to evaluate; else 0."""
+        if term not in self._known_constants:
+            self._known_constants[term] = self._evaluate_constant(term)
+        return self._known_constants[term]
+
+    def _evaluate_constant(self, term: Term) -> int:
+        if term.kind in LITERALS:
+            value = literal_value(term)
+        elif operator_of(term) in _CHEAP_OPERATORS and all(
+            map(self._encode_constant, term.operands)
+        ):
+            try:
+                value = self.fallback.evaluator.evaluate(term)
+            except EvaluationError:
+                return 0
+        else:
+            return 0
+        with self.borrow() as context:
+            return 0 if isinstance(value, LazySet) else self.heap.encode(value, context)
+
+    def add_formulas(self, terms: Iterable[Term]) -> list[int]:
+        """Compiles more formulas without free bound names. Returns the numbers of their units."""
+        units = [self.units.get(Mode.FORMULA, self._rewriter.rewrite(term)) for term in terms]
+        if self._rewriter.uses_level and not self.has_level:
+            raise NotCompilable("a temporal formula reads the level")
+        self._linker.compile_pending()
+        return [unit.number for unit in units]
+
+    def add_actions(self, terms: Iterable[Term]) -> list[int]:
+        """Compiles more next-state relations. Their steps count as those of the first action."""
+        goal = self.units.by_number[self.heap.words[h.STEPS]].goal
+        units = [
+            self.units.get(Mode.STEPS, self._rewriter.number_actions(term), goal) for term in terms
+        ]
+        self._linker.compile_pending()
+        return [unit.number for unit in units]
+
+    def optimise(self) -> None:
+        """Optimises the code that has been busy, if there is enough of it."""
+        count = len(self.units.by_number) + 1
+        contexts = list(self.fallback.contexts.values())
+        records = [context.records[:count, : h.RUNS + 1] for context in contexts]
+        with self.fallback.lock:
+            self._linker.optimise(np.sum(records, axis=0), self.tuning.busy_runs)
+
+    # contexts
+
+    @property
+    def used_bytes(self) -> int:
+        """The memory of the heap and the memos."""
+        contexts = list(self.fallback.contexts.values())
+        own_bytes = sum(context.words[h.MEMO_BYTES] for context in contexts)
+        return self.heap.used_bytes + self.heap.atom_bytes + self._shared_bytes + own_bytes
+
+    def _take_context(self) -> Context:
+        try:
+            return self._idle.pop()
+        except IndexError:
+            context = self.make_context(is_thrifty=len(self.fallback.contexts) >= GENEROUS_CONTEXTS)
+        context.words[h.SHARED_MEMO] = self._shared_memo.address
+        context.words[h.SHARED_ENTRIES] = self._shared_bytes // h.SHARED_ENTRY_BYTES
+        return context
+
+    def make_context(self, has_memos: bool = True, is_thrifty: bool = False) -> Context:
+        """A new context that shares no memo. Without memos, it evaluates each unit every time."""
+        memo_bytes = self._memo_bytes * has_memos
+        context = Context(self.heap, self.state_words, self._counters, memo_bytes, is_thrifty)
+        self.fallback.contexts[context.address] = context
+        context.words[BANK] = 0 if self.bank is None else self.bank.address
+        return context
+
+    @contextmanager
+    def borrow(self) -> Iterator[Context]:
+        """A context for a block. It reports every event, and evaluates no property."""
+        context = self._take_context()
+        context.words[h.REPORTED] = 0
+        context.words[h.UNCHECKED] = 1
+        try:
+            yield context
+        finally:
+            self._idle.append(context)
+
+    def _attach(self, part: Worker) -> None:
+        """Gives a worker a context for as long as it lives."""
+        if part not in self._leases:
+            context = self._leases[part] = self._take_context()
+            context.words[h.REPORTED] = 0
+            context.words[h.UNCHECKED] = 0
+            self._returns.append(weakref.finalize(part, self._idle.append, context))
+        part.memo.view(np.int64, h.MEMO_CONTEXT + 1)[h.MEMO_CONTEXT] = self._leases[part].address
+        self.heap.words[h.SEARCH_HALT] = address_of(part.halt)
+        self._search_halt = part.halt  # keeps that address valid after the search
+
+    def context_of(self, part: Worker) -> Context:
+        return self._leases[part]
+
+    def forget_values(self, kept_bytes: int = 0) -> None:
+        """Empties the heap beyond its first bytes and the constants. No thread may be running."""
+        heap = self.heap
+        registers = None if self.bank is None else self.bank.save()
+        in_code = [heap.words[h.GROUP], *self._known_constants.values()]
+        units = np.flatnonzero(self._constants[: len(self.units.by_number) + 1])
+        ends = np.array([heap.end_of(value) for value in self._constants[units].tolist()], np.int64)
+        # A constant that was computed late would keep too much, so it is computed again.
+        early = ends[ends < heap.words[h.LIMIT] // CONSTANT_SHARE].tolist()
+        end = max(kept_bytes, *map(heap.end_of, in_code), *early)
+        self._constants[units[ends > end]] = 0
+        self._shared_memo.clear(0, self._shared_bytes)
+        for context in self.fallback.contexts.values():
+            context.forget_ids()
+            context.records[units, h.TABLE] = 0
+        with self.borrow() as context:
+            heap.truncate(end, context)
+        if self.bank is not None and registers:
+            self.bank.restore(registers)
+
+    @contextmanager
+    def share_registers(self) -> Iterator[None]:
+        """A block in and after which the evaluator sees what the code sets with `TLCSet`."""
+        evaluator = self.fallback.evaluator
+        with nullcontext() if self.bank is None else self.bank.lend(evaluator):
+            yield
+        evaluator.context.registers.update(self.bank or {})
+
+    def release_contexts(self) -> None:
+        """Lets other work use the warm memos of a search that has ended."""
+        while self._returns:
+            self._returns.pop()()
+        self._leases.clear()
+
+    # running
+
+    def make_kernel(self, check_deadlock: bool) -> Kernel:
+        initial, expand = (ctypes.cast(call, ctypes.c_void_p).value for call in self._callbacks)
+        assert initial and expand
+        return Kernel(
+            self.words,
+            self._counters,
+            expand,
+            initial,
+            check=0,
+            stop=int(h.INVARIANT in self._roots),
+            watch=0,
+            check_deadlock=check_deadlock,
+            faults=1,
+            halts=(self.heap.address + 8 * h.HALT,),
+            successors=STEPS.address("successors"),
+            screen=STEPS.address("screen"),
+            compared=self.layout.compared,
+            prepare_memo=self._attach,
+        )
+
+    def _make_callback(self, function: Callable[..., int]) -> Any:
+        def call(*arguments: int) -> int:
+            try:
+                return function(*arguments)
+            except BaseException as error:  # or the search would take this for "no states"
+                self.fallback.halt(error)
+                return 0
+
+        return _GENERATE(call)
+
+    def _list_initial(self, _row: int, out: int, cap: int, _stats: int, event: int) -> int:
+        """`Kernel.initial`."""
+        with self.borrow() as context:
+            context.words[h.UNCHECKED] = 0
+            rows = STEPS.list_steps(context.address, 0, out, cap)
+            fields = (ctypes.c_int64 * 2).from_address(event)
+            fields[:] = [context.words[h.CUT], rows < 0 or context.words[h.VIOLATED]]
+            # A saved count stays, since memory may not allow this search to list them all.
+            self.initial_generated = max(self.initial_generated or 0, context.words[h.GENERATED])
+            if context.words[h.VIOLATED]:
+                self.failed_initial = self.fallback.read_state(context, h.SUCCESSOR)
+            # Listing stops at the first row too many, and starts again with as much room as this.
+            return max(rows, self._expected_initial if rows > cap else 0)
+
+    def _list_successors(self, row: int, out: int, cap: int, _stats: int, _event: int) -> int:
+        """`Kernel.expand`, which the search needs only to find a path."""
+        with self.borrow() as context:
+            return max(STEPS.list_steps(context.address, row, out, cap), 0)
+
+    def raise_error(self) -> None:
+        """Raises what has halted the machine code, if it was not the search."""
+        error = self.fallback.error
+        self.fallback.error = None
+        if error:
+            raise error
+        if self.heap.words[h.FULL]:
+            raise MemoryLimitExceeded
+
+    # rows
+
+    def decode_row(self, row: Rows) -> State:
+        ids = row[self.key_words :].view(np.uint32).tolist()
+        return tuple([self.heap.decode(ids[place]) for place in self.layout.places])
+
+    def encode_row(self, state: State, level: int) -> Rows | None:
+        """The row of a state; None if its view has no value."""
+        row = np.zeros(self.words, np.uint64)
+        with self.borrow() as context:
+            ids = self.layout.arrange([self.heap.encode(value, context) for value in state])
+            ids += [encode_number(level)] * self.has_level
+            row[self.key_words :].view(np.uint32)[: len(ids)] = ids
+            status = STEPS.complete_row(context.address, address_of(row))
+        self.raise_error()
+        return None if status else row
+
+
+def _reads_clock_or_chance(term: Term) -> bool:
+    is_effect = term.kind is Kind.EFFECT
+    return is_effect and (term.data in (GET_RECENT, "TLC!JavaTime") or "!Random" in term.data)
+
+
+def _flatten(view: Term) -> list[Term]:
+    """The parts of nested tuples. A row holds these, since the tuples would fill the heap."""
+    if view.kind not in (Kind.TUPLE, Kind.RECORD):
+        return [view]
+    return [part for operand in view.operands for part in _flatten(operand)]

@@ -1,0 +1,263 @@
+"""Rewrites terms to the forms that the code generator knows.
+
+The results have no locations, so equal text is shared, and the reference evaluator gives them the
+values of the originals.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from functools import cache
+from itertools import count
+
+from spectrace.core.engines.native.kernels.heap.sequential_fields import STATISTICS
+from spectrace.core.engines.native.tla.analysis import Analysis, list_updates, operator_of
+from spectrace.core.engines.native.tla.heap import NotCompilable
+from spectrace.core.tla.replay import uses_register
+from spectrace.core.tla.semantics.builtins import FACTORIAL_AT, GET_RECENT
+from spectrace.core.tla.semantics.terms import (
+    BINDERS,
+    FALSE,
+    LITERALS,
+    TRUE,
+    Function,
+    Kind,
+    Term,
+    make,
+    new_bound,
+    string,
+    with_operands,
+)
+
+GET = "TLC!TLCGet"
+SET = "TLC!TLCSet"
+LEVEL = string("level")
+EXIT = string("exit")
+_STEADY_REGISTERS = frozenset({"config", "revision"})
+_SEARCH_OPERATORS = frozenset(
+    {"TLCExt!Trace", "TLCExt!CounterExample", "Toolbox!_TETrace", "Toolbox!_TEPosition"}
+)
+_IDENTITIES = frozenset({"TLC!TLCEval", "TLCExt!TLCNoOp", "TLCExt!TLCCache"})
+_ACTION_FORMS = frozenset({Kind.AND, Kind.OR, Kind.EXISTS, Kind.FORALL, Kind.EQUAL, Kind.IN})
+_MIRRORED = {"Naturals!>": "Naturals!<", "Naturals!>=": "Naturals!<="}
+_BOOLEAN_FORMS = frozenset({*_ACTION_FORMS, *_MIRRORED.values(), Kind.NOT, Kind.SUBSETEQ})
+
+
+class Rewriter:
+    """Rewrites terms, and notes which facts about the search they need.
+
+    level: what replaces `TLCGet("level")`. Other such facts raise NotCompilable.
+    """
+
+    refused = frozenset({*STATISTICS, "stats", "action", "all", "pause"})
+    """The registers that the search cannot give."""
+    is_stateful = False
+    """Has it seen registers or chance?"""
+
+    def __init__(self, analysis: Analysis, level: Term) -> None:
+        self._analysis = analysis
+        self._level = level
+        self._done: dict[Term, Term] = {}
+        self._functions: dict[Function, Function] = {}
+        self.uses_level = False
+        self.sets_registers = False
+        self.may_exit = False
+
+    def rewrite(self, term: Term) -> Term:
+        if term.kind is Kind.APPLY and _has_register(term.operands[0], GET, string("stats")):
+            key = term.operands[1]
+            if key.kind is Kind.STRING and key.data in (*STATISTICS, "duration"):
+                term = make(Kind.EFFECT, key, data=GET, location=term.location)
+        result = self._done.get(term)
+        if result is None:
+            data = self._rewrite_function(term.data) if term.kind is Kind.CALL else term.data
+            operands = term.operands[:1] if term.kind is Kind.ACTION else term.operands
+            plain = make(term.kind, *map(self.rewrite, operands), data=data)
+            try:
+                result = self._done[term] = self._simplify(plain)
+            except NotCompilable as error:
+                place = f"{term.location.place}: " if term.location else ""
+                raise NotCompilable(f"{place}{error}") from None
+        return result
+
+    def find_originals(self) -> dict[Term, Term]:
+        """For each result, the first term with a location that has led to it."""
+        return {new: old for old, new in reversed(self._done.items()) if old.location}
+
+    def number_actions(self, term: Term, numbers: Iterator[int] | None = None) -> Term:
+        """Rewrites a next-state relation. The data of each ACTION becomes its position."""
+        numbers = numbers or count()
+        if term.kind is Kind.OR:
+            return make(Kind.OR, *[self.number_actions(part, numbers) for part in term.operands])
+        if term.kind is Kind.EXISTS:
+            body = self.number_actions(term.operands[1], numbers)
+            return make(Kind.EXISTS, self.rewrite(term.operands[0]), body, data=term.data)
+        return make(Kind.ACTION, self.rewrite(term), data=next(numbers))
+
+    def _rewrite_function(self, old: Function) -> Function:
+        if old not in self._functions:
+            new = Function(old.name, old.parameters, old.free, old.level, old.has_effects)
+            self._functions[old] = new
+            new.body = self.rewrite(old.body)
+        return self._functions[old]
+
+    def _simplify(self, term: Term) -> Term:
+        kind = term.kind
+        operands = term.operands
+        if kind is Kind.ACTION:
+            return operands[0]
+        if kind is Kind.IMPLIES:
+            return make(Kind.IF, operands[0], _as_formula(operands[1]), TRUE)
+        if kind in (Kind.CAP, Kind.DIFFERENCE):
+            return self._filter_finite_side(term)
+        if kind is Kind.EXCEPT and not term.has_effects:
+            return _merge_updates(term)
+        if kind is Kind.EFFECT:
+            self.is_stateful |= uses_register(term) or "!Random" in term.data
+            return self._simplify_effect(term)
+        if kind is Kind.APPLY and operator_of(operands[0]) == "Combinatorics!factorial":
+            return make(Kind.BUILTIN, operands[1], data=FACTORIAL_AT)
+        if kind is not Kind.BUILTIN:
+            return term
+        if term.data in _MIRRORED and term.has_effects:  # which must keep their order
+            opposite = "Naturals!<=" if term.data == "Naturals!>" else "Naturals!<"
+            return make(Kind.NOT, make(kind, *operands, data=opposite))
+        if term.data in _MIRRORED:
+            return make(kind, operands[1], operands[0], data=_MIRRORED[term.data])
+        if term.data in _IDENTITIES and not operands[0].has_effects:
+            # An action only tests such a formula. A double negation neither branches nor assigns.
+            is_formula = operands[0].kind in _ACTION_FORMS
+            return make(Kind.NOT, make(Kind.NOT, operands[0])) if is_formula else operands[0]
+        if term.data == "TLC!Assert":
+            return _simplify_assertion(*operands)
+        return term
+
+    def _filter_finite_side(self, term: Term) -> Term:
+        """An intersection or difference with a lazy set tests the elements of the other."""
+        left, right = term.operands
+        is_lazy = self._analysis.is_lazy
+        if term.kind is Kind.CAP and is_lazy(left):
+            left, right = right, left
+        if is_lazy(left) or not is_lazy(right) or term.has_effects:
+            return term
+        name = new_bound("element")
+        condition = make(Kind.IN, name, right)
+        if term.kind is Kind.DIFFERENCE:
+            condition = make(Kind.NOT, condition)
+        filtered = make(Kind.FILTER, left, condition, data=name)
+        if not right.free:
+            return filtered
+        # This is true, but it evaluates `right`, which may fail even if `left` is empty.
+        return make(Kind.IF, make(Kind.SUBSETEQ, make(Kind.SET), right), filtered, left)
+
+    def _simplify_effect(self, term: Term) -> Term:
+        if term.data in _SEARCH_OPERATORS:
+            raise NotCompilable(f"{term.data} needs the reference search")
+        self.sets_registers |= term.data in (SET, "TLCExt!TLCGetAndSet", "_Possible!_Track")
+        if term.data not in (GET, SET) or term.operands[0].kind is Kind.NUMBER:
+            return term
+        register = term.operands[0]
+        self.may_exit |= register is EXIT
+        if _has_register(term, SET, EXIT) and operator_of(term.operands[1]) in _BOOLEAN_FORMS:
+            return make(Kind.IF, term.operands[1], with_operands(term, (EXIT, TRUE)), TRUE)
+        if _has_register(term, GET, string("duration")):
+            return make(Kind.EFFECT, register, data=GET_RECENT)
+        if register.kind is not Kind.STRING:
+            self.uses_level = True  # it might be that
+            return term
+        if register.data in self.refused or (term.data == SET and register.data in STATISTICS):
+            raise NotCompilable(f'the register "{register.data}" needs the reference search')
+        if term.data == GET and register is LEVEL:
+            self.uses_level = True
+            return self._level
+        if term.data == GET and register.data in _STEADY_REGISTERS:
+            return make(Kind.BUILTIN, register, data=GET)
+        return term
+
+
+def _has_register(term: Term, operator: str, register: Term) -> bool:
+    return term.kind is Kind.EFFECT and term.data == operator and term.operands[0] is register
+
+
+def _as_formula(term: Term) -> Term:
+    """The same formula, in a form that fails if its value is no Boolean."""
+    return term if term.kind is Kind.AND else make(Kind.AND, term)
+
+
+def _simplify_assertion(condition: Term, message: Term) -> Term:
+    """TLC evaluates the message of an assertion that holds, too. Only what may fail is kept."""
+    tests = [make(Kind.EQUAL, part, part) for part in _list_fallible_parts(message)]
+    success = make(Kind.IF, make(Kind.AND, *tests), TRUE, TRUE)
+    failure = make(Kind.BUILTIN, FALSE, message, data="TLC!Assert")
+    return make(Kind.IF, condition, success, failure)
+
+
+def _list_fallible_parts(message: Term) -> list[Term]:
+    if message.kind in (Kind.TUPLE, Kind.RECORD) or _is_string(message):
+        return [part for operand in message.operands for part in _list_fallible_parts(operand)]
+    return [] if message.kind in LITERALS else [message]
+
+
+def _is_string(term: Term) -> bool:
+    if operator_of(term) == "Sequences!\\o":
+        return all(map(_is_string, term.operands))
+    return operator_of(term) in (Kind.STRING, "TLC!ToString")
+
+
+def _merge_updates(term: Term) -> Term:
+    """Lets an EXCEPT with several clauses do without the functions in between.
+
+    Its `@` reads the first function if no earlier clause has that key, and `![k].a = x, ![k].b = y`
+    replaces the entry for k once.
+    """
+    earlier, key, value = term.operands
+    if earlier.kind is not Kind.EXCEPT:
+        return term
+    old = make(Kind.APPLY, earlier, key)
+    function, earlier_key, earlier_value = earlier.operands
+    if key is earlier_key and value.kind is Kind.EXCEPT and list_updates(value)[0] is old:
+        merged = _replace(value, old, earlier_value)
+        return _merge_updates(make(Kind.EXCEPT, function, key, merged))
+    function = earlier
+    while function.kind is Kind.EXCEPT and _are_distinct(key, function.operands[1]):
+        function = function.operands[0]
+    return make(Kind.EXCEPT, earlier, key, _replace(value, old, make(Kind.APPLY, function, key)))
+
+
+def _are_distinct(left: Term, right: Term) -> bool:
+    return left.kind is right.kind and left.kind in LITERALS and left is not right
+
+
+def _replace(term: Term, old: Term, new: Term) -> Term:
+    """Replaces a part, except where a binder gives its names another meaning."""
+
+    @cache
+    def visit(part: Term) -> Term:
+        if part is old:
+            return new
+        if not part.operands or not old.free <= part.free or _binds_any(part, old.free):
+            return part
+        changed = with_operands(part, map(visit, part.operands))
+        is_update = changed is not part and changed.kind is Kind.EXCEPT
+        return _merge_updates(changed) if is_update else changed
+
+    return term if old is new else visit(term)
+
+
+def _binds_any(term: Term, names: frozenset[Term]) -> bool:
+    if term.kind in BINDERS:
+        return term.data in names
+    return term.kind in (Kind.LAMBDA, Kind.ENABLED, Kind.COMPOSE)
+
+
+def count_uses(uses: Counter[Term], root: Term) -> None:
+    """Counts for each term how often it is an operand. Known terms are not entered again."""
+    pending = [root]
+    while pending:
+        term = pending.pop()
+        uses[term] += 1
+        if uses[term] == 1:
+            pending += term.operands
+            if term.kind is Kind.CALL:
+                pending.append(term.data.body)

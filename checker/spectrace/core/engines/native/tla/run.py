@@ -1,0 +1,382 @@
+"""One exploration of a TLA+ model by machine code.
+
+The machine code says only where something is wrong. The reference evaluator finds out what.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+
+from spectrace.core.base.deadline import enforce_deadline
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.search_runner import SearchRunner, seconds_until
+from spectrace.core.engines.native.searching.checkpoint import SORTED, SearchFolder
+from spectrace.core.engines.native.searching.findings import SearchCounters, SearchEvent
+from spectrace.core.engines.native.searching.memory import address_of
+from spectrace.core.engines.native.searching.search import (
+    MemorySearch,
+    SearchOutcome,
+    memory_budget,
+)
+from spectrace.core.engines.native.searching.worker import Kernel, Rows
+from spectrace.core.engines.native.tla.graph import RecordedGraph, TlaGraph
+from spectrace.core.engines.native.tla.heap import MIN_HEAP_BYTES, STEPS, Context
+from spectrace.core.engines.native.tla.heap import NotCompilable as NotCompilable
+from spectrace.core.engines.native.tla.machine import Machine, Tuning, limit_threads
+from spectrace.core.engines.native.tla.saving import FolderWithHeap
+from spectrace.core.engines.native.tla.search import ActionTally, TlaMemorySearch
+from spectrace.core.engines.native.tla.sequential import SequentialMachine, SequentialSearch
+from spectrace.core.engines.profiles import ActionCounts
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Model
+from spectrace.core.tla.semantics.terms import Term
+from spectrace.core.tla.semantics.values import State
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.native.searching.external import SpilledSearch
+    from spectrace.core.engines.native.tla.disk import TlaDiskSearch
+
+SMALL_HEAP = 1 / 4  # of its limit; a larger one would soon be full
+FIRST_SUCCESSORS = 64  # the room for those of one state
+_KINDS = {"predicate": "invariant", "step": "step", "fault": "error", "deadlock": "deadlock"}
+
+
+@dataclass
+class TlaOutcome:
+    """The result of an exploration."""
+
+    search: SearchOutcome
+    generated: int
+    """The states that TLC counts as generated, the initial ones included."""
+    initial_generated: int
+    levels: list[int]
+    """The number of states at each depth."""
+    fired: list[int]
+    """The steps of each of the model's actions."""
+    compile_seconds: float
+    threads: int
+    """How many were allowed."""
+    resumable: Path | None
+    """The folder from which a search that was stopped can be resumed."""
+    kind: str | None = None
+    """What is wrong with the last of `states`, if anything.
+
+    "invariant": an invariant or a property of initial states is not true in it.
+    "step": a step from it violates a property, or leaves the constraints and violates an invariant.
+    "error": its steps cannot be evaluated; without states, the initial states cannot.
+    "deadlock": it has no steps.
+    """
+    states: list[State] = field(default_factory=list)
+    """A shortest behaviour that leads there."""
+
+
+class TlaExploration(SearchRunner):
+    """Compiles a model and searches it. Call `run`, read the states, then `close`.
+
+    evaluator: evaluates what the machine code leaves open.
+    """
+
+    def __init__(
+        self,
+        model: Model,
+        evaluator: Evaluator,
+        deadlock: bool = True,
+        tuning: Tuning | None = None,
+    ) -> None:
+        super().__init__()
+        self.model = model
+        self.evaluator = evaluator
+        self.deadlock = deadlock
+        self.depth_first = self.continues = False  # as for `SequentialSearch`
+        self.on_actions: Callable[[ActionCounts], None] | None = None
+        """If it is set before `run`, it is called with each progress, and at the end."""
+        self._tuning = tuning or Tuning()
+        self._compile_seconds = 0.0
+        self._is_compiled = False
+        self._serialised: TlaDiskSearch | None = None
+        self.disk_folder: SearchFolder | None = None  # once the search has run there
+        self._peak_bytes = 0  # before the search moved to disk
+
+    @with_deep_stack
+    def run(
+        self,
+        limits: Limits | None = None,
+        threads: int = 1,
+        progress: Callable[[Progress], None] | None = None,
+        folder: SearchFolder | None = None,
+        disk: Callable[[], SearchFolder] | None = None,
+    ) -> TlaOutcome:
+        """Checks the safety properties.
+
+        folder: where finished levels are saved, or resumed from.
+        disk: returns the folder in which the search continues when memory is full.
+
+        Raises NotCompilable, CheckpointError, UsageError; EvaluationError for the SYMMETRY; and
+        TimeLimitExceeded or MemoryLimitExceeded before the search starts.
+        """
+        limits = limits or Limits()
+        self.end = None if limits.time_limit is None else perf_counter() + limits.time_limit
+        self._memory = memory_budget(limits)
+        threads = limit_threads(threads)
+        self.machine = machine = self._make_machine(threads, is_saved=bool(folder))
+        tally = ActionTally(machine)
+        if machine.has_effects or self.is_sequential:  # the order of evaluation matters
+            threads = 1
+        if folder and machine.sets_registers:
+            raise UsageError(
+                "a search that uses TLCSet or _POSSIBLE cannot be saved", "leave out --save"
+            )
+        if folder and self.is_sequential:
+            raise NotCompilable("it goes depth first, or the spec reads statistics")
+        saved = FolderWithHeap.of(folder, machine) if folder else None
+
+        def find_disk() -> SearchFolder:
+            assert disk
+            found = disk()
+            return saved if saved and found is folder else FolderWithHeap.of(found, machine)
+
+        def report(snapshot: Progress) -> None:
+            machine.optimise()
+            if self.on_actions:
+                on_disk = self._serialised
+                self.on_actions(on_disk.count_actions() if on_disk else tally.update(self.search))
+            if progress:
+                self._update_statistics(snapshot)
+                progress(replace(snapshot, memory=snapshot.memory + machine.used_bytes))
+
+        try:
+            with self.evaluator.session():
+                with machine.share_registers():
+                    searched = self._run_search(
+                        limits, threads, report, saved, find_disk if disk else None, None
+                    )
+                if self.on_actions:
+                    on_disk = self._serialised
+                    counts = on_disk.count_actions() if on_disk else tally.finish(self.search)
+                    machine.stop_naming_actions()
+                    self.on_actions(counts)
+                return self._conclude(searched, threads)
+        except BaseException:
+            self.close()
+            raise
+
+    def _make_machine(self, threads: int, is_saved: bool) -> Machine:
+        start = self.model, self.evaluator, self._memory
+        if not (self.depth_first or self.continues):
+            with suppress(NotCompilable):  # the spec may need exact statistics
+                machine = Machine(*start, threads, self._tuning, bool(self.on_actions))
+                # Its graph would take the steps again.
+                if is_saved or not (machine.has_varying_steps and self.model.temporal_properties):
+                    return machine
+        return SequentialMachine(*start, 1, self._tuning, bool(self.on_actions))
+
+    @property
+    def is_sequential(self) -> bool:
+        return isinstance(self.machine, SequentialMachine)
+
+    def _update_statistics(self, progress: Progress) -> None:
+        count = self.search.count_to_level if self.search else lambda _: 0
+        statistics = self.evaluator.statistics
+        statistics.initial = self.machine.initial_generated or 0
+        statistics.distinct_initial = count(0)
+        statistics.queue = progress.frontier + progress.distinct - count(progress.depth)
+
+    def close(self) -> None:
+        super().close()
+        self.search = None
+
+    @property
+    def disk_obstacle(self) -> str | None:
+        """What keeps all states in memory. The move to disk takes some steps twice."""
+        if self.machine.sets_registers:
+            return "TLCSet or _POSSIBLE"
+        if self.is_sequential:
+            return "a depth-first search" if self.depth_first else "TLCGet"
+        return "a temporal property" if self.model.temporal_properties else None
+
+    @property
+    def serialised_search(self) -> TlaDiskSearch | None:
+        """The search, if its values are on disk."""
+        return self._serialised if self._serialised is self.search else None
+
+    @property
+    def ordered_search(self) -> TlaMemorySearch | TlaDiskSearch | None:
+        """The search, if it numbers its states in the order of TLC."""
+        return self.search if isinstance(self.search, TlaMemorySearch) else self.serialised_search
+
+    # for SearchRunner
+
+    def _hash_layout(self) -> str:
+        return self.machine.hash_layout()
+
+    def _make_kernel(self) -> Kernel:
+        if not self._is_compiled:
+            started = perf_counter()
+            with enforce_deadline(self.end):
+                self.machine.compile()
+            self._is_compiled = True
+            self._compile_seconds = perf_counter() - started
+        return self.machine.make_kernel(self.deadlock)
+
+    def _make_search(self, *settings: Any) -> MemorySearch:
+        kernel, limits, *others = settings
+        limits = replace(limits, max_memory=self._memory, time_limit=seconds_until(self.end))
+        if self.is_sequential:
+            exact = SequentialSearch(self.machine, kernel, limits, *others)
+            exact.depth_first, exact.continues = self.depth_first, self.continues
+            if self.model.temporal_properties and not (self.model.symmetry or self.continues):
+                exact.edge_words = 1 + self.machine.state_words * bool(self.model.view)
+            return exact
+        search = TlaMemorySearch(self.machine, kernel, limits, *others)
+        search.may_compress = not (self.model.temporal_properties or self.on_actions)
+        return search
+
+    def _prepare_spill(self, search: MemorySearch) -> bool:
+        self._peak_bytes = search.used_bytes + self.machine.used_bytes
+        return not (self.disk_obstacle or self.machine.heap.has_too_many_atoms)
+
+    def _open_disk_search(
+        self,
+        folder: SearchFolder,
+        kernel: Kernel,
+        memory: int,
+        counters: SearchCounters,
+        saved: tuple[int, dict[str, Any]] | None = None,
+    ) -> SpilledSearch:
+        """Sorted levels are far smaller, but they lose the order, and keep the heap in memory."""
+        from spectrace.core.engines.native.searching.external import SearchClock
+        from spectrace.core.engines.native.searching.levels import DiskLevels
+        from spectrace.core.engines.native.tla.disk import SortedSearch, TlaDiskSearch
+        from spectrace.core.engines.native.tla.levels import SerialLevels
+
+        heap = self.machine.heap
+        heap.words[h.LIMIT] = min(heap.words[h.LIMIT], max(MIN_HEAP_BYTES, self._memory // 2))
+        is_small = heap.used_bytes < SMALL_HEAP * heap.words[h.LIMIT] and not heap.words[h.FULL]
+        limits, threads, progress, _, clock = self._disk_settings
+        data = saved[1] if saved else None
+        start = counters, SearchClock(*clock), progress
+        # Without parents a path is found by taking steps again, which effects may change.
+        needs_order = kernel.compared or self.machine.has_effects
+        if saved[0] == SORTED if saved else is_small and not needs_order:
+            sorted_levels = DiskLevels(folder, kernel.words, self._hash_layout(), data)
+            memory = self._memory // 2
+            return SortedSearch(heap, kernel, limits, threads, memory, sorted_levels, *start)
+        levels = SerialLevels(folder, self._hash_layout(), self._memory, data)
+        settings = limits, threads, self._memory, levels, *start
+        self._serialised = TlaDiskSearch(self.machine, kernel, *settings)
+        return self._serialised
+
+    def _run_from_disk(self, search: SpilledSearch) -> SearchOutcome:
+        """If the heap fills up beside sorted levels, they are serialised."""
+        from spectrace.core.engines.native.searching.external import DiskSearch
+
+        self.disk_folder = folder = search.levels.folder
+        outcome = super()._run_from_disk(search)
+        if not (isinstance(search, DiskSearch) and self.machine.heap.words[h.FULL]):
+            return outcome
+        try:
+            on_disk = self._open_disk_search(folder, search.kernel, self._memory, search.counters())
+        except OSError:
+            return outcome
+        return self._spill(search, outcome, on_disk)
+
+    # the outcome
+
+    def _conclude(self, searched: SearchOutcome, threads: int) -> TlaOutcome:
+        machine = self.machine
+        assert self.search
+        if machine.fallback.error:
+            machine.raise_error()
+        if machine.heap.words[h.FULL]:
+            searched = replace(searched, stopped_by="memory", exhausted=False)
+        machine.heap.words[h.HALT] = 0
+        if machine.initial_generated is None and searched.distinct:  # an earlier release saved it
+            TlaMemorySearch(machine, self._make_kernel(), Limits()).initial_states()
+        initial = machine.initial_generated or 0
+        self._searched = searched
+        uncounted = 0 if self._serialised else machine.used_bytes
+        peak = max(self._peak_bytes, searched.peak_memory_bytes + uncounted)
+        outcome = TlaOutcome(
+            replace(searched, peak_memory_bytes=peak),
+            generated=initial + searched.transitions + int(searched.stats[0]),
+            initial_generated=initial,
+            levels=self.search.level_sizes,
+            fired=searched.stats[1:].tolist(),
+            compile_seconds=self._compile_seconds,
+            threads=threads,
+            resumable=self._resumable_folder,
+        )
+        if searched.events:
+            outcome.kind, outcome.states = self._describe(min(searched.events, key=self._rank))
+        machine.release_contexts()
+        return outcome
+
+    def _rank(self, event: SearchEvent) -> tuple[int, int]:
+        """When TLC would find an event: a new state is checked while its parent is expanded."""
+        search = self.ordered_search
+        is_predicate = event.kind == "predicate"
+        if event.state_id < 0:
+            return -1, 1
+        if search is None:
+            return event.depth - is_predicate, list(_KINDS).index(event.kind)
+        source = search.parent(event.state_id) if is_predicate else event.state_id
+        return (-1 if source is None else source), int(not is_predicate)
+
+    def _describe(self, event: SearchEvent) -> tuple[str, list[State]]:
+        assert self.search
+        if event.state_id < 0:
+            failed = self.machine.failed_initial
+            return ("error", []) if failed is None else ("invariant", [failed])
+        on_disk = self.serialised_search
+        rows = (on_disk.follow_path if on_disk else self.search.path)(event.state_id)
+        return _KINDS[event.kind], [self.machine.decode_row(row) for row in rows]
+
+    # queries after the search
+
+    def states(self) -> Iterator[State]:
+        assert self.search
+        for block in self.search.states():
+            yield from map(self.machine.decode_row, block)
+
+    def list_deepest(self, count: int) -> list[tuple[State, int]]:
+        """The last states of a search in memory, with their levels."""
+        search = self.search
+        if not isinstance(search, TlaMemorySearch):
+            return []
+        last = reversed(range(search.partition.count)[-count:])
+        if isinstance(search, SequentialSearch):
+            last = np.argsort(-search.depths, kind="stable")[:count].tolist()
+        return [(self.machine.decode_row(search.row(n)), search.depth_of(n) + 1) for n in last]
+
+    def expand_row(self, row: Rows, context: Context) -> Rows | None:
+        """The successors within the constraints, but perhaps not the state itself.
+
+        None after an evaluation error.
+        """
+        words = self.machine.words
+        count = FIRST_SUCCESSORS
+        out = np.zeros((0, words), np.uint64)
+        while count > len(out):
+            out = np.zeros((count, words), np.uint64)
+            count = STEPS.list_steps(context.address, address_of(row), address_of(out), count)
+            self.machine.raise_error()
+        return None if count < 0 else out[:count].copy()
+
+    @with_deep_stack
+    def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> TlaGraph:
+        """The graph of a search in memory."""
+        assert isinstance(self.search, TlaMemorySearch)
+        if self.machine.has_varying_steps and not self.is_sequential:
+            raise NotCompilable("the steps from a state are not the same each time")
+        make_graph = RecordedGraph if self.is_sequential else TlaGraph
+        return make_graph(self.machine, self.search, state_atoms, action_atoms, self._searched)

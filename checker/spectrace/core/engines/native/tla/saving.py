@@ -1,0 +1,147 @@
+"""Saves the heap beside the states of a search, whose rows mean nothing without it.
+
+The file `values` has the objects of the heap and is append-only. Its valid length, its checksum and
+the atoms are a part of checkpoint.json. Serialised states (levels.py) need only the atoms.
+"""
+
+from __future__ import annotations
+
+import json
+import zlib
+from contextlib import suppress
+from dataclasses import dataclass, field, fields
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base.data_inputs import find_changed_data
+from spectrace.core.base.deadline import MemoryLimitExceeded
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching.checkpoint import SERIALISED, SHARED, SearchFolder
+from spectrace.core.engines.native.searching.checksums import (
+    CheckpointError,
+    damage_error,
+    verify_file,
+)
+from spectrace.core.engines.native.tla.heap import OPERATORS
+from spectrace.core.engines.native.tla.machine import Machine
+from spectrace.core.system.files import flush
+from spectrace.core.tla.semantics.values import Boolean, ModelValue, Value
+
+FILE = "values"
+WITHOUT_HEAP = (SERIALISED, SHARED)
+
+Atoms = tuple[list[list[Any]], list[str]]  # [id, value] for each, and all texts in their order
+
+
+class HeapFile:
+    """The saved part of a machine's heap."""
+
+    def __init__(self, machine: Machine) -> None:
+        self.machine = machine
+        self._size = 0
+        self._checksum = 0
+
+    def save(self, folder: SearchFolder) -> dict[str, Any]:
+        """Appends the new objects while the search goes on. Returns what `load` needs."""
+        heap = self.machine.heap
+        new = heap.bytes[h.FIRST_OBJECT + self._size : heap.close_blocks()]
+        with (folder.path / FILE).open("r+b" if self._size else "wb") as file:
+            file.seek(self._size)
+            file.write(new.data)
+            file.flush()
+            flush(file.fileno())
+        self._size += len(new)
+        self._checksum = zlib.crc32(new.data, self._checksum)
+        return {"bytes": self._size, "checksum": self._checksum}
+
+    def load(self, folder: SearchFolder, saved: dict[str, Any]) -> None:
+        """Fills an empty heap. Raises CheckpointError, MemoryLimitExceeded, OSError."""
+        heap = self.machine.heap
+        path = folder.path / FILE
+        self._size = saved["bytes"]
+        self._checksum = verify_file(path, self._size, saved["checksum"])
+        end = h.FIRST_OBJECT + self._size
+        heap.make_room(2 * end)  # with its table
+        if end > heap.words[h.LIMIT]:
+            raise MemoryLimitExceeded
+        heap.bytes[h.FIRST_OBJECT : end] = 0  # Windows reads only into pages that were touched
+        with path.open("rb") as file:
+            file.readinto(heap.bytes[h.FIRST_OBJECT : end].data)
+        with self.machine.borrow() as context:
+            if not OPERATORS.index_objects(context.address, end):
+                if heap.words[h.FULL]:
+                    raise MemoryLimitExceeded
+                raise damage_error(path, "it does not hold values")
+
+
+def list_atoms(machine: Machine) -> Atoms:
+    atoms = [
+        [atom, value.name if type(value) is ModelValue else value]
+        for atom in machine.heap.list_atoms()
+        if type(value := machine.heap.decode(atom)) is not Boolean
+    ]
+    return atoms, machine.fallback.evaluator.order.list_texts()
+
+
+def adopt_atoms(machine: Machine, listed: Atoms) -> bool:
+    """Gives ids to the atoms of another machine. Returns whether they are the same as there."""
+    atoms, texts = listed
+    for text in texts:  # the evaluator has also ranked strings that never got an id
+        machine.fallback.evaluator.order.rank(text)
+    ids = [machine.heap.encode_atom(_read_atom(atom, written)) for atom, written in atoms]
+    return ids == [atom for atom, _ in atoms]
+
+
+def read_released_texts(path: Path) -> list[str] | None:
+    """The ordered strings of a search that was saved without hashes of its data; else None."""
+    with suppress(OSError, ValueError, LookupError, TypeError, AttributeError):
+        values = json.loads((path / "checkpoint.json").read_bytes())["search"][FILE]
+        if "data" not in values:
+            return list(map(str, values.get("texts", [])))
+    return None
+
+
+def _read_atom(atom: int, written: Any) -> Value:
+    return ModelValue(written) if atom & h.CLASS_MASK >= h.MODEL_VALUE else written
+
+
+@dataclass(frozen=True)
+class FolderWithHeap(SearchFolder):
+    """A folder whose checkpoints include the heap."""
+
+    heap_file: HeapFile = field(kw_only=True)
+
+    @classmethod
+    def of(cls, folder: SearchFolder, machine: Machine) -> FolderWithHeap:
+        copied = {entry.name: getattr(folder, entry.name) for entry in fields(SearchFolder)}
+        return cls(**copied, heap_file=HeapFile(machine))
+
+    def read(self, layout_hash: str) -> tuple[int, dict[str, Any]] | None:
+        saved = super().read(layout_hash)
+        if saved:
+            values = saved[1].pop(FILE)
+            hashes = values.get("data", {})
+            if name := find_changed_data(hashes):
+                raise CheckpointError(
+                    f"{name} has changed since {self.path} was saved",
+                    "the spec has read it; restore it, or start the search again in a new folder",
+                )
+            self.heap_file.machine.model.data_hashes.update(hashes)
+            if not adopt_atoms(self.heap_file.machine, (values["atoms"], values.get("texts", []))):
+                raise CheckpointError(
+                    f"the order of the model's strings has changed since {self.path} was saved",
+                    "start the search again in a new folder",
+                )
+            self.heap_file.machine.initial_generated = values.get("initial")
+            self.heap_file.machine.heap.words[h.FUNCTIONS_BY_ID] = values.get("by_id", 1)
+            if saved[0] not in WITHOUT_HEAP:
+                self.heap_file.load(self, values)
+        return saved
+
+    def write(self, version: int, layout_hash: str, search: dict[str, Any]) -> None:
+        values = {} if version in WITHOUT_HEAP else self.heap_file.save(self)
+        values["atoms"], values["texts"] = list_atoms(self.heap_file.machine)
+        values["initial"] = self.heap_file.machine.initial_generated
+        values["by_id"] = self.heap_file.machine.heap.words[h.FUNCTIONS_BY_ID]
+        values["data"] = self.heap_file.machine.model.data_hashes.copy()
+        super().write(version, layout_hash, {**search, FILE: values})

@@ -1,0 +1,130 @@
+"""The search in memory over rows of ids, whose heap shares its memory."""
+
+from __future__ import annotations
+
+import time
+from bisect import bisect_left
+from typing import Any
+
+import numpy as np
+
+from spectrace.core.engines.native.kernels import fields as k
+from spectrace.core.engines.native.kernels.event_fields import CUT
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching.search import MemorySearch, SearchOutcome
+from spectrace.core.engines.native.searching.states import StateStore
+from spectrace.core.engines.native.searching.worker import Rows
+from spectrace.core.engines.native.tla.machine import Machine
+from spectrace.core.engines.profiles import ActionCounts
+from spectrace.core.system.clocks import perf_counter
+
+EXIT_SECONDS = 1.0  # for finishing the level in which the spec evaluates `TLCSet("exit", TRUE)`
+
+
+class TlaMemorySearch(MemorySearch):
+    """Also halts when the heap is full. The `settings` are those of `MemorySearch`."""
+
+    def __init__(self, machine: Machine, *settings: Any) -> None:
+        super().__init__(*settings)
+        self._machine = machine
+        self._context = machine.fallback.evaluator.context
+        self._exit_time: float | None = None
+
+    def run(self) -> SearchOutcome:
+        fallback = self._machine.fallback
+        # Otherwise a constraint on the duration might cut every state after a long compilation.
+        self._context.statistics.started = time.monotonic()
+        outer = fallback.synchronise
+        fallback.synchronise = self._synchronise
+        try:
+            return super().run()
+        finally:
+            fallback.synchronise = outer
+
+    def _synchronise(self) -> None:
+        """Tells the running kernel whether to exit."""
+        if self._context.exit_requested:
+            self.partition.put(LAST=self.partition.depth)
+
+    @property
+    def _last_level(self) -> int:
+        return self.partition.depth if self._context.exit_requested else super()._last_level
+
+    def _end_level(self, level: int) -> str | None:
+        stopped = super()._end_level(level)
+        if self._context.exit_requested and level >= 0 and stopped in (None, "done", "depth"):
+            return "exit"
+        return stopped
+
+    def _halt_reason(self) -> str | None:
+        machine = self._machine
+        if machine.fallback.error:
+            return "interrupt"
+        if self._context.exit_requested:
+            self._exit_time = self._exit_time or perf_counter() + EXIT_SECONDS
+            if perf_counter() > self._exit_time:
+                return "exit"
+        machine.heap.make_room()
+        is_full = machine.heap.words[h.FULL] or machine.heap.has_too_many_atoms
+        if is_full or self.used_bytes + machine.used_bytes > self.memory:
+            return super()._halt_reason() or "memory"
+        return super()._halt_reason()
+
+    def _run_round(self) -> int | None:
+        """The counts end at the first error, so one thread repeats a round that has gone beyond."""
+        if self._list_failed():
+            return None
+        part = self.partition
+        source, count, counters = part.source, part.count, part.counters
+        status = super()._run_round()
+        failed = self._list_failed()
+        if not failed or part.source == source:  # a limit has left gaps in the round
+            return status
+        count = bisect_left(part.parent_ids(), min(failed), count)
+        part.put(SOURCE=source, COUNT=count, TRANSITIONS=counters[0])
+        part.event[CUT], part.stats[:] = counters[1], counters[2:]
+        for worker in self._workers:
+            worker.event_states[worker.event_states > count] = 0
+        self._machine.context_of(part).words[h.REPORTED] &= ~h.ERROR_EVENT
+        return k.BUDGET_SPENT
+
+    def _list_failed(self) -> list[int]:
+        """The states in which the threads have found an error."""
+        return [int(n) - 1 for worker in self._workers if (n := worker.event_states[k.FAULTS])]
+
+    def _choose_state(self, states: list[int]) -> int:
+        """The first, as for TLC. Each thread reports only its first event of a kind."""
+        return min(states)
+
+    def path(self, state_id: int) -> Rows:
+        """Follows the parents. The order of rows would not make the path unique, as ids vary."""
+        return self.follow_parents(state_id)
+
+    def count_steps(self) -> list[int]:
+        """The steps of each action so far."""
+        return list(self._sum_counters()[3:].tolist())
+
+
+class ActionTally:
+    """Counts the stored states by the action that their rows name. It reads each row once."""
+
+    def __init__(self, machine: Machine) -> None:
+        self._machine = machine
+        self._read = 0  # rows
+        self._distinct = np.zeros(1 + len(machine.model.actions), np.int64)
+
+    def update(self, search: StateStore | None) -> ActionCounts:
+        assert isinstance(search, TlaMemorySearch)
+        actions = search.partition.rows()[self._read :, self._machine.layout.compared]
+        self._distinct += np.bincount(actions.view(np.int64), minlength=len(self._distinct))
+        self._read += len(actions)
+        initial = self._machine.initial_generated or 0
+        return ActionCounts(initial, tuple(search.count_steps()), (*self._distinct[1:].tolist(),))
+
+    def finish(self, search: StateStore | None) -> ActionCounts:
+        """Also removes the actions from all rows, since the audit compares whole rows."""
+        assert search
+        counts = self.update(search)
+        for rows in search.states():
+            rows[:, self._machine.layout.compared] = 0
+        return counts

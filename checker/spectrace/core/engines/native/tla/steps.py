@@ -1,0 +1,354 @@
+"""The code that finds the ways to satisfy an action or an initial predicate, in TLC's order.
+
+Which variables have a value is known at each point of the code. A guard that TLC passes in several
+ways is passed once, and its ways multiply the weight of the step, unless registers or chance would
+show the difference.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import partial
+
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.tla.analysis import is_constant, is_tail_recursive
+from spectrace.core.engines.native.tla.chance import shuffle_elements, shuffle_positions
+from spectrace.core.engines.native.tla.composition import BEGIN, END
+from spectrace.core.engines.native.tla.emitter import MEMO_COST, Emitter, Rule
+from spectrace.core.engines.native.tla.expressions import evaluate_call, list_set
+from spectrace.core.engines.native.tla.heap import encode_number
+from spectrace.core.engines.native.tla.units import Goal, Mode
+from spectrace.core.engines.native.tla.writer import Operand
+from spectrace.core.tla.semantics.sampling import is_guard
+from spectrace.core.tla.semantics.terms import (
+    Kind,
+    Level,
+    Term,
+    conjuncts,
+    make,
+    sort_terms,
+    substitute,
+    walk,
+)
+
+NO_WAY = encode_number(0)
+ONE_WAY = encode_number(1)
+# Code behind this many guards runs rarely, so it gets a unit that need not be optimised.
+GUARDS_PER_UNIT = 2
+MAX_REPEATED_CONJUNCTS = 8  # cheap ones that follow a branch are written again for each
+MAX_CALL_DEPTH = 500  # of an action; the reference evaluator decides whether more is an error
+
+Conjuncts = tuple[Term, ...]
+
+
+def solve(code: Emitter, todo: Conjuncts, goal: Goal, guards: int = 0) -> None:
+    """Emits a step for each way to satisfy these conjuncts.
+
+    guards: how many have been passed in this unit since the last assignment.
+    """
+    if not todo:
+        _finish(code, goal)
+        return
+    term = todo[0]
+    rest = todo[1:]
+    if term.kind is Kind.AND:
+        solve(code, (*conjuncts(term), *rest), goal, guards)
+    elif term.kind is Kind.ACTION and term.data is None:
+        _solve_elsewhere(code, term.operands, goal)
+    elif term.kind is Kind.ACTION:
+        code.store(code.word(h.ACTION), 1 + term.data)
+        solve(code, (*term.operands, *rest), goal, guards)
+    elif term.kind is Kind.COMPOSE:
+        _solve_composition(code, term, rest, goal)
+    elif _is_cold(code, todo, goal, guards):
+        _solve_elsewhere(code, todo, goal)
+    elif not goal.missing or is_guard(term, goal.missing):
+        _solve_guard(code, term, rest, goal, guards)
+    elif term.kind is Kind.OR and goal.draws_values:
+        _draw_disjunct(code, term, _share(code, rest), goal, guards)
+    elif term.kind is Kind.OR:
+        rest = _share(code, rest)
+        for disjunct in term.operands:
+            _solve_disjunct(code, (disjunct, *rest), goal, guards)
+    elif term.kind is Kind.EQUAL and _assigns(term, goal):
+        code.assign(term.operands[0], code.value(term.operands[1]))
+        solve(code, rest, _without(goal, term.operands[0]))
+    elif term.kind in (Kind.IN, Kind.SUBSETEQ) and _assigns(term, goal):
+        _solve_in(code, term, rest, goal)
+    elif term.kind is Kind.EXISTS and term.operands[0].free.isdisjoint(goal.missing):
+        _solve_exists(code, term, rest, goal, guards)
+    elif term.kind is Kind.IF and term.operands[0].free.isdisjoint(goal.missing):
+        _solve_if(code, term, _share(code, rest), goal, guards)
+    elif term.kind is Kind.CALL and _can_enter(code, term, rest, goal):
+        _solve_call(code, term, rest, goal)
+    else:
+        code.give_up(term)
+
+
+def _draw_disjunct(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
+    def visit(drawn: Operand) -> None:
+        for position, disjunct in enumerate(term.operands):
+            with code.when(code.compare("eq", drawn, position)):
+                solve(code, (disjunct, *rest), goal, guards)
+
+    shuffle_positions(code, len(term.operands), visit)
+
+
+def _solve_disjunct(code: Emitter, todo: Conjuncts, goal: Goal, guards: int) -> None:
+    """What its first guard reads, such as `pc[self]`, stays available to the next disjunct."""
+    with code.scope():
+        solve(code, todo, goal, guards)
+        computed = code.known
+    for term, value in computed.items():
+        if term.level < Level.ACTION and term.free.isdisjoint(goal.missing):
+            code.known[term] = value
+
+
+def _finish(code: Emitter, goal: Goal) -> None:
+    if goal.is_test:
+        code.call("stop")
+    else:
+        code.call("doubt" if goal.missing else goal.kernel)
+
+
+def _assigns(term: Term, goal: Goal) -> bool:
+    name, value = term.operands
+    return name in goal.missing and value.free.isdisjoint(goal.missing)
+
+
+def _without(goal: Goal, name: Term) -> Goal:
+    return replace(goal, missing=goal.missing - {name})
+
+
+def _is_cheap(code: Emitter, todo: Conjuncts) -> bool:
+    parts = [part for term in todo for part in conjuncts(term)]
+    if any(part.kind in (Kind.OR, Kind.IF, Kind.EXISTS) for part in parts):
+        return False
+    cost = sum(map(code.analysis.cost, parts))
+    return len(parts) <= MAX_REPEATED_CONJUNCTS and cost < MEMO_COST
+
+
+def _is_cold(code: Emitter, todo: Conjuncts, goal: Goal, guards: int) -> bool:
+    """Is this the first assignment after a guard, or anything after several?"""
+    is_assignment = todo[0].kind is Kind.EQUAL and _assigns(todo[0], goal)
+    return guards >= (1 if is_assignment else GUARDS_PER_UNIT) and not _is_cheap(code, todo)
+
+
+def _share(code: Emitter, rest: Conjuncts) -> Conjuncts:
+    """What follows several branches. An ACTION without a number stands for a unit."""
+    if _is_cheap(code, rest) or (len(rest) == 1 and rest[0].kind is Kind.ACTION):
+        return rest
+    return (make(Kind.ACTION, make(Kind.AND, *rest)),)
+
+
+def _solve_elsewhere(code: Emitter, todo: Conjuncts, goal: Goal) -> None:
+    code.call("enter", code.units.get(Mode.STEPS, make(Kind.AND, *todo), goal).number)
+
+
+def _solve_guard(code: Emitter, guard: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
+    if goal.is_test or not goal.missing or not code.analysis.has_ways(guard):
+        condition = code.test(guard)
+        if condition == 1:
+            solve(code, rest, goal, guards)
+        elif condition != 0:
+            with code.when(condition):
+                solve(code, rest, goal, guards + 1)
+        if goal.is_test and code.analysis.has_ways(guard) and not guard.has_effects:
+            # Until it has found a step, TLC tries the guard's other ways, which may fail.
+            with code.when(code.negate(code.check("has_stopped"))):
+                count_ways(code, guard)
+        return
+    ways = count_ways(code, guard)
+
+    def repeat(_: str) -> Operand:
+        solve(code, rest, goal, guards + 1)
+        return code.check("has_stopped")
+
+    if code.units.is_stateful:
+        code.loop(code.compute(f"lshr i64 {ways}, 1"), repeat)
+        return
+    with code.when(code.compare("ugt", ways, NO_WAY)):
+        weight = code.load(code.word(h.WEIGHT))
+        factor = code.compute(f"lshr i64 {ways}, 1")
+        code.store(code.word(h.WEIGHT), code.compute(f"mul i64 {weight}, {factor}"))
+        solve(code, rest, goal, guards + 1)
+        code.store(code.word(h.WEIGHT), weight)
+
+
+def _solve_if(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
+    def solve_branch(branch: Term) -> Operand:
+        solve(code, (branch, *rest), goal, guards + 1)
+        return 0
+
+    condition, then, otherwise = term.operands
+    code.choose(code.test(condition), partial(solve_branch, then), partial(solve_branch, otherwise))
+
+
+def _solve_in(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
+    name, collection = term.operands
+    if term.kind is Kind.SUBSETEQ:
+        collection = make(Kind.POWERSET, collection)
+
+    def visit(element: Operand) -> Operand:
+        code.assign(name, element)
+        solve(code, rest, _without(goal, name))
+        return code.check("has_stopped")
+
+    if goal.draws_values:
+        shuffle_elements(code, collection, visit)
+    else:
+        elements, size = list_set(code, collection)
+        code.loop(size, lambda index: visit(code.call("item", elements, index)))
+
+
+def _solve_exists(code: Emitter, term: Term, rest: Conjuncts, goal: Goal, guards: int) -> None:
+    # These two stop at the first way, so a filter might fail where they do not.
+    if not (goal.is_test or goal.draws_values):
+        term = code.analysis.filter_by_guards(term, goal.missing)
+    name = term.data
+    body = term.operands[1]
+    if any(name in later.free for later in rest):
+        name = code.units.name_for(term)
+        body = substitute(body, {term.data: name})
+
+    def visit(_: Operand) -> Operand:
+        solve(code, (body, *rest), goal, guards)
+        return code.check("has_stopped")
+
+    def bind_and_visit(element: Operand) -> Operand:
+        with code.bind({name: element}):
+            return visit(element)
+
+    if goal.draws_values:
+        shuffle_elements(code, term.operands[0], bind_and_visit)
+    else:
+        code.each(name, *code.list_candidates(term, goal.missing), visit)
+
+
+def _can_enter(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> bool:
+    """Can the conjuncts after a recursive action run within its deepest call?"""
+    if code.analysis.hides_draws(call):
+        return False
+    for parameter, argument in zip(call.data.parameters, call.operands, strict=True):
+        if not argument.free.isdisjoint(goal.missing):
+            return False
+        if argument is not parameter and any(parameter in later.free for later in rest):
+            return False
+    is_recursive = any(term.data is call.data for term in walk([call.data.body]))
+    return not is_recursive or is_tail_recursive(call.data, goal.missing)
+
+
+def _solve_call(code: Emitter, call: Term, rest: Conjuncts, goal: Goal) -> None:
+    function = call.data
+    unit = code.units.get(Mode.STEPS, make(Kind.AND, function.body, *_share(code, rest)), goal)
+    arguments = [code.value(operand) for operand in call.operands]
+    counter = code.word(code.units.word_of(code.units.name_for("call depth")))
+    depth = code.load(counter)
+    with code.when(code.compare("uge", depth, MAX_CALL_DEPTH)):
+        code.call("doubt")
+    code.store(counter, code.compute(f"add i64 {depth}, 1"))
+    with code.bind(dict(zip(function.parameters, arguments, strict=True))):
+        code.call("call", unit.number)
+    code.store(counter, depth)
+
+
+def _solve_composition(code: Emitter, term: Term, rest: Conjuncts, goal: Goal) -> None:
+    if term.data == BEGIN:
+        with code.preserve(term.operands):
+            solve(code, rest, Goal(frozenset(term.operands), goal.is_test, goal))
+    elif term.data == END:
+        assert goal.outer
+        half = len(term.operands) // 2
+        for name, default in zip(term.operands[:half], term.operands[half:], strict=True):
+            if name in goal.missing:
+                code.assign(name, code.value(default))
+        if not goal.is_test:
+            _count_intermediate_state(code)
+        solve(code, rest, goal.outer)
+    elif not goal.draws_values and (parts := code.units.expand_composition(term)):
+        solve(code, (*parts, *rest), goal)
+    else:
+        code.call("doubt")
+
+
+def _count_intermediate_state(code: Emitter) -> None:
+    """TLC counts these as generated. Their counter comes before those of the actions."""
+    counter = code.compute(f"load ptr, ptr {code.word(h.FIRED)}")
+    total = code.compute(f"add i64 {code.load(counter)}, {code.load(code.word(h.WEIGHT))}")
+    code.store(counter, total)
+
+
+def _evaluate_enabled(code: Emitter, term: Term) -> Operand:
+    with code.preserve(sort_terms(term.data)):
+        solve(code, term.operands, Goal(frozenset(term.data), is_test=True))
+    return code.call("resume")
+
+
+# the ways to pass a guard
+
+
+def count_ways(code: Emitter, guard: Term) -> Operand:
+    """The id of the number of ways."""
+    if not code.analysis.has_ways(guard):
+        return code.select(code.test(guard), ONE_WAY, NO_WAY)
+    if is_constant(guard) or code.deserves_unit(guard):
+        return code.recall(code.units.get(Mode.WAYS, guard))
+    return count_ways_here(code, guard)
+
+
+def count_ways_here(code: Emitter, guard: Term) -> Operand:
+    """Like `count_ways`, but without a unit for this guard."""
+    operands = guard.operands
+    code.written.add(guard)
+    if guard.kind is Kind.OR:
+        total: Operand = NO_WAY
+        for index, disjunct in enumerate(operands):
+            ways = count_ways(code, disjunct)
+            total = code.call("add", total, ways) if index else ways
+        return total
+    if guard.kind in (Kind.AND, Kind.ACTION):
+        return _multiply_ways(code, operands)
+    if guard.kind is Kind.IF:
+        then, otherwise = (partial(count_ways, code, branch) for branch in operands[1:])
+        return code.choose(code.test(operands[0]), then, otherwise)
+    if guard.kind in (Kind.EXISTS, Kind.FORALL):
+        return _count_quantified(code, guard)
+    if guard.kind is Kind.CALL:
+        return evaluate_call(code, guard, Mode.WAYS)
+    return code.select(code.test(guard), ONE_WAY, NO_WAY)
+
+
+def _multiply_ways(code: Emitter, guards: Conjuncts) -> Operand:
+    if not guards:
+        return ONE_WAY
+    if len(guards) == 1:
+        return count_ways(code, guards[0])
+    rest = partial(_multiply_ways, code, guards[1:])
+    if not code.analysis.has_ways(guards[0]):
+        return code.choose(code.test(guards[0]), rest, lambda: NO_WAY)
+    ways = count_ways(code, guards[0])
+    is_passed = code.compare("ugt", ways, NO_WAY)
+    return code.choose(is_passed, lambda: code.call("multiply", ways, rest()), lambda: NO_WAY)
+
+
+def _count_quantified(code: Emitter, guard: Term) -> Operand:
+    is_sum = guard.kind is Kind.EXISTS
+    elements, size = code.list_candidates(guard)
+    total = code.cell(NO_WAY if is_sum else ONE_WAY)
+
+    def visit(index: str) -> Operand | None:
+        position = index
+        if not is_sum:  # TLC takes the first element, and then the others from last to first
+            mirrored = code.compute(f"sub i64 {size}, {index}")
+            position = code.select(code.compare("eq", index, 0), 0, mirrored)
+        code.assign(guard.data, code.call("item", elements, position))
+        ways = count_ways(code, guard.operands[1])
+        code.store(total, code.call("add" if is_sum else "multiply", code.load(total), ways))
+        return None if is_sum else code.compare("ule", ways, NO_WAY)
+
+    with code.preserve([guard.data]):
+        code.loop(size, visit)
+    return code.load(total)
+
+
+VALUES: dict[Kind | str, Rule] = {Kind.ENABLED: _evaluate_enabled}

@@ -1,0 +1,133 @@
+"""The units of a model: the terms and the lists of conjuncts that have code of their own."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass
+from enum import Enum, auto
+from functools import cache, partial
+
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.tla.analysis import Analysis
+from spectrace.core.engines.native.tla.composition import expand_composition
+from spectrace.core.engines.native.tla.heap import NotCompilable
+from spectrace.core.engines.native.tla.layout import Layout
+from spectrace.core.tla.semantics.terms import Kind, Term, Variable, new_bound
+
+ACTION_NUMBER = new_bound("action")  # reads the number of the current action, which is not an id
+CULPRIT = new_bound("culprit")  # the unit because of which the enclosing ones go to Python, or 0
+
+
+class Mode(Enum):
+    """What the code of a unit does with its term."""
+
+    VALUE = auto()  # evaluates it
+    FORMULA = auto()  # the same at the top level, where an error is final
+    REFERENCE = auto()  # there is no code: the reference evaluator evaluates it
+    WAYS = auto()  # counts how often TLC passes it as a guard
+    STEPS = auto()  # emits a step for each way to satisfy it
+    VIEW = auto()  # pushes the value of each operand
+
+
+@dataclass(frozen=True)
+class Goal:
+    """What remains to be done for a step."""
+
+    missing: frozenset[Term]
+    """The VARIABLE or NEXT terms that have no value yet."""
+    is_test: bool = False
+    """Is this an ENABLED, for which the first way suffices?"""
+    outer: Goal | None = None
+    """Within the first action of a composition, the goal of the whole."""
+    kernel: str = "emit"
+    """The one that gets each step."""
+    draws_values: bool = False
+    """Are the ways tried in random order?"""
+
+
+@dataclass(eq=False)
+class Unit:
+    number: int
+    mode: Mode
+    term: Term
+    goal: Goal | None
+    """Only for STEPS."""
+    keys: tuple[Term, ...] | None
+    """The paths that its memo is keyed by; None if it has no memo."""
+    has_loop: bool = False
+    """Does its code have a loop? That is known once the code is written."""
+    skips_memo: bool = False
+    """Has its memo had too few hits to be used by optimised code?"""
+
+
+class Units:
+    """Numbers units and bound names as they are needed.
+
+    encode_constant: gives the id of a constant term's value, or 0 if it is not at hand.
+    expand_builtin: gives the definition of a term's operator, or None.
+    variables: those of the model.
+    memos: give units memos. Constants always have one.
+    """
+
+    def __init__(
+        self,
+        analysis: Analysis,
+        encode_constant: Callable[[Term], int],
+        expand_builtin: Callable[[Term], Term | None],
+        memos: bool,
+        variables: tuple[Variable, ...],
+        layout: Layout,
+    ) -> None:
+        self.layout = layout
+        self.expand_composition = cache(partial(expand_composition, variables=variables))
+        self.analysis = analysis
+        self.encode_constant = encode_constant
+        self.expand_builtin = cache(expand_builtin)
+        self._memos = memos
+        self.is_stateful = False
+        """Does the code use registers or chance? Then it matters how often a term is evaluated."""
+        self.uses: Counter[Term] = Counter()
+        """How often each term is an operand."""
+        self.homes: dict[Term, Unit] = {}
+        """For each costly term without a memo, the unit whose code includes it."""
+        self.origins: dict[Term, Term] = {}
+        """For some terms that were made for the code, the term that they are a part of."""
+        self.by_number: dict[int, Unit] = {}
+        self.pending: list[Unit] = []
+        """The units that have no code yet."""
+        self._known: dict[tuple[Mode, Term, Goal | None], Unit] = {}
+        self._words: dict[Term, int] = {ACTION_NUMBER: h.ACTION}
+        self._names: dict[Hashable, Term] = {}
+
+    def get(self, mode: Mode, term: Term, goal: Goal | None = None) -> Unit:
+        unit = self._known.get((mode, term, goal))
+        if unit is not None:
+            return unit
+        number = len(self.by_number) + 1
+        if number == h.MAX_UNITS:
+            raise NotCompilable("the model is too large to compile")
+        has_memo = mode in (Mode.VALUE, Mode.REFERENCE, Mode.WAYS)
+        has_memo &= self._memos or not term.free
+        unit = Unit(number, mode, term, goal, self.analysis.keys(term) if has_memo else None)
+        self._known[mode, term, goal] = self.by_number[number] = unit
+        if mode is not Mode.REFERENCE:
+            self.pending.append(unit)
+        return unit
+
+    def word_of(self, name: Term) -> int:
+        """The word of a context that holds a name which is no part of a state."""
+        if name not in self._words and len(self._words) == h.MAX_BOUND_NAMES:
+            raise NotCompilable("the model is too large to compile")
+        return self._words.setdefault(name, h.BOUND_NAMES + len(self._words))
+
+    def name_for(self, purpose: Hashable) -> Term:
+        """A bound name that is the same for the same purpose, so that its terms share memos."""
+        if purpose not in self._names:
+            self._names[purpose] = new_bound("value")
+        return self._names[purpose]
+
+
+def is_in_state(name: Term) -> bool:
+    """Is this a VARIABLE or NEXT term whose value is a part of a state?"""
+    return name.kind is not Kind.BOUND and name.data.index >= 0

@@ -1,0 +1,153 @@
+"""Warns when an instance may have passed only because little was checked.
+
+There are two warnings: an action that never happened, with the guard that prevents it; and an
+invariant `A implies B` whose antecedent A is never true.
+
+The lowering passes are imported on demand, since a cached check without warnings needs none.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.source import line_name
+from spectrace.core.engines.native.codegen.property_bits import split_into_words
+from spectrace.core.engines.native.programs import strip_program
+from spectrace.core.engines.native.searching.states import StateStore
+from spectrace.core.engines.results import Result
+from spectrace.core.spec.lower.packing import StateLayout
+from spectrace.core.spec.lower.program import Program
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Expr, If, Let, Quant, Require
+from spectrace.core.spec.typed.operators.table import TRUE, apply
+from spectrace.core.spec.typed.traversal import free_names
+from spectrace.core.spec.typed.types import BOOL
+
+# Returns those of up to MAX_PREDICATES conditions that are true in some stored state.
+Sweep = Callable[[list[Expr]], set[Expr]]
+
+
+@dataclass(frozen=True)
+class ActionGuard:
+    """A `require` at the beginning of an action."""
+
+    line: int | None
+    satisfiable: Expr
+    """The condition that it holds for some values of the action's parameters."""
+
+
+def find_antecedents(instance: Instance) -> Iterator[tuple[str, Expr]]:
+    """For each invariant or lemma `forall … . A implies B`: its name, and `exists … . A`.
+
+    An A that is constant, or whose evaluation can fail, is left out.
+    """
+    from spectrace.core.spec.lower.lowering import Lowering
+
+    lowering = Lowering(instance)
+    for prop in instance.properties:
+        if prop.kind not in ("invariant", "lemma"):
+            continue
+        antecedent = _extract_antecedent(prop.expr)
+        if antecedent is not None and not lowering.checks(antecedent) and free_names(antecedent):
+            yield prop.name, lowering.total(antecedent)
+
+
+def _extract_antecedent(e: Expr) -> Expr | None:
+    match e:
+        case Quant(kind="forall"):
+            inner = _extract_antecedent(e.body)
+            return None if inner is None else Quant(BOOL, "exists", e.name, e.domain, inner)
+        case Let():
+            inner = _extract_antecedent(e.body)
+            return None if inner is None else Let(BOOL, e.name, e.value, inner)
+        case If() if e.orelse == TRUE:
+            return e.cond
+    return None
+
+
+def warn_about_invariants(result: Result, names: Sequence[str]) -> list[str]:
+    """The warnings for these invariants, whose antecedents were true in no stored state."""
+    scope = _describe_scope(result)
+    truth = f"not true in any state {scope}" if scope else "never true"
+    return [
+        f"invariant {name} holds vacuously: the left side of its `implies` is {truth}"
+        for name in names
+    ]
+
+
+def warn_about_actions(
+    result: Result, instance: Instance, names: Sequence[str], sweep: Sweep
+) -> list[str]:
+    """The warnings for these actions, which never happened."""
+    scope = _describe_scope(result)
+    false_guards = _find_false_guards(instance, names, sweep)
+    warnings = []
+    for name in names:
+        if scope:
+            warning = f"action {name} cannot happen {scope}"
+            truth = "not true in any state there"
+        else:
+            warning = f"action {name} never happens"
+            truth = "never true"
+        if guard := false_guards.get(name):
+            line = f" (line {line_name(guard.line)})" if guard.line else ""
+            warning += f": its guard{line} is {truth}"
+        warnings.append(warning)
+    return warnings
+
+
+def _describe_scope(result: Result) -> str:
+    """What kept the search from some states; empty if nothing did."""
+    if result.exhaustive:
+        return ""
+    return "under the view" if result.viewed else "within the bound"
+
+
+def _find_false_guards(
+    instance: Instance, actions: Sequence[str], sweep: Sweep
+) -> dict[str, ActionGuard]:
+    """For each of these actions, the first guard that is true in no stored state, if any."""
+    guards = [(name, guard) for name in actions for guard in _list_guards(instance, name)]
+    conditions = list(dict.fromkeys(guard.satisfiable for _, guard in guards))
+    satisfied: set[Expr] = set()
+    for word in split_into_words(conditions):
+        satisfied |= sweep(list(word))
+    first_false: dict[str, ActionGuard] = {}
+    for name, guard in guards:
+        if guard.satisfiable not in satisfied:
+            first_false.setdefault(name, guard)
+    return first_false
+
+
+def _list_guards(instance: Instance, name: str) -> Iterator[ActionGuard]:
+    """The leading guards of an action that depend only on the state and on its parameters."""
+    from spectrace.core.spec.lower.lowering import Lowering
+
+    action = next(a for a in instance.actions if a.name == name)
+    if action.receive is not None:
+        return
+    lowering = Lowering(instance)
+    for statement in action.body:
+        if not isinstance(statement, Require) or lowering.checks(statement.cond):
+            return
+        satisfiable = lowering.total(statement.cond)
+        for param, t in reversed(action.params):
+            satisfiable = Quant(BOOL, "exists", param, apply("all", attr=t), satisfiable)
+        if free_names(satisfiable) <= {""}:  # "" stands for the state
+            yield ActionGuard(statement.span.line if statement.span else None, satisfiable)
+
+
+def find_satisfied(
+    search: StateStore, program: Program, layout: StateLayout, conditions: list[Expr]
+) -> set[Expr]:
+    """The conditions that are true in some stored state.
+
+    layout: that of the stored rows. With a view it differs from the program's own.
+    """
+    from spectrace.core.engines.native.codegen.compile import compile_program
+
+    state_only = strip_program(program, layout)
+    code = compile_program(state_only, False, {"guards": conditions}, layout=layout)
+    mask = search.sweep(code.addresses["guards"], (1 << len(conditions)) - 1)
+    return {condition for i, condition in enumerate(conditions) if mask >> i & 1}

@@ -1,0 +1,36 @@
+"""The order in which the properties of the whole state graph are checked after a search."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.spec.typed.instance import Instance
+
+Check = Callable[[Result], Result]
+
+
+def nothing_failed(result: Result) -> bool:
+    """Did everything hold within the bound? Then the remaining properties are checked, too."""
+    if result.verdict is Verdict.UNKNOWN:
+        return result.stopped_by == "bound"
+    return result.verdict is Verdict.HOLDS
+
+
+def check_state_graph(
+    instance: Instance, result: Result, refinement: Check, liveness: Check, fairness: Check
+) -> Result:
+    """Applies an engine's checks of refinement, liveness and abstract fairness to a result.
+
+    A check is called only if the instance needs it.
+    """
+    if instance.refinements:
+        result = refinement(result)
+    if result.verdict is not Verdict.HOLDS:
+        return result
+    safe = result
+    if instance.temporal:
+        result = liveness(safe)
+    if instance.refines_fairly and nothing_failed(result):
+        result = fairness(safe)
+    return result

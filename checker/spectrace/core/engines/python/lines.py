@@ -1,0 +1,120 @@
+"""Writes the lines of one Python function: names for values, nested blocks, and checks."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Sequence
+from typing import TypeVar
+
+from spectrace.core.engines.python.module import INDENT, GeneratedModule
+
+NAME = re.compile(r"[A-Za-z_]\w*")
+
+T = TypeVar("T")
+
+
+def indent(lines: Iterable[str]) -> list[str]:
+    return [INDENT + line for line in lines]
+
+
+def format_tuple(items: Sequence[str]) -> str:
+    return f"({', '.join(items)},)" if items else "()"
+
+
+def _sanitise(name: str) -> str:
+    return re.sub(r"[^A-Za-z0-9]", "_", name)
+
+
+class FunctionWriter:
+    """The body of a function that is being written, and its local names."""
+
+    def __init__(self, module: GeneratedModule) -> None:
+        self.module = module
+        self.instance = module.instance
+        self.out: list[str] = []  # the lines of the current block
+        self.env: dict[str, str] = {}  # the Python names of the bound variables in scope
+        self.vars: dict[str, str] = {}  # the Python names of the state variables, such as x and x'
+        self.reads: set[str] = set()  # the state variables that are used, unprimed
+        self.writes: set[str] = set()
+        self.checks = 0  # the number of places written so far that can raise EvaluationError
+        self.name_count = 0
+        self.locals: dict[str, int] = {}  # `name_count` when each was made; 0 for state variables
+        self.log_queries: dict[str, str] = {}  # the names for the results of calls of LOG, by call
+
+    def name(self, base: str) -> str:
+        """A new local name."""
+        self.name_count += 1
+        name = f"{_sanitise(base.split('#')[0])}_{self.name_count}"
+        self.locals[name] = self.name_count
+        return name
+
+    def temp(self, text: str) -> str:
+        """Assigns an expression to a new local, and returns its name."""
+        name = self.name("t")
+        self.out.append(f"{name} = {text}")
+        return name
+
+    def checked_temp(self, call: str) -> str:
+        """`temp` for a call that can raise EvaluationError."""
+        self.checks += 1
+        return self.temp(call)
+
+    def atom(self, text: str) -> str:
+        """The text itself if it is a name or a number; otherwise a new local with its value."""
+        return text if NAME.fullmatch(text) or text.lstrip("-").isdigit() else self.temp(text)
+
+    def var(self, name: str, primed: bool = False) -> str:
+        """The Python name for the value of a state variable."""
+        if not primed:
+            self.reads.add(name)
+        key = f"{name}'" if primed else name
+        if key not in self.vars:
+            self.vars[key] = f"{'w' if primed else 'v'}{len(self.vars)}_{_sanitise(name)}"
+            self.locals[self.vars[key]] = 0
+        return self.vars[key]
+
+    def query_log(self, call: str) -> str:
+        """A name for the result of a call of LOG, which is made once, at the start."""
+        return self.log_queries.setdefault(call, f"log{len(self.log_queries)}")
+
+    def capture(self, write: Callable[[], T]) -> tuple[list[str], T]:
+        """Returns the lines that `write` writes, instead of adding them, and its result."""
+        outer = self.out
+        lines: list[str] = []
+        self.out = lines
+        result = write()
+        self.out = outer
+        return lines, result
+
+    def try_total(self, write: Callable[[], T]) -> T | None:
+        """The result of `write`; None, and no lines, if they could raise an error."""
+        checks = self.checks
+        lines, result = self.capture(write)
+        if self.checks > checks:
+            return None
+        self.out += lines
+        return result
+
+    def add_block(self, head: str, lines: list[str]) -> None:
+        """Adds a compound statement."""
+        self.out.append(head)
+        self.out += indent(lines or ["pass"])
+
+    def add_check(self, condition: str, raise_call: str) -> None:
+        """Adds a call that raises EvaluationError, to run unless the condition holds."""
+        if condition != "True":
+            self.checks += 1
+            self.out.append(f"if not ({condition}): {raise_call}")
+
+    def load_state(self) -> list[str]:
+        """The lines that load the variables from the states `S` and `AFTER`."""
+        lines = []
+        for key, local in self.vars.items():
+            state = "AFTER" if key.endswith("'") else "S"
+            name = key.removesuffix("'")
+            lines.append(f"{local} = {state}[{name!r}]")
+        return lines
+
+    def finish(self, head: str, prologue: list[str], result: str) -> None:
+        """Adds the function to the module. `head` is its `def` line."""
+        self.module.add([head, *indent([*prologue, *self.out, f"return {result}"])])

@@ -1,0 +1,196 @@
+"""Computes the reduction (a `Reduction`) of an instance."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Hashable, Iterator
+from dataclasses import dataclass
+
+from spectrace.core.engines.reduction.classes import BisimulationClasses
+from spectrace.core.engines.reduction.graph import TooManyLocalStates, explore_processes
+from spectrace.core.engines.reduction.local import (
+    OWN_KINDS,
+    IsolatedProcess,
+    NotIsolated,
+    Surroundings,
+    find_surroundings,
+    isolate_process,
+)
+from spectrace.core.engines.reduction.renaming import exchange
+from spectrace.core.engines.reduction.representatives import choose_representatives
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.reduction import Local, ProcessReduction, Reduction
+from spectrace.core.spec.typed.traversal import assigned_variables, statements
+from spectrace.core.spec.typed.values import Rec
+
+
+@dataclass(frozen=True)
+class Analysis:
+    """What the processes' local state graphs allow to merge and to drop."""
+
+    classes: list[BisimulationClasses]  # for each graph
+    representatives: list[dict[int, Local]]  # for each graph, by class
+    kinds: frozenset[str]  # the kinds of messages that are dropped once no process can use them
+    obstacles: list[str]  # reasons that prevent further reduction
+
+
+def build_reduction(instance: Instance, strict: bool = False) -> tuple[Reduction, list[str]]:
+    """The reduction, and the reasons that prevent more.
+
+    `strict`: keep stuttering steps, so that deadlocks are preserved.
+    """
+    strict = strict or instance.network != "set"
+    analysis = analyse(instance, strict)
+    processes: list[ProcessReduction] = []
+    for classes, chosen in zip(analysis.classes, analysis.representatives, strict=True):
+        processes += _make_reductions(classes, chosen)
+    networks = frozenset(instance.messages[kind].var for kind in analysis.kinds)
+    return Reduction(tuple(processes), analysis.kinds, strict, networks), analysis.obstacles
+
+
+def analyse(instance: Instance, strict: bool = False) -> Analysis:
+    """Explores each process in isolation, and partitions its local states."""
+    observed = find_surroundings(instance, strict)
+    obstacles = []
+    if not instance.model.processes:
+        obstacles.append("its actions belong to no process")
+    isolated: dict[str, IsolatedProcess] = {}
+    for name in instance.model.processes:
+        try:
+            isolated[name] = isolate_process(instance, name, observed)
+        except NotIsolated as error:
+            obstacles.append(str(error))
+
+    graphs = None
+    while graphs is None:
+        foreign = _find_foreign_kinds(instance, isolated.keys())
+        try:
+            graphs = explore_processes(instance, list(isolated.values()), foreign)
+        except TooManyLocalStates as error:
+            obstacles.append(str(error))
+            del isolated[error.process]
+
+    kinds = _find_droppable_kinds(instance, isolated.keys(), observed)
+    persistent = _find_persistent_kinds(instance)
+    classes = [BisimulationClasses(graph, strict, persistent) for graph in graphs]
+    return Analysis(classes, _refine_to_fixpoint(instance, classes, kinds), kinds, obstacles)
+
+
+def _find_persistent_kinds(instance: Instance) -> frozenset[str]:
+    """The kinds of messages that are never removed from the network."""
+    if instance.network != "set":
+        return frozenset()
+    assigned = assigned_variables(s for action in instance.actions for s in action.body)
+    return frozenset(kind for kind, m in instance.messages.items() if m.var not in assigned)
+
+
+def _find_droppable_kinds(
+    instance: Instance, isolated: Collection[str], observed: Surroundings
+) -> frozenset[str]:
+    """The kinds of messages that only the handlers of isolated processes can observe."""
+    if instance.network != "set":
+        return frozenset()
+    handled_elsewhere = {
+        action.receive.message
+        for action in instance.actions
+        if action.receive and action.process not in isolated
+    }
+    hidden = {kind for kind, m in instance.messages.items() if m.var not in observed.visible}
+    return frozenset(hidden - observed.queried - handled_elsewhere)
+
+
+def _find_foreign_kinds(instance: Instance, isolated: Collection[str]) -> set[str]:
+    """The kinds of messages that can be forged, or sent by a step that no local graph contains."""
+    forgers = {p for p in instance.model.processes if f"byzantine {p}" in instance.vars}
+    others = (
+        a
+        for a in instance.actions
+        if a.process not in isolated or a.process in forgers or a.kind not in OWN_KINDS
+    )
+    bodies = [a.body for a in others]
+    # Forging follows the text of the spec, including what this instance never executes.
+    bodies += [a.body for a in instance.model.actions if a.process in forgers]
+    bodies += [instance.model.processes[p].on_restart for p in forgers]
+    return {s.message for body in bodies for s in statements(body) if isinstance(s, ir.Send)}
+
+
+def _refine_to_fixpoint(
+    instance: Instance, partitions: list[BisimulationClasses], kinds: frozenset[str]
+) -> list[dict[int, Local]]:
+    """Refines the classes of each graph to a fixpoint, and returns their representatives.
+
+    The classes and the set of dead messages depend on each other. The iteration starts with the
+    coarsest classes, and with all messages of the droppable `kinds` dead.
+    """
+    dead = frozenset(m for p in partitions for m in p.graph.sent if m.name in kinds)
+    while True:
+        discards = _find_observable_discards(instance, partitions, kinds)
+        was_split = [p.split(keys, dead) for p, keys in zip(partitions, discards, strict=True)]
+        still_dead = dead.difference(*(p.used for p in partitions))
+        if still_dead != dead or any(was_split):
+            dead = still_dead
+            continue
+        chosen = [
+            choose_representatives(p.graph.states, p.of, instance.sorts, p.graph.me)
+            for p in partitions
+        ]
+        pairs = list(zip(partitions, chosen, strict=True))
+        if all(c in by_class for p, by_class in pairs for c in p.of):
+            return chosen
+        # A class without a representative is split into single states.
+        for p, by_class in pairs:
+            p.split([None if c in by_class else state for state, c in enumerate(p.of)], dead)
+
+
+def _find_observable_discards(
+    instance: Instance, partitions: list[BisimulationClasses], kinds: frozenset[str]
+) -> list[list[Hashable]]:
+    """For each local state, the discards that other processes can observe.
+
+    A message of `kinds` that the state cannot use is dropped anyway, so discarding it is
+    unobservable. The exception is a kind of broadcast of which some state discards a message that
+    it could still use.
+    """
+    exceptions = {
+        message.name
+        for p in partitions
+        for c, discarded in zip(p.of, p.graph.discarded, strict=True)
+        for message in discarded
+        if message in p.useful[c] and instance.messages[message.name].to is None
+    }
+    unobservable = kinds - exceptions
+
+    def observe(discarded: dict[Rec, bool], useful: frozenset[Rec]) -> Hashable:
+        return frozenset(
+            (message, outcome)
+            for message, outcome in discarded.items()
+            if message in useful or message.name not in unobservable
+        )
+
+    def observe_states(p: BisimulationClasses) -> list[Hashable]:
+        states = zip(p.of, p.graph.discarded, strict=True)
+        return [observe(discarded, p.useful[c]) for c, discarded in states]
+
+    return [observe_states(p) for p in partitions]
+
+
+def _make_reductions(
+    classes: BisimulationClasses, representatives: dict[int, Local]
+) -> Iterator[ProcessReduction]:
+    """The reduction for the graph's process, and by renaming for its symmetric copies."""
+    graph = classes.graph
+    variables = graph.process.variables
+    me, *others = graph.identities
+    table = {
+        state: (representatives[c], classes.useful[c])
+        for state, c in zip(graph.states, classes.of, strict=True)
+    }
+    yield ProcessReduction(variables, me, table)
+    for other in others:
+        rename = exchange(me, other)
+        renamed_sets = {useful: frozenset(map(rename, useful)) for useful in classes.useful}
+        renamed_table = {
+            rename(state): (rename(representative), renamed_sets[useful])
+            for state, (representative, useful) in table.items()
+        }
+        yield ProcessReduction(variables, other, renamed_table)

@@ -1,0 +1,168 @@
+"""Bisimulation classes of local states, and the messages that each class can still use.
+
+Two local states are in one class if they look the same from outside and allow the same steps, with
+the same messages and with targets in the same classes. A step within a class that sends nothing
+new is a stuttering step and is ignored: it leaves the representative unchanged.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterable, Iterator
+
+from spectrace.core.engines.reduction.graph import LocalGraph, LocalStep
+from spectrace.core.engines.reduction.residue import compute_residue, find_roles, find_wholly_read
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.traversal import reads
+from spectrace.core.spec.typed.values import Rec, Value
+
+Messages = int  # a set of messages of one graph: bit i stands for message i
+# index of its label, messages received and sent, next state (-1: a spec fault)
+PackedStep = tuple[int, Messages, Messages, int]
+
+
+class BisimulationClasses:
+    """The current partition of one graph's states.
+
+    `strict`: stuttering steps count too. `persistent`: the kinds of messages that are never removed
+    from the network.
+    """
+
+    def __init__(self, graph: LocalGraph, strict: bool, persistent: frozenset[str]) -> None:
+        self.graph = graph
+        self.strict = strict
+        self.bits: dict[Rec, Messages] = {}
+        self.steps = self._encode_steps()
+        persistent_messages = [m for m in self.bits if m.name in persistent]
+        self.already_sent = self._sent_on_all_paths(self._mask(persistent_messages))
+        self.of = _number_keys(_list_observations(graph))  # the class of each state
+        # for each class, the messages that it can still use
+        self.useful: list[frozenset[Rec]] = [frozenset()] * (max(self.of) + 1)
+
+    def _encode_steps(self) -> list[list[PackedStep]]:
+        labels: dict[Hashable, int] = {}
+
+        def encode(edge: LocalStep) -> PackedStep:
+            label = labels.setdefault(edge.label, len(labels))
+            return label, self._mask((edge.received,)), self._mask(edge.sent), edge.target
+
+        return [
+            [encode(edge) for edge in edges if self.strict or edge.sent or edge.target != state]
+            for state, edges in enumerate(self.graph.edges)
+        ]
+
+    def _mask(self, messages: Iterable[Rec | None]) -> Messages:
+        mask = 0
+        for m in messages:
+            if m is not None:
+                mask |= self.bits.setdefault(m, 1 << len(self.bits))
+        return mask
+
+    def _sent_on_all_paths(self, persistent: Messages) -> list[Messages]:
+        """For each state, the `persistent` messages that were sent on every path to it."""
+        already_sent = [persistent] * len(self.steps)
+        already_sent[: self.graph.starts] = [0] * self.graph.starts
+        worklist = list(range(len(already_sent)))
+        while worklist:
+            state = worklist.pop()
+            for _, _, sent, target in self.steps[state]:
+                if target < 0:
+                    continue
+                narrowed = already_sent[target] & (already_sent[state] | sent)
+                if narrowed != already_sent[target]:
+                    already_sent[target] = narrowed
+                    worklist.append(target)
+        return already_sent
+
+    @property
+    def used(self) -> frozenset[Rec]:
+        """The messages that the process or a symmetric copy can use."""
+        return self.graph.add_copies(frozenset[Rec]().union(*self.useful))
+
+    def split(self, keys: Iterable[Hashable], dead: frozenset[Rec]) -> bool:
+        """Splits the classes until they are stable. Returns whether any class was split.
+
+        `keys`: one for each state; states with different keys are separated. `dead`: the messages
+        that no process can use.
+        """
+        last_class_before = max(self.of)
+        dead_mask = self._mask(dead)
+        self.of = _number_keys(zip(self.of, keys, strict=True))
+        while True:
+            sent_in_class = [-1] * (max(self.of) + 1)  # already sent in all its states
+            for state, c in enumerate(self.of):
+                sent_in_class[c] &= self.already_sent[state]
+            signatures = [
+                frozenset(self._non_stuttering(state, sent_in_class[c] | dead_mask))
+                for state, c in enumerate(self.of)
+            ]
+            finer = _number_keys(zip(self.of, signatures, strict=True))
+            if max(finer) == max(self.of):
+                break
+            self.of = finer
+        steps_by_class = dict(zip(self.of, signatures, strict=True))
+        self.useful = self._find_receivable([steps_by_class[c] for c in range(len(steps_by_class))])
+        return max(self.of) > last_class_before
+
+    def _non_stuttering(self, state: int, ignored_sends: Messages) -> Iterator[PackedStep]:
+        """The non-stuttering steps from a state (all if strict), with classes as targets."""
+        for label, received, sent, target in self.steps[state]:
+            newly_sent = sent & ~ignored_sends
+            target_class = self.of[target] if target >= 0 else -1
+            if newly_sent or target_class != self.of[state] or self.strict:
+                yield label, received, newly_sent, target_class
+
+    def _find_receivable(self, steps_by_class: list[frozenset[PackedStep]]) -> list[frozenset[Rec]]:
+        """For each class, the messages that it or a class reachable from it receives."""
+        masks = [0] * len(steps_by_class)
+        predecessors: list[set[int]] = [set() for _ in steps_by_class]
+        for c, steps in enumerate(steps_by_class):
+            for _, received, _, target in steps:
+                masks[c] |= received
+                if target >= 0:
+                    predecessors[target].add(c)
+        worklist = list(range(len(masks)))
+        while worklist:
+            c = worklist.pop()
+            for predecessor in predecessors[c]:
+                if masks[c] & ~masks[predecessor]:
+                    masks[predecessor] |= masks[c]
+                    worklist.append(predecessor)
+        decoded = {mask: self._decode(mask) for mask in set(masks)}
+        return [decoded[mask] for mask in masks]
+
+    def _decode(self, mask: Messages) -> frozenset[Rec]:
+        return frozenset(message for message, bit in self.bits.items() if mask & bit)
+
+
+def _number_keys(keys: Iterable[Hashable]) -> list[int]:
+    """Replaces each key by a number, so that equal keys get equal numbers."""
+    numbers: dict[Hashable, int] = {}
+    return [numbers.setdefault(key, len(numbers)) for key in keys]
+
+
+def _list_observations(graph: LocalGraph) -> list[Hashable]:
+    """What other processes and properties can observe of each local state."""
+    process = graph.process
+    variables = frozenset(process.variables)
+    visible = set(process.visible)
+    conditions: list[tuple[str | None, ir.Expr]] = []  # each with the role of the process in it
+    for e in process.conditions:
+        if process.keyed:
+            visible |= set(find_wholly_read(e, variables))
+            conditions += find_roles(e, variables)
+        else:
+            conditions.append((None, e))
+    relevant = visible | {v for _, e in conditions for v in reads(e)}
+    visible_positions = [i for i, v in enumerate(process.variables) if v in visible]
+    relevant_positions = [i for i, v in enumerate(process.variables) if v in relevant]
+    cache: dict[tuple[Value, ...], Hashable] = {}
+
+    def observe(state: tuple[Value, ...]) -> Hashable:
+        key = tuple(state[i] for i in relevant_positions)
+        if key not in cache:
+            values = {process.variables[i]: state[i] for i in relevant_positions}
+            residues = tuple(compute_residue(e, role, graph.me, values) for role, e in conditions)
+            cache[key] = tuple(state[i] for i in visible_positions), residues
+        return cache[key]
+
+    return [observe(state) for state in graph.states]

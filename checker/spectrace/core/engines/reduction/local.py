@@ -1,0 +1,324 @@
+"""One process in isolation: its variables, its actions, and what can be observed of them.
+
+A process reads only its own variables, its parameters and the received message, so its steps can be
+enumerated without the other processes, for every message that may arrive. An assignment to a ghost
+becomes a pseudo-message (a "note") with the values that it reads, which keeps those values
+observable.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from spectrace.core.engines.reduction.residue import inline_lets, subexpressions
+from spectrace.core.spec.instantiate.bind import bind_expression
+from spectrace.core.spec.lower.total import TotalExpressions
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.instance import Instance, MessageType, Transition, Var
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, fresh_name
+from spectrace.core.spec.typed.traversal import (
+    assigned_variables,
+    expressions_of,
+    free_names,
+    parts,
+    reads,
+    statements,
+)
+from spectrace.core.spec.typed.types import BOOL
+
+OWN_KINDS = ("action", "handler", "crash")
+
+
+@dataclass(frozen=True)
+class IsolatedProcess:
+    """A process that can be analysed in isolation."""
+
+    name: str
+    variables: tuple[str, ...]
+    identity: types.Type | None  # the type of `self`
+    actions: tuple[Transition, ...]
+    discards: tuple[Transition, ...]  # the discard conditions of its handlers, as guarded actions
+    notes: dict[str, MessageType]
+    visible: frozenset[str]  # its variables that are fully observable
+    conditions: tuple[ir.Expr, ...]  # the state predicates that read its variables
+
+    @property
+    def keyed(self) -> bool:
+        return self.identity is not None
+
+
+class NotIsolated(Exception):
+    """A process cannot be analysed in isolation; the message says why."""
+
+
+# what expressions read
+
+
+def find_queried(e: ir.Expr) -> set[str]:
+    """The kinds of messages that the expression queries with `sent`."""
+    return {x.message for x in subexpressions(e) if isinstance(x, ir.Sent)}
+
+
+class ReadClassifier:
+    """Separates reads of a process's own variables from reads of other variables."""
+
+    def __init__(self, instance: Instance, process: str | None) -> None:
+        self.instance = instance
+        self.process = process
+
+    def match_own_variable(self, e: ir.Expr) -> str | None:
+        """The variable's name, if `e` is a read of one of the process's own variables."""
+        match e:
+            case ir.Apply(
+                op="index", args=(ir.Read(var=name, primed=False), ir.Local(name="self"))
+            ):
+                variable = self.instance.vars[name]
+                has_own_form = variable.keyed
+            case ir.Read(var=name, primed=False):
+                variable = self.instance.vars[name]
+                has_own_form = bool(self.process) and not variable.keyed
+            case _:
+                return None
+        if has_own_form and variable.process == self.process and not variable.ghost:
+            return name
+        return None
+
+    def find_own_reads(self, e: ir.Expr) -> Iterator[ir.Expr]:
+        """The reads of the process's own variables in `e`.
+
+        A read of a variable of all processes counts as a read of this process's entry.
+        """
+        if self.match_own_variable(e):
+            yield e
+        elif isinstance(e, ir.Read) and isinstance(e.type, types.MapOf):
+            cell = apply("index", e, ir.Local(e.type.key, "self"))
+            if self.match_own_variable(cell):
+                yield cell
+        else:
+            for part in parts(e):
+                yield from self.find_own_reads(part)
+
+    def find_foreign(self, e: ir.Expr) -> set[str]:
+        """The variables read other than as the process's own."""
+        if self.match_own_variable(e):
+            return set()
+        if isinstance(e, ir.Read):
+            return {e.var}
+        return {v for part in parts(e) for v in self.find_foreign(part)}
+
+
+# the system around the processes
+
+
+@dataclass(frozen=True)
+class Surroundings:
+    """What properties and other processes observe."""
+
+    visible: frozenset[str]  # fully observable variables
+    conditions: tuple[ir.Expr, ...]  # the state predicates
+    queried: frozenset[str]  # the kinds of messages that are queried with `sent`
+
+
+def find_surroundings(instance: Instance, forged: bool) -> Surroundings:
+    """What is observed of the processes.
+
+    `forged`: include the `sent` queries of Byzantine actions, which forge only unsent messages.
+    """
+    steps = [p.expr for p in instance.properties if p.kind == "step"]
+    conditions = tuple(inline_lets(p.expr) for p, _ in instance.asked())
+    visible = {v for e in steps for v in reads(e)}
+    # `in_flight` reads the variables of the network.
+    visible |= {v for e in conditions for v in reads(e) if instance.vars[v].hidden == "network"}
+    queried = {m for e in (*steps, *conditions) for m in find_queried(e)}
+    for action in instance.actions:
+        reader = ReadClassifier(instance, action.process)
+        if (discarded_if := bind_discard_condition(instance, action)) is not None:
+            visible |= reader.find_foreign(discarded_if)
+        for s in statements(action.body):
+            updates_network = isinstance(s, ir.Assign) and instance.vars[s.var].hidden == "network"
+            if updates_network and instance.network == "set":
+                continue  # removes what handlers discard
+            for e in expressions_of(s):
+                visible |= reader.find_foreign(e)
+                if forged or action.kind != "byzantine":
+                    queried |= find_queried(e)
+    return Surroundings(frozenset(visible), conditions, frozenset(queried))
+
+
+def bind_discard_condition(instance: Instance, action: Transition) -> ir.Expr | None:
+    """The condition under which messages are removed because this handler discards them.
+
+    See spec/instantiate/discard.py.
+    """
+    if not action.receive or action.receive.discard is None:
+        return None
+    if len(instance.model.handlers[action.receive.message]) > 1:
+        return None
+    message_type = instance.messages[action.receive.message]
+    env = dict(action.params)
+    for local, (_, t) in zip(action.receive.fields, message_type.payload.fields, strict=True):
+        env[local] = t
+    if action.receive.sender and message_type.sender:
+        env[action.receive.sender] = message_type.sender
+    return bind_expression(instance, action.receive.discard, env)
+
+
+def isolate_process(instance: Instance, name: str, observed: Surroundings) -> IsolatedProcess:
+    """A process of an instance. Raises NotIsolated."""
+    reader = ReadClassifier(instance, name)
+    notes = dict[str, MessageType]()
+    own_variables = [
+        v for v in instance.vars.values() if v.process == name and not v.ghost and not v.hidden
+    ]
+    for action in instance.actions:
+        if action.process != name and any(
+            v.name in assigned_variables(action.body) for v in own_variables
+        ):
+            raise NotIsolated(f"{action.name} changes variables of {name}")
+    own_actions = [
+        action for action in instance.actions if action.process == name and action.kind in OWN_KINDS
+    ]
+    actions = tuple(
+        replace(action, body=_Body(reader, action, notes).block(action.body))
+        for action in own_actions
+    )
+    discards = []
+    for action in actions:
+        condition = bind_discard_condition(instance, action)
+        if condition is not None and condition != FALSE:
+            discards.append(replace(action, body=(ir.Require(condition),)))
+    names = frozenset(v.name for v in own_variables)
+    conditions = tuple(e for e in observed.conditions if reads(e) & names)
+    visible = names & observed.visible
+    identity = _find_identity_type(own_variables, own_actions)
+    variables = tuple(v.name for v in own_variables)
+    return IsolatedProcess(
+        name, variables, identity, actions, tuple(discards), notes, visible, conditions
+    )
+
+
+def _find_identity_type(variables: list[Var], actions: list[Transition]) -> types.Type | None:
+    """The type of `self`; None for a single process, and for one without variables or actions."""
+    for v in variables:
+        if v.keyed and isinstance(v.type, types.MapOf):
+            return v.type.key
+    return dict(actions[0].params).get("self") if actions else None
+
+
+class _Body:
+    """Rewrites an action's body for isolation.
+
+    Network updates are removed, and notes replace the updates that the process cannot observe.
+    """
+
+    def __init__(
+        self, reader: ReadClassifier, action: Transition, notes: dict[str, MessageType]
+    ) -> None:
+        self.reader = reader
+        self.action = action
+        self.notes = notes
+        self.total = TotalExpressions(reader.instance)
+        # an earlier statement whose fault the process in isolation would not see
+        self.may_have_faulted = ""
+        conditions = [s.cond for s in statements(action.body) if isinstance(s, ir.IfStmt)]
+        self.branches_on_network = any(_reads_network(reader.instance, e) for e in conditions)
+
+    def block(self, body: tuple[ir.Stmt, ...]) -> tuple[ir.Stmt, ...]:
+        return tuple(x for s in body for x in self.statement(s))
+
+    def statement(self, s: ir.Stmt) -> Iterator[ir.Stmt]:
+        name = self.action.name
+        variables = self.reader.instance.vars
+        if isinstance(s, ir.Assign) and variables[s.var].hidden == "network":
+            return
+        if isinstance(s, ir.Assign) and (
+            variables[s.var].ghost or variables[s.var].hidden == "bound"
+        ):
+            yield self._note(s)
+            return
+        self._check_guard(s)
+        foreign = {v for e in expressions_of(s) for v in self.reader.find_foreign(e)}
+        if isinstance(s, ir.IfStmt) and foreign:
+            yield from self._both_branches(s)
+            return
+        # Fault guards and counters are evaluated before any fault, where they disable no step.
+        if isinstance(s, ir.Require | ir.Assign):
+            foreign = {v for v in foreign if variables[v].hidden != "fault"}
+        if foreign:
+            raise NotIsolated(f"{name} reads `{min(foreign)}`")
+        if kinds := sorted(m for e in expressions_of(s) for m in find_queried(e)):
+            raise NotIsolated(f"{name} reads `sent {kinds[0]}`")
+        match s:
+            case ir.IfStmt():
+                yield replace(s, then=self.block(s.then), orelse=self.block(s.orelse))
+            case ir.ForAll():
+                yield replace(s, body=self.block(s.body))
+                for next_iteration in statements(s.body):
+                    self._check_guard(next_iteration)
+            case ir.Send():
+                yield s
+                # it matters which messages are sent before the condition
+                if self.branches_on_network:
+                    yield self._note(s)
+                if self.reader.instance.model.limited:
+                    self.may_have_faulted = "a `send` that may exceed a capacity"
+            case _:
+                yield s
+
+    def _both_branches(self, s: ir.IfStmt) -> Iterator[ir.Stmt]:
+        """Allows both branches of an `if` that depends on the rest of the system, as a bound does.
+
+        The local values that the condition reads become choices, because a step that faults keeps
+        its choices but not its notes.
+        """
+        note = self._note(s)
+        yield note
+        for value in note.args:
+            yield ir.Choose(fresh_name("read"), value.type, apply("set", value), TRUE)
+        either = ir.Local(BOOL, fresh_name("inside"))
+        yield ir.Choose(either.name, BOOL, apply("all", attr=BOOL), TRUE)
+        yield ir.IfStmt(either, self.block(s.then), self.block(s.orelse), span=s.span)
+
+    def _check_guard(self, s: ir.Stmt) -> None:
+        """Rejects a guard that follows a statement whose fault is not detected in isolation.
+
+        The real action would fault before the guard can disable it.
+        """
+        if self.may_have_faulted and isinstance(s, ir.Require | ir.Choose):
+            raise NotIsolated(
+                f"{self.action.name} has a `require` or `choose` after {self.may_have_faulted}"
+            )
+
+    def _note(self, s: ir.Stmt) -> ir.Send:
+        """A note with the local values that the statement reads, not counting nested statements."""
+        if any(self.total.uncertain(e) for e in expressions_of(s)) or self._may_index_sequence(s):
+            self.may_have_faulted = "an assignment to a ghost that may fault"
+        parts_read = dict.fromkeys(
+            x for e in expressions_of(s) for x in self.reader.find_own_reads(e)
+        )
+        for e in expressions_of(s):
+            names = free_names(e) - {"", "self"}
+            parts_read |= dict.fromkeys(
+                x for x in subexpressions(e) if isinstance(x, ir.Local) and x.name in names
+            )
+        values = tuple(parts_read)
+        name = f"ghost {len(self.notes)}"
+        record = types.Record(name, tuple((str(i), e.type) for i, e in enumerate(values)))
+        self.notes[name] = MessageType(name, record, record, None, None, "")
+        return ir.Send(name, values, span=s.span)
+
+    def _may_index_sequence(self, s: ir.Stmt) -> bool:
+        """Whether the statement may assign to a sequence element, at an index out of range."""
+        if not isinstance(s, ir.Assign):
+            return False
+        outer = [self.reader.instance.vars[s.var].type]
+        for _ in s.path:
+            if any(isinstance(t, types.Seq) for t in outer):
+                return True
+            outer = [inner for t in outer for inner in types.children(t)]
+        return False
+
+
+def _reads_network(instance: Instance, e: ir.Expr) -> bool:
+    return bool(find_queried(e)) or any(instance.vars[v].hidden == "network" for v in reads(e))

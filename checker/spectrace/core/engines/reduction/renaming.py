@@ -1,0 +1,52 @@
+"""Permutes the identities in values."""
+
+from __future__ import annotations
+
+from itertools import chain, combinations, permutations, product
+
+from spectrace.core.spec.typed.renaming import rename_identities
+from spectrace.core.spec.typed.values import Id, Value
+
+Permutation = dict[Id, Id]
+
+
+class Renaming:
+    """Applies one permutation of identities, with a cache."""
+
+    def __init__(self, permutation: Permutation) -> None:
+        self.permutation = permutation
+        self.cache: dict[Value, Value] = {}
+
+    def __call__(self, value: Value) -> Value:
+        if isinstance(value, bool | int | str | None):
+            return value
+        if value not in self.cache:
+            self.cache[value] = rename_identities(value, self.permutation)
+        return self.cache[value]
+
+
+def exchange(a: Id, b: Id) -> Renaming:
+    return Renaming({a: b, b: a})
+
+
+def transpositions(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
+    """All transpositions of two identities other than `fixed`."""
+    by_sort = _movable_identities(sorts, fixed)
+    return [exchange(a, b) for identities in by_sort for a, b in combinations(identities, 2)]
+
+
+def all_renamings(sorts: dict[str, int], fixed: Value) -> list[Renaming]:
+    """All permutations that do not move `fixed`."""
+    by_sort = _movable_identities(sorts, fixed)
+    sources = list(chain.from_iterable(by_sort))
+    return [
+        Renaming(dict(zip(sources, chain.from_iterable(images), strict=True)))
+        for images in product(*map(permutations, by_sort))
+    ]
+
+
+def _movable_identities(sorts: dict[str, int], fixed: Value) -> list[list[Id]]:
+    """For each sort, its identities other than `fixed`."""
+    return [
+        [Id(sort, i) for i in range(size) if Id(sort, i) != fixed] for sort, size in sorts.items()
+    ]

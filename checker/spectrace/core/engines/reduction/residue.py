@@ -1,0 +1,107 @@
+"""Partial evaluation of a property for the local state of one process.
+
+If two local states leave the same residue, the property cannot distinguish them, whatever the other
+processes do. A quantifier over processes gives a process a role: in `forall s: Server. …` each
+server has the role `s`. Roles are evaluated separately. This also covers a process with several
+roles at once, because the residues for one role are equal whoever has the others.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.core.spec.semantics.interpreter import EvaluationError, evaluate
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.traversal import free_names, parts, rewrite, subst
+from spectrace.core.spec.typed.values import Value
+
+LOOPS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping)
+
+
+def subexpressions(e: ir.Expr) -> Iterator[ir.Expr]:
+    """The expression and all its parts."""
+    yield e
+    for p in parts(e):
+        yield from subexpressions(p)
+
+
+def match_cell(e: ir.Expr) -> tuple[str, str] | None:
+    """(variable, name) if the expression is `variable[name]` with a local name as the index."""
+    match e:
+        case ir.Apply(op="index", args=(ir.Read(var=var, primed=False), ir.Local(name=name))):
+            return var, name
+    return None
+
+
+def inline_lets(e: ir.Expr) -> ir.Expr:
+    """Inlines each `let` that binds a name or a constant."""
+
+    def inline(x: ir.Expr) -> ir.Expr:
+        if isinstance(x, ir.Let) and isinstance(x.value, ir.Local | ir.Const):
+            return subst(x.body, {x.name: x.value})
+        return x
+
+    return rewrite(e, inline)
+
+
+def find_wholly_read(
+    e: ir.Expr, variables: frozenset[str], bound: frozenset[str] = frozenset()
+) -> Iterator[str]:
+    """The `variables` that are read other than as `variable[name]` with a quantified name."""
+    read = match_cell(e)
+    if read and read[1] in bound:
+        return
+    if isinstance(e, ir.Read) and e.var in variables:
+        yield e.var
+    inner = bound | {e.name} if isinstance(e, LOOPS) else bound
+    for part in parts(e):
+        yield from find_wholly_read(part, variables, inner)
+
+
+def find_roles(e: ir.Expr, variables: frozenset[str]) -> Iterator[tuple[str, ir.Expr]]:
+    """The quantified names that index one of the `variables`, each with its scope."""
+    if isinstance(e, LOOPS):
+        for scope in (getattr(e, "where", None), e.body):
+            if scope is None:
+                continue
+            cells = filter(None, map(match_cell, subexpressions(scope)))
+            if any(index == e.name and var in variables for var, index in cells):
+                yield e.name, scope
+    for part in parts(e):
+        yield from find_roles(part, variables)
+
+
+def compute_residue(e: ir.Expr, role: str | None, me: Value, values: dict[str, Value]) -> ir.Expr:
+    """Partially evaluates `e`, with process `me` in `role` and these values of its variables."""
+
+    def substitute_values(x: ir.Expr) -> ir.Expr:
+        read = match_cell(x)
+        if read and read[1] == role and read[0] in values:
+            return ir.Const(x.type, values[read[0]])
+        if role is None and isinstance(x, ir.Read) and not x.primed and x.var in values:
+            return ir.Const(x.type, values[x.var])
+        return x
+
+    def substitute_names(x: ir.Expr) -> ir.Expr:
+        return ir.Const(x.type, me) if isinstance(x, ir.Local) and x.name == role else x
+
+    return rewrite(rewrite(rewrite(e, substitute_values), substitute_names), fold_constants)
+
+
+def fold_constants(e: ir.Expr) -> ir.Expr:
+    """Constant folding of one node, including an `if` with a constant condition."""
+    if isinstance(e, ir.Const | ir.Read | ir.Local | ir.Sent):
+        return e
+    if isinstance(e, ir.If) and isinstance(e.cond, ir.Const):
+        return e.then if e.cond.value else e.orelse
+    if isinstance(e, ir.Let) and isinstance(e.value, ir.Const):
+        name = e.name
+        value = e.value
+        body = rewrite(e.body, lambda x: value if isinstance(x, ir.Local) and x.name == name else x)
+        return rewrite(body, fold_constants)
+    if free_names(e):
+        return e
+    try:
+        return ir.Const(e.type, evaluate(e, {}))
+    except EvaluationError:
+        return e

@@ -1,0 +1,150 @@
+"""Replays the traces, violations and errors that an engine found with the reference interpreter.
+
+Raises `Disagreement` if the reference interpreter does not confirm them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+
+from spectrace.core.base.errors import Disagreement as Disagreement
+from spectrace.core.engines.results import LocatedError, State, Step, Trace
+from spectrace.core.spec.semantics.bounds import is_within_bound, restore_oversized
+from spectrace.core.spec.semantics.initial import initial_states, is_initial_state
+from spectrace.core.spec.semantics.interpreter import (
+    ActionOutcome,
+    EvaluationError,
+    EvaluationScope,
+    evaluate,
+    render,
+    successors,
+)
+from spectrace.core.spec.typed.instance import Instance, Transition
+from spectrace.core.spec.typed.model import Property
+
+MAX_INITIAL = 10_000  # the most initial states that the reference interpreter enumerates
+
+
+def outcomes(instance: Instance, state: State) -> Iterator[tuple[Transition, ActionOutcome]]:
+    """Every outcome of every action in a state."""
+    for action in instance.actions:
+        for outcome in successors(instance, action, state):
+            yield action, outcome
+
+
+def as_step(action: Transition, outcome: ActionOutcome) -> Step:
+    assert outcome.state is not None
+    state = restore_oversized(outcome.state)
+    return Step(
+        action.name,
+        action.kind,
+        action.process,
+        outcome.choices,
+        outcome.received,
+        outcome.sent,
+        state,
+    )
+
+
+def next_states(instance: Instance, state: State) -> list[State]:
+    """The targets of all steps from a state."""
+    return [outcome.state for _, outcome in outcomes(instance, state) if outcome.state is not None]
+
+
+def extend_trace(
+    instance: Instance, trace: Trace, name: str, violates: Callable[[State], bool]
+) -> Trace:
+    """Appends the first step whose target `violates` a property. Raises Disagreement."""
+    last = trace.states[-1]
+    for action, outcome in outcomes(instance, last):
+        if outcome.state is not None and violates(outcome.state):
+            return Trace(trace.initial, (*trace.steps, as_step(action, outcome)))
+    raise Disagreement(f"no step violates {name} in {format_state(last)}")
+
+
+def _replay_step(instance: Instance, before: State, after: State, action: int | None) -> Step:
+    """The step between two states (of this action, if given). Raises Disagreement."""
+    candidates = instance.actions if action is None else [instance.actions[action]]
+    for a in candidates:
+        for outcome in successors(instance, a, before):
+            if outcome.state == after:
+                return as_step(a, outcome)
+    raise Disagreement(
+        f"no step of {', '.join(a.name for a in candidates)} leads from {format_state(before)} to "
+        f"{format_state(after)}"
+    )
+
+
+def replay_trace(
+    instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()
+) -> Trace:
+    """The behaviour through these states. Raises Disagreement."""
+    if not any(s == states[0] for s in initial_states(instance)):
+        raise Disagreement(f"the instance does not start in {format_state(states[0])}")
+    return replay_steps(instance, states, actions)
+
+
+def replay_steps(
+    instance: Instance, states: Sequence[State], actions: Sequence[int | None] = ()
+) -> Trace:
+    """The steps through these states; the first need not be an initial one.
+
+    Raises Disagreement.
+    """
+    taken = actions or [None] * (len(states) - 1)
+    transitions = zip(states, states[1:], taken, strict=False)
+    steps = [_replay_step(instance, before, after, action) for before, after, action in transitions]
+    return Trace(states[0], tuple(steps))
+
+
+def can_list_initial_values(instance: Instance) -> bool:
+    """Can the reference interpreter list the initial values of each variable in a moment?"""
+    from spectrace.core.spec.instantiate.folding import estimate_work  # a cached `holds` needs none
+
+    return sum(estimate_work(variable.init) for variable in instance.vars.values()) < MAX_INITIAL
+
+
+def confirm_trace(instance: Instance, trace: Trace) -> None:
+    """Raises Disagreement unless replayed steps begin in an initial state and keep to the bound."""
+    if can_list_initial_values(instance) and not is_initial_state(instance, trace.initial):
+        raise Disagreement(f"the instance does not start in {format_state(trace.initial)}")
+    for state in trace.states:
+        if not is_within_bound(instance, state):
+            raise Disagreement(f"the bound cuts the state {format_state(state)}")
+
+
+def format_state(state: State) -> str:
+    return ", ".join(f"{n} = {render(v)}" for n, v in state.items())
+
+
+# violations
+
+
+def evaluate_property(
+    instance: Instance, prop: Property, state: State, after: State | None = None
+) -> bool | EvaluationError:
+    """The value of a property in a state or on a step, or the error that it raises."""
+    try:
+        return bool(evaluate(prop.expr, {}, EvaluationScope(instance, state, after)))
+    except EvaluationError as fault:
+        return fault
+
+
+def find_errors(
+    instance: Instance, state: State, prop: Property | None = None
+) -> list[LocatedError]:
+    """The evaluation errors in a state: of a property, or of the actions."""
+    if prop is None:
+        faults = filter(None, (outcome.fault for _, outcome in outcomes(instance, state)))
+        errors = [(fault.text, fault) for fault in faults]
+    else:
+        targets = next_states(instance, state) if prop.kind == "step" else [state]
+        values = (evaluate_property(instance, prop, state, target) for target in targets)
+        errors = [(f"{prop.name}: {x.text}", x) for x in values if isinstance(x, EvaluationError)]
+    return [LocatedError(text, instance.model.place(x.node), x.kind) for text, x in errors]
+
+
+def is_deadlock(instance: Instance, state: State) -> bool:
+    """Has the state no step, without being terminal?"""
+    enabled = any(True for _ in outcomes(instance, state))
+    return not enabled and not evaluate(instance.terminal, {}, EvaluationScope(instance, state))

@@ -1,0 +1,93 @@
+"""`spectrace.explorer`: runs a spec step by step."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from spectrace.core.base import arguments
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.spec_files import load_bytes
+from spectrace.core.checking.loading import AnySpec, PlusCalChoice, choose_loader
+from spectrace.core.engines.results import Trace
+from spectrace.core.explorer.session import Explorer
+from spectrace.core.models.loading.instances import locating_errors
+from spectrace.core.models.spec.presenter import SpecPresenter
+from spectrace.core.report.trace import read_itf
+
+if TYPE_CHECKING:
+    from spectrace.logs.events.binding import Binding
+
+
+@arguments.validate_arguments
+def explorer(
+    spec: AnySpec,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    start: Trace | str | Path | None = None,
+    step: int | None = None,
+    binding: str | Path | Binding | None = None,
+    faults: str | Sequence[str] = "",
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
+) -> Explorer:
+    """Starts a trace of an instance whose steps you choose.
+
+        run = spectrace.explorer("two_phase_commit")
+        run.take("RM1: Prepare")
+        assert "TM receives Prepared(RM1)" in run.next
+        run.reach("tm == done_commit")
+
+    Args:
+        spec: A file, the name of a shipped spec, a model or an instance.
+        instance: The name of an instance of the spec.
+        sizes: Overrides for sort sizes and parameters.
+        start: A trace or an ITF file whose steps are taken first, or a log to resume from.
+        step: Resume after this step of `start`, or this line of a log. The default is the last.
+        binding: How the lines of a log map to steps of the spec.
+        faults: Faults to add to the instance.
+        config: For TLA+, the configuration; by default the `.cfg` with the name of the module.
+        library: For TLA+, folders with further modules.
+        pluscal: For TLA+, as for `check`.
+
+    Raises what `bind` does, and UsageError.
+    """
+    if step is not None and (start is None or step < 0):
+        raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
+    presenter = choose_loader(
+        spec,
+        instance,
+        sizes,
+        config=config,
+        library=library,
+        faults=faults,
+        binding=binding,
+        pluscal=pluscal,
+    ).open_presenter()
+    if start is None:
+        return Explorer(presenter)
+    if isinstance(start, Trace):
+        return _follow_trace(Explorer(presenter), presenter.read_trace(start), step)
+    from spectrace.logs.files.lines import Log
+    from spectrace.logs.spec.itf import is_itf
+
+    if not isinstance(presenter, SpecPresenter) or (binding is None and is_itf(Log(str(start)))):
+        data = read_itf(load_bytes(Path(start)), str(start))
+        if step is not None:
+            data["states"] = data["states"][: step + 1]
+        return Explorer(presenter).replay(data)
+    from spectrace.logs.spec.resuming import resume_log
+
+    model = presenter.bound.model
+    with locating_errors(model, given=True):
+        return Explorer(*resume_log(model, str(start), step, binding, instance))
+
+
+def _follow_trace(run: Explorer, trace: Trace, step: int | None) -> Explorer:
+    run._begin(trace.initial)
+    for taken in trace.steps[:step]:
+        run._follow(taken.state, None)
+    return run

@@ -1,0 +1,108 @@
+"""The page of `spectrace explore`: its initial HTML, and the JSON views that the server sends it.
+
+All text from specs and traces is escaped here, or sent as JSON and set as text by the script.
+"""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.explorer.session import EnabledStep, Explorer, PropertyValue
+from spectrace.core.report.diagrams.document import html_document, render_header
+from spectrace.core.report.diagrams.layout import SCREEN_WIDTH, DiagramLayout
+from spectrace.core.report.diagrams.notation import format_change
+from spectrace.core.report.diagrams.page import render_table, script_data
+from spectrace.core.report.diagrams.text import escape_invisible
+from spectrace.core.report.units import truncate
+
+STEP_LIST_WIDTH = 370  # pixels
+MAX_CHANGE_LENGTH = 400  # characters of a change in the list of steps
+
+BODY = """<div id="ask">
+<input id="goal" size="48" spellcheck="false" autocomplete="off" aria-label="condition"
+ placeholder="shortest path to …"><button id="reach">go</button>
+<span id="said" role="status"></span>
+</div>
+<div id="all"><main tabindex="0"></main><aside>
+<section><h2>next</h2><div id="next"></div></section>
+<section><h2>properties</h2><div id="properties"></div></section>
+<section><h2>disabled</h2><div id="blocked"></div></section>
+</aside></div>
+<footer><nav>
+<button id="first" title="restart (Home)">«</button><button id="back" title="back (←)">‹</button>
+<button id="forth" title="forward (→)">›</button><span id="now" aria-live="polite"></span>
+<button id="scenario">as scenario</button><button id="save">save</button>
+</nav><div id="state"></div><pre id="text" hidden></pre></footer>"""
+
+
+def render_page(explorer: Explorer, token: str, command: str) -> str:
+    """Renders the empty page, whose script fetches everything else.
+
+    Args:
+        explorer: The session to show.
+        token: The secret that the script must send with each request.
+        command: The command line that opens the same spec again.
+    """
+    title = explorer.presenter.title
+    sizes = explorer.sizes_text()
+    body = [*render_header(title, [sizes] if sizes else []), BODY]
+    data = {
+        "token": token,
+        "call": escape_invisible(command),
+        "name": f"{explorer.names[0]}.itf.json",
+    }
+    style = Path(__file__).with_name("explore.css").read_text(encoding="utf-8")
+    script = Path(__file__).with_name("explore.js").read_text(encoding="utf-8")
+    return html_document(title, style, body, data, script, has_server=True)
+
+
+def render_view(explorer: Explorer) -> dict[str, Any]:
+    """What the page shows: the trace so far, the state, and the steps that are enabled in it."""
+    diagram = explorer.diagram(title="", begin=explorer.begin)
+    layout = DiagramLayout(diagram, SCREEN_WIDTH - STEP_LIST_WIDTH)
+    trace = script_data(layout)
+    blocked = [(", ".join(row.who), row.action, row.why) for row in explorer.blocked]
+    return {
+        "choices": explorer.choices,
+        "starts": len(explorer.starts),
+        "rows": "".join(render_table(layout)),
+        "wide": layout.total_width,
+        "told": layout.details_width,
+        "first": trace["first"],
+        "groups": trace["groups"],
+        "steps": trace["steps"],
+        "network": [tuple(map(escape_invisible, row)) for row in explorer.network()],
+        "next": [_step_data(step) for step in explorer.moves],
+        "complete": explorer.complete,
+        "properties": [_property_data(value) for value in explorer.properties],
+        "blocked": [tuple(map(escape_invisible, row)) for row in blocked],
+        "labels": [escape_invisible(label) for label in explorer.labels],
+    }
+
+
+def _step_data(step: EnabledStep) -> dict[str, Any]:
+    details = []
+    if step.fault:
+        details.append(f"evaluation error: {step.fault}")
+    elif step.beyond:
+        details.append("beyond the bound")
+    if step.sends:
+        details.append(f"sends {', '.join(step.sends)}")
+    details += map(format_change, step.changes)
+    if not step.changes and not step.fault:
+        details.append("changes no variable")
+    return {
+        "label": escape_invisible(step.label),
+        "told": [escape_invisible(truncate(text, MAX_CHANGE_LENGTH)) for text in details],
+        "fault": bool(step.fault),
+    }
+
+
+def _property_data(value: PropertyValue) -> dict[str, Any]:
+    return {
+        "kind": value.kind,
+        "name": escape_invisible(value.name),
+        "holds": value.holds,
+        "why": [escape_invisible(line) for line in value.why],
+    }

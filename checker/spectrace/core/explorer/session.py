@@ -1,0 +1,495 @@
+"""A trace whose steps the user chooses: the model behind `spectrace explore` and notebooks."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from itertools import islice
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, cast
+
+import msgspec
+
+from spectrace.core.base import arguments
+from spectrace.core.base.command_result import embed_page
+from spectrace.core.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
+from spectrace.core.base.errors import Error, SpecErrors, UsageError
+from spectrace.core.base.spec_files import write
+from spectrace.core.base.thread_stack import deepen_methods
+from spectrace.core.engines import results
+from spectrace.core.engines.results import Limits, State, Trace
+from spectrace.core.models.machine import ModelError, Property, Step
+from spectrace.core.models.presenter import Presenter, ShownTrace
+from spectrace.core.models.spec.machine import SpecMachine
+from spectrace.core.report.display import StateChange
+from spectrace.core.report.explanations.stuck import BlockedAction
+from spectrace.core.report.text import format_count, format_reason
+from spectrace.core.system.clocks import perf_counter
+
+if TYPE_CHECKING:
+    from spectrace.core.report.diagrams.diagram import Diagram
+
+MAX_LISTED = 2_000  # initial states, or steps from one state
+MAX_CACHED_STATES = 500  # whose enabled steps are kept
+MAX_SUGGESTED_STEPS = 5  # in the hint for a step that is not enabled
+MAX_SHOWN_CHANGES = 3  # of an enabled step in the text
+
+# The limits for each of these in one state: enabled steps, disabled actions, properties.
+EVALUATION_SECONDS = 2.0
+MAX_MEMORY = 1 << 30
+
+
+@dataclass(frozen=True)
+class EnabledStep:
+    """A step that can be taken next."""
+
+    label: str
+    changes: tuple[StateChange, ...] = ()
+    sends: tuple[str, ...] = ()
+    step: results.Step | None = None
+    """None if it causes an evaluation error."""
+    fault: str = ""
+    """The text of that error."""
+    beyond: bool = False
+    """Whether the next state is outside the instance's bound."""
+
+
+@dataclass(frozen=True)
+class PropertyValue:
+    """The value of a property in the current state, or on the step to it."""
+
+    kind: str
+    name: str
+    holds: bool | None
+    """None if it could not be evaluated."""
+    why: tuple[str, ...] = ()
+    """The lines that explain why it does not hold."""
+
+
+class Explorer:
+    """A trace whose steps you choose.
+
+        run = spectrace.explorer("two_phase_commit")
+        run.take("RM1: Prepare")
+        print(run)  # the state, the enabled steps, and why the others are disabled
+        run.back()
+
+    Attributes:
+        starts: The states to start from; by default the initial ones.
+        begin: A description of those states.
+        choices: The index of the start and of each step. `go(choices)` restores this trace.
+    """
+
+    def __init__(
+        self, presenter: Presenter, starts: Sequence[State] | None = None, begin: str = "initially"
+    ) -> None:
+        self.presenter = presenter
+        self.machine = presenter.machine
+        self.begin = begin
+        if starts is None:
+            starts = list(islice(self._iterate_initial(), MAX_LISTED))
+        self.starts = list(starts)
+        if not self.starts:
+            raise UsageError(f"{self.presenter.title} has no initial state")
+        self.choices: list[int] = [0]
+        self._states = [self.starts[0]]
+        self._steps: list[results.Step] = []
+        self._enabled_cache: dict[tuple[int, ...], tuple[list[EnabledStep], bool]] = {}
+
+    def _iterate_initial(self) -> Iterator[State]:
+        return map(self.presenter.export_state, self.machine.initial_states())
+
+    # ── the trace so far ──
+
+    def __len__(self) -> int:
+        return len(self._steps)
+
+    @property
+    def state(self) -> State:
+        """The values of all variables, with identities by their names."""
+        return dict(self.presenter.name_state(self._state))
+
+    @property
+    def trace(self) -> Trace:
+        """The trace so far, with identities by their names."""
+        return self._shown.trace()
+
+    @property
+    def labels(self) -> list[str]:
+        """The steps so far, as `spectrace scenario` takes them."""
+        return self._shown.labels
+
+    @property
+    def _state(self) -> State:
+        return self.presenter.import_state(self._states[-1])
+
+    @property
+    def _trace(self) -> Trace:
+        return Trace(self._states[0], tuple(self._steps))
+
+    @property
+    def names(self) -> tuple[str, str]:
+        """The names of the spec and of the instance."""
+        return self.presenter.names
+
+    @property
+    def instance(self) -> Any:
+        """What `spectrace.bind` returns, for a `.spec` file."""
+        return cast(SpecMachine, self.machine).instance
+
+    @property
+    def _shown(self) -> ShownTrace:
+        return self.presenter.show(self._trace)
+
+    # ── next steps and properties ──
+
+    @property
+    def moves(self) -> list[EnabledStep]:
+        """The enabled steps."""
+        return self._list_enabled()[0]
+
+    @property
+    def complete(self) -> bool:
+        """Whether `moves` has all enabled steps; false if a limit was hit."""
+        return self._list_enabled()[1]
+
+    @property
+    def next(self) -> list[str]:
+        """The labels of the enabled steps."""
+        return [move.label for move in self.moves]
+
+    def _list_enabled(self) -> tuple[list[EnabledStep], bool]:
+        key = tuple(self.choices)
+        if key not in self._enabled_cache:
+            if len(self._enabled_cache) >= MAX_CACHED_STATES:
+                self._enabled_cache.clear()
+            steps: list[EnabledStep] = []
+            complete = False
+            with _stopping_at_limits():
+                found = self.machine.distinct_steps(self._state, len(self) + 1)
+                for step in islice(found, MAX_LISTED):
+                    steps.append(self._describe_step(step))
+                complete = len(steps) < MAX_LISTED
+            self._enabled_cache[key] = (steps, complete)
+        return self._enabled_cache[key]
+
+    def _describe_step(self, step: Step) -> EnabledStep:
+        presenter = self.presenter
+        before = self._state
+        label = presenter.label(before, step, len(self) + 1)
+        try:
+            beyond = not self.machine.is_within_bound(before, step.require_state(), len(self) + 2)
+        except ModelError as error:
+            return EnabledStep(label, fault=error.message)
+        exported = presenter.export_step(step)
+        changes = []
+        if exported.kind not in ("loss", "duplication"):  # their labels say it all
+            changes = presenter.list_changes(before, presenter.import_state(exported.state))
+        sends = presenter.list_sends(step)
+        return EnabledStep(label, tuple(changes), tuple(sends), exported, beyond=beyond)
+
+    @property
+    def blocked(self) -> list[BlockedAction]:
+        """For each disabled action, the first guard that is false."""
+        with _stopping_at_limits():
+            return self.presenter.list_blocked(self._state, len(self) + 1)
+        return []
+
+    @property
+    def properties(self) -> list[PropertyValue]:
+        """The value of each property here. A deadlock is listed as a false property.
+
+        `step` properties refer to the last step.
+        """
+        skipped = "initial" if self._steps else "step"
+        properties = [p for p in self.machine.properties if p.kind != skipped]
+        values = []
+        with _stopping_at_limits():
+            for prop in properties:
+                values.append(self._evaluate_property(prop))
+        for prop in properties[len(values) :]:
+            values.append(PropertyValue(prop.kind, prop.name, None, ("evaluation takes too long",)))
+        if self._is_deadlocked():
+            values.append(PropertyValue("deadlock", "deadlock", False, ("no action is enabled",)))
+        return values
+
+    def _evaluate_property(self, prop: Property) -> PropertyValue:
+        before = self.presenter.import_state(self._states[-2]) if prop.kind == "step" else None
+        try:
+            holds = prop.holds(before, self._state, len(self) + 1)
+        except ModelError as error:
+            return PropertyValue(prop.kind, prop.name, None, (error.message,))
+        reason = None if holds else self.presenter.explain(prop, self._trace)
+        why = tuple(line.plain for line in format_reason(reason)) if reason else ()
+        return PropertyValue(prop.kind, prop.name, holds, why)
+
+    def _is_deadlocked(self) -> bool:
+        if self.moves or not self.complete:
+            return False
+        try:
+            return not self.machine.terminal.holds(None, self._state, len(self) + 1)
+        except ModelError:
+            return False
+
+    # ── taking steps ──
+
+    @arguments.validate_arguments
+    def take(self, step: int | str) -> Explorer:
+        """Takes an enabled step, given by its index or its label in `next`. Raises UsageError."""
+        index = self._find_step(step)
+        move = self.moves[index]
+        if move.step is None:
+            raise UsageError(f"`{move.label}` causes an evaluation error: {move.fault}")
+        self.choices.append(index)
+        self._steps.append(move.step)
+        self._states.append(move.step.state)
+        return self
+
+    def _find_step(self, step: int | str) -> int:
+        """The index of a step. A unique prefix of its label is enough."""
+        labels = self.next
+        if isinstance(step, int):
+            matches = [step] if 0 <= step < len(labels) else []
+        elif step in labels:
+            matches = [labels.index(step)]
+        else:
+            matches = [i for i, label in enumerate(labels) if step and label.startswith(step)]
+        if len(matches) == 1:
+            return matches[0]
+        problem = f"matches {len(matches)} steps" if matches else "is not possible here"
+        raise UsageError(f"`{step}` {problem}", self._explain_refusal(str(step)))
+
+    def _explain_refusal(self, step: str) -> str:
+        """Why a step is disabled, or else which steps are enabled."""
+        labels = self.next
+        if not labels:
+            return "no action is enabled"
+        for row in self.blocked:
+            if step.endswith(row.action):
+                return row.why
+        more = " …" if len(labels) > MAX_SUGGESTED_STEPS else ""
+        return f"enabled: {', '.join(labels[:MAX_SUGGESTED_STEPS])}{more}"
+
+    @arguments.validate_arguments
+    def back(self, steps: int = 1) -> Explorer:
+        """Undoes the last steps."""
+        if not 0 <= steps <= len(self):
+            raise UsageError(f"back({steps}): the trace has {format_count(len(self), 'step')}")
+        return self.go(self.choices[: len(self.choices) - steps])
+
+    @arguments.validate_arguments
+    def go(self, choices: Iterable[int]) -> Explorer:
+        """Replays choices from the start. Raises UsageError if one of them is not possible."""
+        wanted = list(choices) or [0]
+        start = wanted[0]
+        if start != self.choices[0]:
+            if not 0 <= start < len(self.starts):
+                hint = f"they are numbered from 0 to {len(self.starts) - 1}"
+                raise UsageError(f"there is no initial state {start}", hint)
+            self.choices = [start]
+            self._states = [self.starts[start]]
+        # Keep the common prefix, which need not be replayed.
+        kept = 1
+        while kept < min(len(wanted), len(self.choices)) and wanted[kept] == self.choices[kept]:
+            kept += 1
+        del self.choices[kept:]
+        del self._states[kept:]
+        del self._steps[kept - 1 :]
+        for choice in wanted[kept:]:
+            self.take(choice)
+        return self
+
+    @arguments.validate_arguments
+    def reach(self, condition: str, time_limit: float | None = 30.0) -> bool:
+        """Follows a shortest path to a state that satisfies a condition.
+
+        Returns False, and changes nothing, if there is none. Raises SpecErrors, UnsupportedError,
+        and at the time limit UsageError.
+        """
+        text = f"...\nexpect {condition}"
+        outcome = self.presenter.follow(
+            text, Limits(time_limit=time_limit), self._state, len(self) + 1
+        )
+        if outcome.status == "unknown":
+            raise UsageError(f"no path was found: {outcome.message}")
+        if outcome.trace is None or outcome.status != "possible":
+            return False
+        labels = self.presenter.show(outcome.trace).labels
+        for step, label in zip(outcome.trace.steps, labels, strict=True):
+            self._follow(step.state, label)
+        return True
+
+    @arguments.validate_arguments
+    def replay(self, data: dict[str, Any]) -> Explorer:
+        """Takes the steps of an ITF object. Raises UsageError if the instance has no such trace."""
+        arguments.convert_argument('data["states"]', data.get("states"), list[dict[str, Any]])
+        states = self.presenter.read_states(data)
+        self._begin(states[0] if states else {})
+        for state, encoded in zip(states[1:], data["states"][1:], strict=True):
+            meta = encoded.get("#meta")
+            label = meta.get("label") if isinstance(meta, dict) else None
+            self._follow(state, label if isinstance(label, str) else None)
+        return self
+
+    def _follow(self, values: State, label: str | None) -> None:
+        """Takes a step to a state with these values, preferably one with this label."""
+        moves = self.moves
+        matches = [i for i, m in enumerate(moves) if m.step and _has_values(m.step.state, values)]
+        if not matches:
+            message = f"step {len(self) + 1} of the trace is not possible"
+            raise UsageError(f"{message}: {label}" if label else message)
+        self.take(next((i for i in matches if moves[i].label == label), matches[0]))
+
+    def _begin(self, values: State) -> None:
+        """Goes to the initial state with these values, even if it is not among the listed ones."""
+        for name in values:
+            if name not in self.starts[0]:
+                raise UsageError(
+                    f"the trace has a variable `{name}` that {self.names[0]} lacks",
+                    "is it from another spec or instance?",
+                )
+        if len(self.starts) == MAX_LISTED and not any(_has_values(s, values) for s in self.starts):
+            with _stopping_at_limits():
+                unlisted = (s for s in self._iterate_initial() if _has_values(s, values))
+                self.starts.extend(islice(unlisted, 1))
+        for index, start in enumerate(self.starts):
+            if _has_values(start, values):
+                self.go([index])
+                return
+        hint = "is it from another instance? -i selects one"
+        raise UsageError("the trace does not begin in an initial state", hint)
+
+    # ── output ──
+
+    def sizes_text(self) -> str:
+        """`RM = 3, max_ballot = 2`"""
+        return self.presenter.format_sizes()
+
+    def diagram(self, **fields: Any) -> Diagram:
+        """The diagram of the trace so far. `fields` are further fields of the `Diagram`."""
+        return self._shown.diagram(**fields)
+
+    def network(self) -> list[tuple[str, str]]:
+        """The messages in transit and the budgets of faults, as text."""
+        return self.presenter.format_network(self._state)
+
+    @arguments.validate_arguments
+    def save(self, file: str | Path) -> None:
+        """Writes the trace as an ITF file, from which `spectrace explore --from` resumes."""
+        write(Path(file), self.itf())
+
+    def itf(self) -> str:
+        """The trace as the text of an ITF file."""
+        encoded = msgspec.json.encode(self._shown.itf())
+        return msgspec.json.format(encoded, indent=1).decode() + "\n"
+
+    def data(self) -> dict[str, Any]:
+        """The current state and the next steps, as `spectrace explore --json` prints them."""
+        spec, instance = self.names
+        return {
+            "spec": spec,
+            "instance": instance,
+            "choices": self.choices,
+            "steps": self.labels,
+            "state": self.presenter.encode_state(self._state),
+            "next": [
+                {
+                    "step": index,
+                    "label": move.label,
+                    "changes": {change.path: change.new for change in move.changes},
+                    "sends": list(move.sends),
+                    "fault": move.fault or None,
+                }
+                for index, move in enumerate(self.moves)
+            ],
+            "complete": self.complete,
+            "blocked": [{"who": b.who, "action": b.action, "why": b.why} for b in self.blocked],
+            "properties": [
+                {"kind": p.kind, "name": p.name, "holds": p.holds, "why": list(p.why)}
+                for p in self.properties
+            ],
+        }
+
+    def lines(self) -> list[str]:
+        """The state, its violations, the enabled steps, and why the other actions are disabled."""
+        sizes = self.sizes_text()
+        lines = [f"{self.presenter.title} ({sizes})" if sizes else self.presenter.title]
+        lines.append(f"after {format_count(len(self), 'step')}" if self._steps else self.begin)
+        for name, value in (*self.presenter.format_state(self._state), *self.network()):
+            lines.append(f"    {name}: {value}")
+
+        violated = [p for p in self.properties if p.kind != "reachable" and not p.holds]
+        for prop in violated:
+            claim = "has no value" if prop.holds is None else "is false"
+            is_deadlock = prop.kind == "deadlock"
+            lines.append("deadlock" if is_deadlock else f"{prop.kind} {prop.name} {claim}")
+        lines += [f"    {line}" for prop in violated for line in prop.why]
+
+        if moves := self.moves:
+            lines.append("next")
+            digits = len(str(len(moves)))
+            for index, move in enumerate(moves):
+                lines.append(f"    {index:>{digits}}  {move.label}  ({_summarise_effect(move)})")
+        if not self.complete:
+            lines.append("    … and more: there are too many to list")
+        if blocked := self.blocked:
+            lines += ["disabled", *(f"    {row.label} — {row.why}" for row in blocked)]
+        return lines
+
+    def html(self) -> str:
+        """A page that shows the trace so far."""
+        from spectrace.core.report.diagrams.page import render_html
+
+        return render_html(self.diagram(title=self.presenter.title))
+
+    def __str__(self) -> str:
+        return "\n".join(self.lines())
+
+    def __repr__(self) -> str:
+        return f"<Explorer of {self.presenter.title} after {format_count(len(self), 'step')}>"
+
+    def _repr_html_(self) -> str:
+        """The representation in notebooks."""
+        return embed_page(self.html())
+
+
+deepen_methods(Explorer)
+
+
+@contextmanager
+def _stopping_at_limits() -> Iterator[None]:
+    """Abandons a block, without an error, when it takes too much time or memory."""
+    deadline = perf_counter() + EVALUATION_SECONDS
+    with (
+        suppress(TimeLimitExceeded, MemoryLimitExceeded),
+        enforce_limits(deadline, memory_limit(MAX_MEMORY)),
+    ):
+        yield
+
+
+def _has_values(state: State, values: State) -> bool:
+    return values.items() <= state.items()
+
+
+def _summarise_effect(move: EnabledStep) -> str:
+    if move.fault:
+        return f"evaluation error: {move.fault}"
+    changes = [f"{change.path}: {change.short or change.new}" for change in move.changes]
+    if len(changes) > MAX_SHOWN_CHANGES:
+        changes[MAX_SHOWN_CHANGES:] = ["…"]
+    return ", ".join(changes) or "changes no variable"
+
+
+def describe_error(error: Error) -> list[str]:
+    """One line for each problem with what the user has typed."""
+    if isinstance(error, SpecErrors):
+        problems = [(diagnostic.message, diagnostic.hint) for diagnostic in error.diagnostics]
+    else:
+        problems = [(error.text, error.hint)]
+    return [f"{message} ({hint})" if hint else message for message, hint in problems]

@@ -1,0 +1,136 @@
+"""Loads a TLA+ model, and checks its assumptions."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+
+from spectrace.core.base.errors import AssumptionFails, BindError, UndefinedAssumption
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.report.explanations.explain import format_pairs
+from spectrace.core.report.tla.explain import Scope, TlaExplainer
+from spectrace.core.tla.algorithms.loading import load_with_algorithms
+from spectrace.core.tla.language.load import load
+from spectrace.core.tla.replay import silence
+from spectrace.core.tla.semantics.context import EvaluatorOptions
+from spectrace.core.tla.semantics.errors import EvaluationError, UnsupportedOperator
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.printing import show_briefly
+from spectrace.core.tla.semantics.terms import Location, Term
+from spectrace.core.tla.semantics.values import FALSE, TRUE
+
+MAX_PRINTED = 1_000  # lines of output that a result keeps
+
+
+class OpenModel:
+    """A model with its evaluator. Creating it raises UsageError and SpecErrors.
+
+    symmetry, deadlock: False overrides the configuration.
+    """
+
+    def __init__(
+        self, options: TlaOptions, *, symmetry: bool = True, deadlock: bool = True, seed: int = 0
+    ) -> None:
+        self.options = options
+        load_files = partial(
+            load, options.module, options.config, options.library, constants=options.constants
+        )
+        self.module = load_with_algorithms(load_files, options.pluscal)
+        model = self.module.split_as_tlc() if options.tlc_actions else self.module.model
+        self.model = replace(
+            model,
+            symmetry=model.symmetry if symmetry else None,
+            check_deadlock=model.check_deadlock and deadlock,
+            invariants=(*model.invariants, *map(self.module.predicate, options.invariants)),
+            postconditions=(
+                *model.postconditions,
+                *map(self.module.import_predicate, options.postconditions),
+            ),
+        )
+        self.printed: list[str] = []  # the first lines of output
+        settings = EvaluatorOptions(self.print_line, options.allow_writes, seed)
+        self.evaluator = Evaluator(self.model, settings)
+
+    def print_line(self, line: str) -> None:
+        if len(self.printed) < MAX_PRINTED:
+            self.printed.append(line)
+        if self.options.on_print:
+            self.options.on_print(line)
+
+    def parse(self, expression: str, names: Sequence[Term] = (), definitions: str = "") -> Term:
+        """An expression in the scope of the root module. Raises SpecErrors."""
+        return self.module.expression(expression, names, definitions)
+
+    def parse_condition(self, text: str) -> Formula:
+        """As `parse`, but it may name the model values of the configuration."""
+        return self.module.condition(text)
+
+    def check_assumptions(self, confirm: Callable[[Formula], bool] = lambda _: False) -> None:
+        """Raises AssumptionFails. `confirm` may find in a faster way that one of them is true."""
+        for assumption in self.model.assumptions:
+            if not confirm(assumption):
+                _check_assumption(self.model, self.evaluator, assumption)
+
+    def check_constant_conditions(self) -> None:
+        """Raises BindError for a false one, with which a search finds no violation or no state."""
+        for condition in self.model.constant_conditions:
+            try:
+                value = self.evaluator.evaluate(condition.term)
+            except EvaluationError:
+                continue  # as in TLC, it is an error only where a state needs it
+            if value is not TRUE:
+                message = f"{condition.name} is {show_briefly(value)}, whatever the state"
+                hint = "check the values of the constants"
+                raise _locate(BindError(message, hint=hint), condition.location)
+
+
+def check_periodic(evaluator: Evaluator) -> None:
+    """Raises AssumptionFails. As in TLC, every value but FALSE passes."""
+    formula = evaluator.model.periodic
+    assert formula
+    name = f"the _PERIODIC formula {formula.name}"
+    try:
+        value = evaluator.evaluate(formula.term)
+    except EvaluationError as error:
+        raise _describe_undefined(name, formula, error) from None
+    if value is FALSE:
+        raise _locate(AssumptionFails(f"{name} is false"), formula.location)
+
+
+def _describe_undefined(name: str, formula: Formula, error: EvaluationError) -> BindError:
+    reject_unsupported(error)
+    failure = UndefinedAssumption(f"{name} cannot be evaluated: {error.text}", hint=error.hint)
+    failure.assumption = formula.location.source, formula.location.span
+    return _locate(failure, [*error.locations, formula.location][0])
+
+
+def _check_assumption(model: Model, evaluator: Evaluator, assumption: Formula) -> None:
+    name = f"the assumption {assumption.name}" if assumption.name else "an assumption"
+    try:
+        if evaluator.holds(assumption.term):
+            return
+    except EvaluationError as error:
+        raise _describe_undefined(name, assumption, error) from None
+    explainer = TlaExplainer(model, silence(evaluator))
+    reason = explainer.explain(replace(assumption, name=""), Scope())
+    *_, leaf = reason.leaves()
+    hint = leaf.claim
+    if values := reason.leaf_values():
+        hint += f", as {format_pairs(values)}"
+    raise _locate(AssumptionFails(f"{name} is false", hint=hint), assumption.location)
+
+
+def reject_unsupported(error: EvaluationError) -> None:
+    """Raises BindError if an error is no fault of the spec, but something that is not supported."""
+    if isinstance(error, UnsupportedOperator):
+        failure = BindError(error.text, hint=error.hint)
+        locations = error.locations
+        raise _locate(failure, locations[0]) if locations else failure from None
+
+
+def _locate(error: BindError, location: Location) -> BindError:
+    error.source = location.source
+    error.span = location.span
+    return error

@@ -1,0 +1,131 @@
+"""Which TLA+ model is meant, and what it may do. This module imports no part of the TLA+ input."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Literal
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.files import is_dir
+from spectrace.core.base.spec_files import find_configured_module, is_tla, probe_input
+
+PlusCalChoice = Literal["algorithm", "translation"]
+LIBRARY_VARIABLE = "TLA_PATH"
+NOT_FOR_TLA = {  # a keyword of the library: its flag, and what to do instead
+    "faults": ("--faults", "write the faults as actions of the module"),
+    "reduce": ("--reduce", "SYMMETRY and VIEW in the configuration merge states"),
+    "witnesses": ("--witness", "check the negation of the condition as an INVARIANT"),
+    "crosscheck": ("--crosscheck", "--audit compares the search with the reference evaluator"),
+    "ray": ("--ray", "--threads uses several cores of one machine"),
+    "binding": ("--binding", "`spectrace validate` checks a log"),
+}
+
+
+@dataclass(frozen=True)
+class TlaOptions:
+    """A module, and how it is loaded and evaluated."""
+
+    module: Path
+    config: Path | None = None
+    """By default the `.cfg` with the name of the module."""
+    library: tuple[Path, ...] = ()
+    """Folders with further modules."""
+    constants: Mapping[str, str] = field(default_factory=dict)
+    """Values that replace those of the configuration, in its syntax."""
+    invariants: tuple[str, ...] = ()
+    """Expressions that are checked besides those of the configuration."""
+    postconditions: tuple[str, ...] = ()
+    """Likewise, each as `Module!Operator`."""
+    allow_writes: bool = False
+    on_print: Callable[[str], None] | None = None
+    """Gets each line of `Print` and `PrintT`."""
+    pluscal: PlusCalChoice | None = None
+    """What is checked of a module with an algorithm; by default its translation, if it has one."""
+    tlc_actions: bool = False
+    """Divide the next-state relation into the actions that TLC names and counts."""
+
+    def flags(self) -> list[str]:
+        """The words of a command line that select this model."""
+        words = [str(self.module)]
+        if self.config:
+            words += ["--config", str(self.config)]
+        for folder in self.library:
+            words += ["--library", str(folder)]
+        for name, value in self.constants.items():
+            words += ["-D", f"{name}={value}"]
+        if self.pluscal:
+            words += ["--pluscal", self.pluscal]
+        return words
+
+
+def find_tla_options(
+    spec: object,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    allow_writes: bool = False,
+    on_print: Callable[[str], None] | None = None,
+    pluscal: PlusCalChoice | None = None,
+    **not_for_tla: object,
+) -> TlaOptions | None:
+    """The model that the arguments of a library function select; None if it is not TLA+.
+
+    not_for_tla: the arguments that `NOT_FOR_TLA` lists.
+
+    Raises UsageError for an argument that does not apply to the language of the spec.
+    """
+    if not is_tla(spec):
+        only_for_tla = {
+            "--config": config,
+            "--library": library,
+            "--allow-writes": allow_writes,
+            "--pluscal": pluscal,
+        }
+        for flag, value in only_for_tla.items():
+            if value:
+                raise UsageError(f"{flag} is only for TLA+ modules, which end in .tla")
+        return None
+    for name, given in not_for_tla.items():
+        if given:
+            flag, hint = NOT_FOR_TLA[name]
+            raise UsageError(f"{flag} does not work for TLA+", hint)
+    module = Path(str(spec))
+    if config and instance:
+        raise UsageError("--config and --instance both select a configuration")
+    if instance:
+        beside = module.parent / f"{instance}.cfg"
+        config = beside if probe_input(beside) else instance
+    if module.suffix.lower() == ".cfg":
+        if config:
+            raise UsageError(f"{spec} is a configuration", "name the module, which ends in .tla")
+        config = module
+        module = find_configured_module(module, probe_input) or module.with_suffix(".tla")
+    return TlaOptions(
+        module=module,
+        config=Path(config) if config else None,
+        library=_list_library(library),
+        constants={name: _format_constant(value) for name, value in (sizes or {}).items()},
+        allow_writes=allow_writes,
+        on_print=on_print,
+        pluscal=pluscal,
+    )
+
+
+def _list_library(given: str | Path | Sequence[str | Path]) -> tuple[Path, ...]:
+    entries = [given] if isinstance(given, str | Path) else given
+    folders = [part for entry in entries for part in str(entry).split(os.pathsep) if part]
+    for folder in folders:
+        if not is_dir(folder):
+            hint = "unpack the modules of a jar into a folder" if folder.endswith(".jar") else None
+            raise UsageError(f"--library {folder}: it is not a folder", hint)
+    folders += filter(os.path.isdir, os.environ.get(LIBRARY_VARIABLE, "").split(os.pathsep))
+    return tuple(map(Path, folders))
+
+
+def _format_constant(value: int | bool | str) -> str:
+    return str(value).upper() if isinstance(value, bool) else str(value)

@@ -1,0 +1,175 @@
+"""What users read and write about a `StateMachine`: labels, traces, explanations and scenarios.
+
+A `Trace` has the states of the machine in an *exported* form, which can be compared with those of
+an ITF file: in TLA+ the values are plain, and in `.spec` those that exceed a bound are restored.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any, Protocol
+
+from spectrace.core.base.limits import Limits
+from spectrace.core.engines import results
+from spectrace.core.engines.results import Trace
+from spectrace.core.models.machine import Action, Property, State, StateMachine, Step, Type, Value
+from spectrace.core.models.outcomes import ScenarioOutcome
+from spectrace.core.models.search import Path
+from spectrace.core.report.display import StateChange
+from spectrace.core.report.explanations.explain import Reason
+from spectrace.core.report.explanations.stuck import BlockedAction
+from spectrace.core.report.text import Lines, make_title
+
+if TYPE_CHECKING:
+    from spectrace.core.report.diagrams.diagram import Diagram
+
+
+class Coverage(Protocol):
+    """The parts of a spec that were exercised."""
+
+    @property
+    def never_taken(self) -> list[str]: ...
+    def lines(self) -> list[str]: ...
+    def data(self) -> dict[str, Any]: ...
+    def draw(self) -> str: ...
+
+
+class ShownTrace(Protocol):
+    """A trace in the forms in which it is shown."""
+
+    @property
+    def labels(self) -> list[str]: ...
+    def trace(self) -> Trace: ...
+    def lines(self, head: str = "initially") -> Lines: ...
+    def data(self) -> Any: ...
+    def itf(self) -> dict[str, Any]: ...
+    def diagram(self, **fields: Any) -> Diagram: ...
+
+
+class Presenter(ABC):
+    """Its methods take the states of the machine, unless they say otherwise."""
+
+    machine: StateMachine
+    names: tuple[str, str]
+    """Of the spec, and of its instance or configuration."""
+    file: str
+    caveat: str | None = None
+    """As `SearchReport.caveat`."""
+
+    # ── traces ──
+
+    @abstractmethod
+    def export_state(self, state: State) -> State: ...
+
+    def import_state(self, exported: State) -> State:
+        return exported
+
+    @abstractmethod
+    def export_step(self, step: Step) -> results.Step: ...
+
+    def make_trace(self, path: Path) -> Trace:
+        first, steps = path.unwind()
+        return Trace(self.export_state(first), tuple(map(self.export_step, steps)))
+
+    @abstractmethod
+    def show(self, trace: Trace) -> ShownTrace: ...
+
+    # ── graphs and explanations ──
+
+    def exceeds(self, states: int) -> bool:
+        """Does a fast count find more reachable states? False if there is no fast count."""
+        return False
+
+    @abstractmethod
+    def find_observed(self) -> set[str]:
+        """The variables that the properties read."""
+
+    @abstractmethod
+    def explain(self, prop: Property, trace: Trace) -> Reason | None:
+        """Why a property is false at the end of a trace."""
+
+    @abstractmethod
+    def list_blocked(self, state: State, level: int) -> list[BlockedAction]:
+        """For each disabled action, the first guard that is false."""
+
+    @abstractmethod
+    def explain_disabled(
+        self, state: State, action: Action, arguments: Mapping[str, Value]
+    ) -> list[str]:
+        """Why an action has no step with these arguments, the nearest miss first."""
+
+    @abstractmethod
+    def make_coverage(self, counts: Mapping[int, int]) -> Coverage:
+        """counts: the number of steps with each value of `Step.covered`."""
+
+    # ── what users type ──
+
+    @abstractmethod
+    def follow(
+        self, text: str, limits: Limits, start: State | None = None, level: int = 1
+    ) -> ScenarioOutcome:
+        """Searches for a shortest trace that follows the lines of a scenario.
+
+        Raises SpecErrors, UsageError and UnsupportedError.
+        """
+
+    @abstractmethod
+    def read_states(self, itf: dict[str, Any]) -> list[State]:
+        """The exported states of an ITF object, which may lack variables. Raises UsageError."""
+
+    def read_trace(self, trace: Trace) -> Trace:
+        """A trace that the library has returned, with exported states."""
+        return trace
+
+    @abstractmethod
+    def read_state(self, named: Mapping[str, Any]) -> State | None:
+        """The inverse of `name_state`; None if a value does not fit its variable."""
+
+    # ── display ──
+
+    @abstractmethod
+    def label(self, before: State, step: Step, level: int = 1) -> str:
+        """A step from a state at this level, as a trace shows it."""
+
+    @abstractmethod
+    def format_value(self, value: Value, type: Type = None) -> str: ...
+
+    @property
+    def title(self) -> str:
+        return " · ".join(self.names)
+
+    @property
+    def title_with_sizes(self) -> str:
+        return make_title(*self.names, self.format_sizes(defaults=False)).plain
+
+    @abstractmethod
+    def format_sizes(self, defaults: bool = True) -> str:
+        """`RM = 3, max_ballot = 2`. defaults: also the parameters that have their default."""
+
+    @abstractmethod
+    def format_state(self, state: State, only: set[str] | None = None) -> list[tuple[str, str]]:
+        """The variables, or only some, with their values."""
+
+    def format_network(self, state: State, only: set[str] | None = None) -> list[tuple[str, str]]:
+        """The messages in transit and the budgets of faults, if the language has them."""
+        return []
+
+    @abstractmethod
+    def list_changes(self, before: State, after: State) -> list[StateChange]: ...
+
+    def list_sends(self, step: Step) -> list[str]:
+        """The messages that a step sends, unless its label says so."""
+        return []
+
+    @abstractmethod
+    def name_state(self, state: State) -> State:
+        """A state as the library returns it."""
+
+    @abstractmethod
+    def encode_state(self, state: State) -> dict[str, Any]:
+        """A state as JSON."""
+
+    @abstractmethod
+    def name_step(self, before: State, step: Step, level: int = 1) -> results.Step:
+        """A step as the library returns it, but without its state."""

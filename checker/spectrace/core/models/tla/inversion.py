@@ -1,0 +1,125 @@
+"""Solves a term for a name: if `[f EXCEPT ![k] = @ + n]` is logged, what may `n` be?
+
+The answer only narrows a set, so it may be too wide or unknown, but never too narrow.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from spectrace.core.models.plain.reader import is_collection, is_sequence
+from spectrace.core.models.tla.plain import SCALARS, Entries, Exactly, PlainReader
+from spectrace.core.tla.semantics.closures import Environment
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.operands import as_mapping
+from spectrace.core.tla.semantics.terms import Kind, Term
+from spectrace.core.tla.semantics.values import Function, Value
+
+Patterns = list[Any] | None
+"""A value matches one of them; None if nothing is known."""
+
+
+class Alternatives(list[Any]):
+    """Patterns of which one is right."""
+
+
+class Inverter:
+    def __init__(self, evaluator: Evaluator, reader: PlainReader) -> None:
+        self._evaluator = evaluator
+        self._reader = reader
+
+    def invert_all(
+        self, known: Iterable[tuple[Term, Any]], name: Term, env: Environment
+    ) -> Patterns:
+        entries = Entries()
+        for term, pattern in known:
+            match self.invert(term, pattern, name, env):
+                case [Entries() as more]:
+                    entries.update(more)
+                case [*patterns]:
+                    return patterns
+        return [entries] if entries else None
+
+    def invert(self, term: Term, pattern: Any, name: Term, env: Environment) -> Patterns:
+        """The values of a name with which a term may match a pattern."""
+        if pattern is ... or name not in term.free:
+            return None
+        if type(pattern) is Alternatives:
+            return unite([self.invert(term, each, name, env) for each in pattern])
+        if term is name:
+            return [pattern]
+        reader = self._reader
+        operands = term.operands
+        values: list[Value] = [self._evaluate(x, name, env) for x in operands]
+        known: list[tuple[Term, Any]] = []
+        match term.data if term.kind is Kind.BUILTIN else term.kind, values:
+            case Kind.TUPLE | Kind.RECORD | "TLC!:>", _ if self._is_scalar(pattern):
+                return []
+            case Kind.TUPLE | Kind.RECORD, _:
+                keys = term.data or range(1, len(operands) + 1)
+                known = [(x, reader.find_entry(pattern, key)) for key, x in zip(keys, operands)]
+            case Kind.APPLY, [None, key] if key is not None:
+                known = [(operands[0], Entries({key: pattern}))]
+            case Kind.EXCEPT, _:
+                return self._invert_updates(term, pattern, name, env)
+            case "Sequences!Append", [tuple() as old, None]:
+                if (
+                    self._reader.align(pattern, range(1, len(old) + 2)) is None
+                    and type(pattern) is not Exactly
+                ):
+                    return []
+                known = [(operands[1], reader.find_entry(pattern, len(old) + 1))]
+            case "TLC!:>", [key, None] if key is not None and not is_sequence(pattern):
+                known = [(operands[1], reader.find_entry(pattern, key))]
+            case "TLC!@@", [None, _] if operands[0].data == "TLC!:>":
+                known = [(operands[0], pattern)]
+            case "Naturals!+" | "Naturals!-", [int(), None] | [None, int()]:
+                sign = 1 if term.data == "Naturals!+" else -1
+                left, right = values
+                if isinstance(pattern, Mapping) or is_collection(pattern):
+                    return []
+                for total in reader.list_meanings(pattern):
+                    if type(total) is int:
+                        value = total - sign * right if left is None else sign * (total - left)
+                        known = [(operands[values.index(None)], Exactly(value))]
+            case Kind.CUP, _ if type(pattern) is Entries:
+                return []
+            case Kind.CUP, _ if is_collection(pattern):
+                added = [x for part in operands if part.kind is Kind.SET for x in part.operands]
+                if added:
+                    return unite([self.invert(added[0], item, name, env) for item in pattern])
+        return self.invert_all(known, name, env)
+
+    def _invert_updates(self, term: Term, pattern: Any, name: Term, env: Environment) -> Patterns:
+        updates: dict[Value, Term] = {}
+        while term.kind is Kind.EXCEPT and name in term.free:
+            term, key, new = term.operands
+            updates.setdefault(self._evaluate(key, name, env), new)  # the last for a key wins
+        old = self._evaluate(term, name, env)
+        if type(old) not in (tuple, Function) or None in updates:
+            return None
+        keys = as_mapping(old)
+        if type(pattern) is Exactly:
+            entries: Any = {key: self._reader.find_entry(pattern, key) for key in keys}
+        elif type(old) is Function and is_sequence(pattern) and all(map(is_sequence, pattern)):
+            return None  # it may be a list of pairs
+        elif (entries := self._reader.align(pattern, keys)) is None:
+            return []
+        readings = [entries]
+        pairs = dict(enumerate(self._reader.read_numbered(pattern), 1))
+        if pairs and all(self._reader.matches(pairs[k], keys[k]) for k in keys if k not in updates):
+            readings.append(pairs)
+        known = [[(x, each.get(key, ...)) for key, x in updates.items()] for each in readings]
+        return unite([self.invert_all(each, name, env) for each in known])
+
+    def _is_scalar(self, pattern: Any) -> bool:
+        meanings = self._reader.list_meanings(pattern)
+        return bool(meanings) and SCALARS.issuperset(map(type, meanings))
+
+    def _evaluate(self, term: Term, name: Term, env: Environment) -> Value:
+        return None if name in term.free else self._evaluator.read_argument(term, env)
+
+
+def unite(alternatives: list[Patterns]) -> Patterns:
+    return None if None in alternatives else [x for each in alternatives for x in each or ()]

@@ -1,0 +1,138 @@
+"""A TLA+ module with its configuration as a `StateMachine`, run by the reference evaluator."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import AbstractContextManager
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.models.machine import (
+    EMPTY,
+    Action,
+    ModelError,
+    Property,
+    State,
+    StateMachine,
+    Step,
+    Type,
+    Value,
+)
+from spectrace.core.tla.replay import Behaviour, Inspector, is_level
+from spectrace.core.tla.semantics.errors import AssertionFailed, EvaluationError, SetTooLarge
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.evaluator import Step as Solution
+from spectrace.core.tla.semantics.model import Formula
+
+if TYPE_CHECKING:
+    from random import Random
+
+    from spectrace.core.models.search import Path
+
+NEXT = Action("Next", (), {})  # has the errors that belong to no single action
+
+
+class TlaMachine(StateMachine):
+    """The key of a state is the state as the evaluator has it."""
+
+    checks_beyond_bound = True  # as in TLC
+
+    def __init__(self, evaluator: Evaluator) -> None:
+        self.evaluator = evaluator
+        self.model = model = evaluator.model
+        self.name = model.name
+        self.variables = dict.fromkeys(variable.name for variable in model.variables)
+        leaves: dict[str, Action] = {}
+        for leaf in model.actions:
+            types = dict.fromkeys(leaf.parameters)
+            leaves.setdefault(leaf.name, Action(leaf.name, leaf.parameters, types, origin=leaf))
+        self.actions = list(leaves.values())
+        self.named_actions = {action.name: [action] for action in self.actions}
+        self._leaves = {action.name: (action, 1 << n) for n, action in enumerate(self.actions)}
+        self._parameters = {leaf.term: leaf.parameters for leaf in model.actions}
+        self.properties = self._make_properties(
+            invariant=model.invariants,
+            initial=model.initial_properties,
+            step=model.action_properties,
+        )
+        self.bounds = self._make_properties(bound=model.constraints, step=model.action_constraints)
+        self.terminal = Property("terminal", "terminal", "", lambda *_: not model.check_deadlock)
+        self.reads_level = any(map(is_level, Inspector(model, evaluator).walk_terms()))
+        self._listed: list[State] = []
+
+    def initial_states(self, random: Random | None = None) -> Iterator[State]:
+        """A random one is among those that were listed last, as there may be no end of them."""
+        if random:
+            listed = self._listed or list(self.initial_states())
+            yield from random.sample(listed, min(1, len(listed)))
+            return
+        listed = self._listed = []
+        try:
+            for row in self.evaluator.initial_states():
+                listed.append(self.make_state(row))
+                yield listed[-1]
+        except EvaluationError as error:
+            raise convert_error(error) from None
+
+    def steps(
+        self,
+        state: State,
+        action: Action | None = None,
+        arguments: Mapping[str, Value] = EMPTY,
+        level: int = 1,
+    ) -> Iterator[Step]:
+        solutions: list[Solution] = []
+        failed = []
+        self.evaluator.level = level
+        try:
+            self.evaluator.visit_successors(self.key(state), solutions.append)
+        except EvaluationError as error:
+            failed.append(Step(action or NEXT, (), None, convert_error(error)))
+        for step in map(self.make_step, solutions):
+            if action is None or (
+                step.action is action and all(arguments.get(n, x) == x for n, x in step.arguments)
+            ):
+                yield step
+        yield from failed
+
+    def make_step(self, solution: Solution) -> Step:
+        action, bit = self._leaves.get(str(solution.action), (NEXT, 0))
+        names = self._parameters.get(solution.term, ()) if solution.term else ()
+        arguments = tuple([pair for pair in zip(names, solution.arguments) if pair[1] is not None])
+        return Step(
+            action, arguments, self.make_state(solution.state), None, None, (), bit, solution
+        )
+
+    def make_behaviour(self, path: Path) -> Behaviour:
+        first, steps = path.unwind()
+        return Behaviour(self.key(first), tuple(step.origin for step in steps))
+
+    def read(self, type: Type, plain: Any) -> Value:
+        return plain
+
+    def session(self) -> AbstractContextManager[None]:
+        return self.evaluator.session()
+
+    def _make_properties(self, **groups: tuple[Formula, ...]) -> list[Property]:
+        return [self.make_property(kind, each) for kind in groups for each in groups[kind]]
+
+    def make_property(self, kind: str, formula: Formula) -> Property:
+        evaluator = self.evaluator
+        key = self.key
+
+        def holds(before: State | None, state: State, level: int) -> bool:
+            try:
+                if kind == "step":
+                    evaluator.level = level - 1
+                    return before is None or evaluator.holds(formula.term, key(before), key(state))
+                evaluator.level = level
+                return evaluator.holds(formula.term, key(state))
+            except EvaluationError as error:
+                raise convert_error(error) from None
+
+        return Property(kind, formula.name, formula.location.place, holds, formula)
+
+
+def convert_error(error: EvaluationError) -> ModelError:
+    converted = ModelError(error.text, error.place, error, is_limit=isinstance(error, SetTooLarge))
+    converted.is_violation = isinstance(error, AssertionFailed)
+    return converted

@@ -1,0 +1,403 @@
+"""A TLA+ machine that follows a log: it solves named actions, and reads plain values."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
+from functools import cache, cached_property, lru_cache, partial
+from itertools import chain, count
+from operator import itemgetter, length_hint
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.machine import (
+    EMPTY,
+    Action,
+    Expression,
+    ModelError,
+    State,
+    Step,
+    Type,
+    Value,
+    Violation,
+)
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.models.plain.scalars import show_plain
+from spectrace.core.models.tla.inversion import Alternatives
+from spectrace.core.models.tla.machine import TlaMachine, convert_error
+from spectrace.core.models.tla.plain import (
+    JSON_SCALARS,
+    Entries,
+    Exactly,
+    OpenPattern,
+    Pattern,
+    PlainReader,
+)
+from spectrace.core.models.tla.solver import ARGUMENTS, QUERY, Query, RouteSolver
+from spectrace.core.tla.language.constants import is_draw
+from spectrace.core.tla.semantics.actions import TARGETS
+from spectrace.core.tla.semantics.closures import Environment
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import read_state
+from spectrace.core.tla.semantics.incremental import make_incremental
+from spectrace.core.tla.semantics.misses import NearestMisses
+from spectrace.core.tla.semantics.operands import as_mapping
+from spectrace.core.tla.semantics.routes import Route, Routes
+from spectrace.core.tla.semantics.terms import Kind, Level, Term, conjuncts, new_bound, walk
+from spectrace.core.tla.semantics.values import Function, make_function
+
+if TYPE_CHECKING:
+    from random import Random
+
+T = TypeVar("T")
+Names = Mapping[str, Value]
+Condition = tuple[Expression, Names]
+Expectations = Iterable[tuple[Expression, Names, Value]]
+Expected = Expectations | Callable[[], Expectations]
+
+# Caches keep old states alive. They are emptied when the sizes of these add up to a limit.
+MAX_CACHED_SIZE = 500_000
+MIN_STATE_SIZE = 100
+STEPS_PER_MEASUREMENT = 32
+
+
+class Compiled(NamedTuple):
+    """The origin of an `Expression`."""
+
+    text: str
+    term: Term
+    names: dict[str, Term]
+    """The BOUND term for each additional name that it uses."""
+    functions: dict[Term, Term]
+    """For those that it uses as a key, the function."""
+
+
+class NamedTlaMachine(TlaMachine):
+    """Every definition on the way from `Next` is a named action, and so is a PlusCal label."""
+
+    def __init__(self, opened: OpenModel) -> None:
+        super().__init__(opened.evaluator)
+        self.opened = opened
+        self.reader = PlainReader(self.evaluator)
+        del self.named_actions  # these are only the leaves of `Next`
+        self._find_solvers = cache(self._make_solvers)
+        self._find_test = cache(self._make_test)
+        self._targets = frozenset(self.evaluator.primed)
+        self._calls = count(1)
+        self._cached_size = 0
+        self.read_scalar = lru_cache(4096, typed=True)(partial(Pattern, reader=self.reader))
+
+    @cached_property
+    def named_actions(self) -> dict[str, list[Action]]:  # type: ignore[override]
+        with self.session():
+            routes = Routes(self.model)
+            return {name: [_describe(name, routes.find(name))] for name in routes.names}
+
+    # ── steps ──
+
+    def initial_states(
+        self, random: Random | None = None, *, expected: Expected = ()
+    ) -> Iterator[State]:
+        """`expected`: as for `steps`."""
+        init = self.model.init
+        if not expected or init is None:
+            return super().initial_states(random)
+        evaluator = self.evaluator
+        solver = RouteSolver(evaluator, self.reader, Route(init, {}, {}), (), None, Kind.VARIABLE)
+        query = Query({}, lambda: self._locate_all(expected, {}, evaluator.unprimed))
+        env = {TARGETS: frozenset(evaluator.unprimed), QUERY: query}
+        rows = self._run(
+            init, lambda: [read_state(evaluator.unprimed, x) for x in solver.solve(env)]
+        )
+        return map(self.make_state, rows)
+
+    def steps(
+        self,
+        state: State,
+        action: Action | None = None,
+        arguments: Names = EMPTY,
+        level: int = 1,
+        *,
+        where: Condition | None = None,
+        expected: Expected = (),
+        nearest: NearestMisses | None = None,
+    ) -> Iterator[Step]:
+        """See `StateMachine.steps`. A step has the arguments of the action that is asked for.
+
+        where: a condition on the arguments.
+        expected: the values of some expressions after the step. They resolve wide choices, but the
+            caller must still compare them.
+        nearest: gets the misses.
+        """
+        if action is None:
+            return super().steps(state, level=level)
+        evaluator = self.evaluator
+        evaluator.level = level
+        if next(self._calls) % STEPS_PER_MEASUREMENT == 0:
+            self._limit_caches(state)
+        env = self._enter(state)
+        env[TARGETS] = self._targets
+        failed: list[EvaluationError] = []
+        env[QUERY] = Query(
+            {name: make_pattern(value) for name, value in arguments.items()},
+            lambda: self._locate_all(expected, env, evaluator.primed),
+            where and partial(self._bind_condition, where, env),
+            failed.append,
+        )
+        steps = []
+
+        def solve() -> None:
+            find = partial(self._make_solvers, nearest=nearest) if nearest else self._find_solvers
+            for solver in find(action.name, tuple(arguments)):
+                for solved in solver.solve(env):
+                    origin = evaluator.read_step(solved)
+                    leaf, bit = self._leaves[str(origin.action)]
+                    values = tuple(solved[ARGUMENTS].items())
+                    after = self.make_state(origin.state)
+                    steps.append(Step(leaf, values, after, None, None, (), bit, origin))
+
+        try:
+            self._run(None, solve)
+        except ModelError as error:
+            error.is_violation = False  # it has ended the search for further steps
+            steps.append(Step(action, (), None, error))
+        finally:
+            del env[QUERY]  # it refers to `env`, and cycles are slow to free
+        if failed:
+            steps.append(Step(action, (), None, convert_error(failed[0])))
+        return iter(steps)
+
+    def _limit_caches(self, state: State) -> None:
+        functions = (
+            x.values() if type(x) is Function else x
+            for x in state.values()
+            if type(x) in (tuple, Function)
+        )
+        size = sum(map(length_hint, chain(state.values(), *functions)))
+        self._cached_size += STEPS_PER_MEASUREMENT * max(size, MIN_STATE_SIZE)
+        if self._cached_size > MAX_CACHED_SIZE:
+            self._cached_size = 0
+            self.evaluator.forget()
+
+    def _make_solvers(
+        self, name: str, given: tuple[str, ...], nearest: NearestMisses | None = None
+    ) -> list[RouteSolver]:
+        routes = self.named_actions[name][0].origin
+        for draw in filter(is_draw, walk(x.formula for x in routes if x.formula.has_effects)):
+            error = EvaluationError("a random choice cannot follow a log; write it with `\\E`")
+            error.add_term(draw)
+            raise error
+        return [RouteSolver(self.evaluator, self.reader, x, given, nearest) for x in routes]
+
+    def _bind_condition(
+        self, where: Condition, env: Environment, arguments: Names
+    ) -> tuple[Term, Environment]:
+        expression, names = where
+        return expression.origin.term, self._bind(expression.origin, {**names, **arguments}, env)
+
+    def _locate_all(
+        self, expected: Expected, env: Environment, variables: list[Term]
+    ) -> Iterator[tuple[Term, Any]]:
+        """What the values of paths such as `log[self]` say about their variables."""
+        for expression, names, value in expected() if callable(expected) else expected:
+            root, keys = _split_path(expression.origin.term)
+            bound = self._bind(expression.origin, names, env)
+            path = [self.evaluator.read_argument(key, bound) for key in keys]
+            if root.kind in (Kind.VARIABLE, Kind.NEXT) and None not in path:
+                pattern = make_pattern(value)
+                for key in reversed(path):
+                    pattern = Entries({key: pattern})
+                yield variables[root.data.index], pattern
+
+    def find_violation(
+        self, before: State | None, state: State, level: int = 1
+    ) -> Violation | None:
+        try:
+            self.evaluator.level = level
+            for prop in self.properties:
+                if prop.kind != "invariant":
+                    if prop.is_required(before is None) and not prop.holds(before, state, level):
+                        return Violation(prop)
+                elif not self._find_test(prop.origin.term)(state):
+                    break
+            else:
+                return None
+        except ModelError:
+            pass
+        return super().find_violation(before, state, level)
+
+    def _make_test(self, invariant: Term) -> Callable[[State], bool]:
+        """Each conjunct remembers the values of its variables with which it was true."""
+        expressions = self.evaluator.expressions
+        parts = []
+        for term in conjuncts(invariant):
+            read = itemgetter(*[variable.data.name for variable in term.free] or self.variables)
+            test = self._run(term, partial(make_incremental, expressions, term))
+            parts.append((term, read, test, expressions.make_memo()))
+
+        def holds(state: State) -> bool:
+            for term, read, test, passed in parts:
+                values = read(state)
+                if passed.get(None) != values and values not in passed:
+                    if not self._run(term, partial(test, self._enter(state))):
+                        return False
+                    if not term.has_effects:
+                        passed[values] = passed[None] = values  # the last are found without hashing
+            return True
+
+        return holds
+
+    # ── expressions ──
+
+    def compile(
+        self, text: str, names: Mapping[str, Type] = EMPTY, definitions: str = ""
+    ) -> Expression:
+        """An expression over the variables, these names and definitions. Raises SpecErrors."""
+        bound = {name: new_bound(name) for name in names}
+        term = self.opened.parse(text, list(bound.values()), definitions)
+        used = {name: each for name, each in bound.items() if each in term.free}
+        lookups = [x.operands for x in walk([term]) if x.kind is Kind.APPLY]
+        compiled = Compiled(text, term, used, {key: function for function, key in lookups})
+        with self.session():
+            code = self.evaluator.expressions.item(term)
+
+        def evaluate(state: State, after: State | None, values: Names) -> Value:
+            return self._run(term, lambda: code(self.make_scope(compiled, state, after, values)))
+
+        return Expression(self._speed_up(term, evaluate), None, frozenset(used), compiled)
+
+    def _speed_up(self, term: Term, evaluate: Callable[..., Value]) -> Callable[..., Value]:
+        """Most expressions are a variable, or its entry for a name."""
+        root, keys = _split_path(term)
+        if root.kind is not Kind.VARIABLE or [key.kind for key in keys] not in ([], [Kind.BOUND]):
+            return evaluate
+        variable = root.data.name
+        if not keys:
+            return lambda state, _after, _names: state[variable]
+        name = keys[0].data.text
+
+        def look_up(state: State, after: State | None, names: Names) -> Value:
+            function = state[variable]
+            for key in getattr(names.get(name), "meanings", None) or ():
+                if type(function) is Function and key in function:
+                    return function[key]
+                if type(function) is tuple and type(key) is int and 0 < key <= len(function):
+                    return function[key - 1]
+            return evaluate(state, after, names)
+
+        return look_up
+
+    def reads_next(self, expression: Expression) -> bool:
+        return expression.origin.term.level is Level.ACTION
+
+    def make_scope(
+        self, compiled: Compiled, state: State, after: State | None, names: Names
+    ) -> Environment:
+        env = self._enter(state)
+        if after is not None:
+            env.update(zip(self.evaluator.primed, self.key(after)))
+        env.update(self._bind(compiled, names, env))
+        return env
+
+    def _bind(self, compiled: Compiled, names: Names, env: Environment) -> Environment:
+        """The values of the names. Where `7` and `"7"` are possible, `f[name]` decides."""
+        bound: Environment = {}
+        for name, term in compiled.names.items():
+            value = names.get(name)
+            if type(value) is Pattern:
+                key = None
+                if term in compiled.functions and value.meanings and value.meanings[1:]:
+                    function = self.evaluator.read_argument(compiled.functions[term], env | bound)
+                    key = self._find_key(function, value)
+                value = value.convert() if key is None else key
+            if value is not None:
+                bound[term] = value
+        return bound
+
+    def _find_key(self, function: Value, key: Value) -> Value:
+        if type(function) not in (tuple, Function):
+            return None
+        return self.reader.find_key(make_pattern(key), as_mapping(function))
+
+    def has_entry(self, state: State, variable: str, key: Value) -> bool:
+        return self._find_key(state[variable], key) is not None
+
+    def as_whole_or_entry(self, function: Value, key: Pattern, logged: Pattern) -> Pattern:
+        """For `expected`: the logged value is the next one of a function, or of one entry."""
+        found = self._find_key(function, key)
+        entry = Entries({key.convert() if found is None else found: logged.plain})
+        return Pattern(Alternatives([logged.plain, entry]), self.reader)
+
+    def assign(self, state: State, path: Expression, names: Names, value: Value) -> State:
+        """A state with another value at a path such as `log[self].term`. Raises UnreadableValue."""
+        root, keys = _split_path(path.origin.term)
+        if root.kind is not Kind.VARIABLE:
+            raise UnreadableValue(f"`{path.origin.text}` is no variable, nor a part of one")
+        old = path.evaluate(state, None, names)
+        env = self.make_scope(path.origin, state, None, names)
+
+        def replace(whole: Value, keys: list[Term]) -> Value:
+            if not keys:
+                return value.convert(old) if type(value) is Pattern else value
+            entries = as_mapping(whole)
+            key = self.evaluator.evaluate(keys[0], bound=env)
+            return make_function({**entries, key: replace(entries[key], keys[1:])})
+
+        return state | {root.data.name: replace(state[root.data.name], keys)}
+
+    # ── plain values ──
+
+    def read(self, type: Type, plain: Any) -> Value:
+        """A pattern; or if the type is an expression for a constant set, its element."""
+        if type is None:
+            is_scalar = plain.__class__ in JSON_SCALARS
+            return self.read_scalar(plain) if is_scalar else Pattern(plain, self.reader)
+        term = type.origin.term
+        with suppress(OpenPattern):
+            found = self._run(
+                term, lambda: self.reader.select(plain, self.evaluator.expressions.value(term)({}))
+            )
+            for value in found:
+                if self.reader.matches(plain, value):
+                    return value
+        raise UnreadableValue(f"{show_plain(plain)} is not in `{type.origin.text}`")
+
+    def translate(self, meanings: Mapping[str, str]) -> None:
+        """Lets scalars of the log stand for constant expressions, or else for other names."""
+        self.read_scalar.cache_clear()
+        for written, text in meanings.items():
+            try:
+                is_name = text in self.model.model_values
+                value = None if is_name else self.evaluator.evaluate(self.opened.parse(text))
+            except (SpecErrors, EvaluationError):
+                value = None
+            self.reader.translate(written, self.reader.convert(text) if value is None else value)
+
+    def _enter(self, state: State) -> Environment:
+        return dict(zip(self.evaluator.unprimed, state.values()))
+
+    def _run(self, term: Term | None, function: Callable[[], T]) -> T:
+        try:
+            return self.evaluator.run(term, function)
+        except EvaluationError as error:
+            raise convert_error(error) from None
+
+
+def _describe(name: str, routes: list[Route]) -> Action:
+    parameters = dict.fromkeys(parameter for route in routes for parameter in route.arguments)
+    choices = dict.fromkeys(choice[0] for route in routes for choice in route.list_choices())
+    return Action(name, tuple(parameters), parameters | choices, origin=routes)
+
+
+def make_pattern(value: Value) -> Any:
+    return value.plain if type(value) is Pattern else Exactly(value)
+
+
+def _split_path(term: Term) -> tuple[Term, list[Term]]:
+    """`f` and the keys in `f[a][b]`."""
+    keys: list[Term] = []
+    while term.kind is Kind.APPLY:
+        term, key = term.operands
+        keys.insert(0, key)
+    return term, keys

@@ -1,0 +1,430 @@
+"""Reads plain values, from a log or from code, as values of TLA+.
+
+There are no types to say whether `["n1"]` is a set or a sequence, of a string or a model value. So
+a plain value is a *pattern*, which is compared with a value of the spec or looked up in a set. In
+a pattern, `...` stands for anything.
+"""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Set as AbstractSet
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cached_property, lru_cache, partial
+from itertools import islice, product
+from typing import Any
+
+from spectrace.core.models.plain.reader import UnreadableValue, is_collection, is_sequence
+from spectrace.core.models.plain.scalars import (
+    ConversionError,
+    find_name,
+    is_bool,
+    name_of,
+    read_integer,
+    read_whole_number,
+)
+from spectrace.core.report.tla.values import expand
+from spectrace.core.tla.semantics import sets
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.operands import as_mapping, as_set
+from spectrace.core.tla.semantics.printing import show
+from spectrace.core.tla.semantics.terms import Kind, Term, walk
+from spectrace.core.tla.semantics.values import (
+    Boolean,
+    Function,
+    LazySet,
+    ModelValue,
+    Value,
+    boolean,
+    make_function,
+)
+
+SCALARS = frozenset({int, str, Boolean, ModelValue})
+JSON_SCALARS = frozenset({int, str, bool, float, type(None)})
+NULL_NAMES = ("null", "nil", "none", "nothing", "noval", "novalue", "defaultinitvalue")
+MAX_OPEN_VALUES = 200_000
+
+
+class OpenPattern(Exception):
+    """A pattern stands for too many elements of a set."""
+
+
+@dataclass(slots=True)
+class Exactly:
+    """A pattern for one value of the spec."""
+
+    value: Value
+
+
+class Entries(dict[Value, Any]):
+    """A pattern for the functions that have at least these keys, which are values of the spec."""
+
+
+class Pattern:
+    """A plain value that equals the values of the spec for which it stands."""
+
+    __slots__ = ("_converted", "meanings", "plain", "reader")
+
+    def __init__(self, plain: Any, reader: PlainReader) -> None:
+        self.plain = plain
+        self.reader = reader
+        self.meanings = reader.list_meanings(plain) if type(plain) in JSON_SCALARS else None
+        self._converted = None
+
+    def convert(self, like: Value = None) -> Value:
+        """See `PlainReader.convert`. Raises UnreadableValue."""
+        try:
+            if like is not None:
+                return self.reader.convert(self.plain, like)
+            if self._converted is None:
+                self._converted = self.reader.convert(self.plain)
+        except ConversionError as error:
+            raise UnreadableValue(str(error), "a binding can translate it") from None
+        return self._converted
+
+    def __eq__(self, other: object) -> bool:
+        if type(other) is Pattern:
+            return repr(self) == repr(other)
+        if self.meanings is not None:
+            return other in self.meanings
+        return self.reader.matches(self.plain, other)
+
+    def __hash__(self) -> int:
+        return hash(self.meanings or repr(self.plain))
+
+    def __repr__(self) -> str:
+        return repr(self.plain)
+
+
+class PlainReader:
+    """Reads for one model. `is_strict`: by the rules of drivers, for which "7" is no number."""
+
+    def __init__(self, evaluator: Evaluator, is_strict: bool = False) -> None:
+        self._evaluator = evaluator
+        self._is_strict = is_strict
+        self._model_values = frozenset(evaluator.model.model_values)
+        self._translations: dict[str, Value] = {}
+        self._read_cached = lru_cache(maxsize=4096, typed=True)(self._read_scalar)
+
+    @cached_property
+    def _terms(self) -> list[Term]:
+        model = self._evaluator.model
+        formulas = (*model.constants, *model.invariants)
+        return list(walk(filter(None, [model.init, model.next, *(x.term for x in formulas)])))
+
+    @cached_property
+    def _strings(self) -> frozenset[str]:
+        return self._model_values.union(x.data for x in self._terms if x.kind is Kind.STRING)
+
+    @cached_property
+    def _fields(self) -> set[str]:
+        records = (x for x in self._terms if x.kind in (Kind.RECORD, Kind.RECORD_SET))
+        return {field for record in records for field in record.data}
+
+    # ── scalars ──
+
+    def translate(self, text: str, value: Value) -> None:
+        """Lets the scalar that is written so, or `null`, stand for a value."""
+        self._translations[text] = value
+        self._read_cached.cache_clear()
+
+    def list_meanings(self, given: Any) -> tuple[Value, ...]:
+        """The values that a scalar may stand for, the most likely one first."""
+        if type(given) in JSON_SCALARS:
+            return self._read_cached(given)
+        return (
+            () if isinstance(given, Mapping) or is_collection(given) else self._read_scalar(given)
+        )
+
+    def _read_scalar(self, given: Any) -> tuple[Value, ...]:
+        if type(given) is Exactly:
+            return (given.value,)
+        if type(given) is int and not (self._is_strict or self._translations):  # often a new one
+            return (given, *self._name(str(given)))
+        if isinstance(given, enum.Enum):
+            name = _find_string(given, self._strings)
+            others = [x for x in self.list_meanings(given.value) if type(x) in (int, Boolean)]
+            texts = [name] if name else [x for x in self._strings if find_name(given, [x])]
+            meanings = [x for name in sorted(texts) for x in self._name(name)]
+            return (*meanings, *others) if texts else self.list_meanings(given.value)
+        text = given if isinstance(given, str) else None
+        if text is None and not self._is_strict:
+            with suppress(ConversionError):
+                text = "null" if given is None else name_of(given)
+        number = read_integer(given) if self._is_strict else read_whole_number(given)
+        numbers = [boolean(given)] if is_bool(given) else [] if number is None else [number]
+        if text in self._translations:  # with "0" for Nil, a count of 0 is still a number
+            return (self._translations[text], *numbers)
+        if given is None and not self._is_strict:
+            return self.find_named(NULL_NAMES)
+        if text is None or is_bool(given):
+            return tuple(numbers)
+        names = self._name(str(text))
+        is_name = isinstance(given, str) and (text in self._strings or text != str(number))
+        return (*names, *numbers) if is_name else (*numbers, *names)
+
+    def find_named(self, names: Collection[str]) -> tuple[Value, ...]:
+        """The strings and model values with such a text or constant, in any case."""
+        constants = [x.term for x in self._evaluator.model.constants if x.name.lower() in names]
+        texts = [x.data for x in constants if x.kind in (Kind.STRING, Kind.MODEL_VALUE)]
+        texts += sorted(text for text in self._strings if text.lower() in names)
+        return tuple(self._name(text)[0] for text in dict.fromkeys(texts))
+
+    def _name(self, text: str) -> tuple[Value, ...]:
+        return (ModelValue(text), text) if text in self._model_values else (text,)
+
+    # ── comparing ──
+
+    def matches(self, given: Any, value: Value, may_omit: bool = False) -> bool:
+        """Does a pattern stand for a value? `may_omit`: also without some fields of records.
+
+        Raises ConversionError for an ambiguous member of an enum.
+        """
+        if type(given) in JSON_SCALARS:
+            return value in self._read_cached(given)
+        if given is ...:
+            return True
+        if type(value) in SCALARS or type(given) is Exactly:
+            return value in self.list_meanings(given)
+        if isinstance(given, enum.Enum):
+            given = given.value
+        value = expand(value)
+        fits = partial(self.matches, may_omit=may_omit)
+        if type(value) is frozenset:
+            return is_collection(given) and self._matches_set(given, value, fits)
+        if type(value) is tuple and is_sequence(given):
+            if len(given) != len(value):
+                return False
+            if all(map(fits, given, value)):
+                return True
+            items = self.read_numbered(given)
+            return bool(items) and all(map(fits, items, value))
+        if type(value) not in (tuple, Function):
+            return False
+        function = as_mapping(value)
+        entries = self.align(given, function)
+        if entries is not None and all(fits(x, function[key]) for key, x in entries.items()):
+            if len(entries) == len(function) or type(given) is Entries:
+                return True
+            return may_omit and function.keys() - entries.keys() <= self._fields
+        return is_sequence(given) and _can_pair(given, function.items(), fits)
+
+    def _matches_set(self, given: Any, value: frozenset[Value], fits: Callable[..., bool]) -> bool:
+        if len(given) > len(value) and not self._is_strict:
+            given = list({repr(element): element for element in given}.values())
+        if len(given) != len(value):
+            return False
+        with suppress(ConversionError):  # pairing takes quadratic time
+            sample = next(iter(value), None)
+            elements = [self.convert(element, sample) for element in given]
+            # Converting drops fields that are null, and merges keys such as "1" and "01".
+            if frozenset(elements) == value and all(map(fits, given, elements)):
+                return True
+        return _can_pair(given, value, fits)
+
+    def read_numbered(self, given: Any) -> list[Any]:
+        """The values of a function over 1..n that is logged as pairs; empty if it is none."""
+        entries = {}
+        for pair in given if is_sequence(given) and not self._is_strict else ():
+            if not is_sequence(pair) or len(pair) != 2 or pair[1] is ...:
+                return []
+            numbers = (x for x in self.list_meanings(pair[0]) if type(x) is int)
+            entries[next(numbers, None)] = pair[1]
+        keys = range(1, len(given) + 1) if entries else ()
+        return [entries[key] for key in keys] if all(key in entries for key in keys) else []
+
+    def align(self, given: Any, keys: Collection[Value]) -> dict[Value, Any] | None:
+        """The entries of a pattern by the keys of a function; None if it has other keys."""
+        if type(given) is Entries:
+            return given if all(key in keys for key in given) else None
+        if isinstance(given, Mapping):
+            entries = {self.find_key(key, keys): item for key, item in given.items()}
+            return None if None in entries or len(entries) < len(given) else entries
+        if all(type(key) is str and hasattr(given, key) for key in keys) and _is_object(given):
+            return {key: getattr(given, key) for key in keys} or None
+        if is_sequence(given) and len(given) == len(keys) and not self._is_strict:
+            entries = dict(enumerate(given, 0 if 0 in keys else 1))
+            return entries if all(key in keys for key in entries) else None
+        return None
+
+    def find_key(self, given: Any, keys: Collection[Value]) -> Value:
+        """The one of these values that a pattern stands for, or None."""
+        for key in self.list_meanings(given):
+            if key in keys:
+                return key
+        if type(given) is str and given in ("true", "false"):  # as JSON writes such keys
+            return self.find_key(given == "true", keys)
+        order = self._evaluator.order
+        for key in keys:  # in JSON, a key that is no string is written as in TLA+
+            if self.matches(given, key) or (type(key) is not str and given == show(key, order)):
+                return key
+        return None
+
+    def find_entry(self, given: Any, key: Value) -> Any:
+        """What a pattern for a function says about one key. A list is taken for a sequence."""
+        if type(given) is Exactly and type(given.value) in (tuple, Function):
+            entries = as_mapping(given.value)
+            return Exactly(entries[key]) if key in entries else ...
+        if type(given) is Entries:
+            return given.get(key, ...)
+        if isinstance(given, Mapping):
+            return next((item for own, item in given.items() if self.matches(own, key)), ...)
+        is_position = is_sequence(given) and type(key) is int and 0 < key <= len(given)
+        return given[key - 1] if is_position else ...
+
+    # ── finding values ──
+
+    def convert(self, given: Any, like: Value = None) -> Value:
+        """The most likely value, if possible of the form of `like`. Raises ConversionError."""
+        if meanings := self.list_meanings(given):
+            if like is not None and meanings[0] not in self._translations.values():
+                return next((x for x in meanings if type(x) is type(like)), meanings[0])
+            return meanings[0]
+        parts = as_mapping(like) if type(like) in (tuple, Function) else {}
+        if (entries := self.align(given, parts) if parts else None) is not None:
+            return make_function({key: self.convert(x, parts[key]) for key, x in entries.items()})
+        if isinstance(given, Mapping):
+            key, item = next(iter(parts.items()), (None, None))
+            pairs = [(k, x) for k, x in given.items() if x is not None or self.list_meanings(x)]
+            return make_function({self.convert(k, key): self.convert(x, item) for k, x in pairs})
+        if not is_collection(given):
+            raise ConversionError(given, "a value of TLA+")
+        sample = next(iter(like), None) if type(like) in (tuple, frozenset) else None
+        is_set = type(like) is frozenset or isinstance(given, AbstractSet)
+        items = [self.convert(item, sample) for item in given]
+        return frozenset(items) if is_set else tuple(items)
+
+    def select(self, given: Any, collection: Value) -> Iterable[Value]:
+        """The elements of a set that a pattern may stand for.
+
+        A lazy set is listed only as far as the pattern leaves it open. Raises OpenPattern and
+        EvaluationError.
+        """
+        if type(given) in JSON_SCALARS and type(collection) is frozenset:
+            return list(filter(collection.__contains__, self._read_cached(given)))
+        if type(given) in JSON_SCALARS or type(given) is Exactly:
+            return [x for x in self.list_meanings(given) if _is_member(x, collection)]
+        if isinstance(as_set(collection), LazySet):
+            collection = list(islice(self._build(given, collection), MAX_OPEN_VALUES))
+            if len(collection) == MAX_OPEN_VALUES:
+                raise OpenPattern
+        for field, item in given.items() if type(given) is dict else ():
+            if type(item) in JSON_SCALARS and self.list_meanings(field) == (field,):
+                allowed = (None, *self.list_meanings(item))  # much faster than matching each
+                collection = [
+                    x for x in collection if type(x) is not Function or x.get(field) in allowed
+                ]
+        found = [x for x in collection if self.matches(given, x, True)]
+        return self._evaluator.elements(frozenset(found)) if found[1:] else found
+
+    def _build(self, given: Any, collection: LazySet) -> Iterable[Value]:
+        """Some elements, among which are all that a pattern stands for."""
+        match collection:
+            case sets.SequenceSet() if type(given) is Entries and int not in map(type, given):
+                return []
+            case _ if given is ... or (type(given), type(collection)) == (
+                Entries,
+                sets.SequenceSet,
+            ):
+                if not collection.is_finite():
+                    raise OpenPattern
+                return collection.members()
+            case sets.Union():
+                return [x for part in collection.sets for x in self.select(given, part)]
+            case sets.Filter():
+                return filter(collection.test, self.select(given, collection.base))
+            case sets.PowerSet() | sets.SequenceSet() if is_collection(given):
+                rows = product(*(self.select(item, collection.base) for item in given))
+                return map(frozenset, rows) if type(collection) is sets.PowerSet else rows
+            case sets.RecordSet():
+                factors: dict[Value, Value] = collection.fields
+            case sets.SequenceSet() if isinstance(given, Mapping):
+                factors = dict.fromkeys(range(1, len(given) + 1), collection.base)
+            case sets.Product():
+                factors = dict(enumerate(collection.factors, 1))
+            case sets.FunctionSet():
+                keys = self._evaluator.elements(collection.domain)
+                factors = dict.fromkeys(keys, collection.target)
+            case _:
+                with suppress(ConversionError):
+                    meanings = self.list_meanings(given) or [self.convert(given)]
+                    return [x for x in meanings if _is_member(x, collection)]
+                return []
+        readings = [self.align(given, factors)]
+        if is_sequence(given) and all(is_sequence(x) and len(x) == 2 for x in given):
+            readings.append({self.find_key(key, factors): item for key, item in given})
+        return (x for each in readings if each is not None for x in self._combine(each, factors))
+
+    def _combine(self, entries: dict[Value, Any], factors: dict[Value, Value]) -> Iterator[Value]:
+        """The functions that have a value from the set of each key, and these entries."""
+        known = {key: self.select(x, factors.get(key, frozenset())) for key, x in entries.items()}
+        if all(known.values()):
+            columns = [known.get(key) or self.select(..., part) for key, part in factors.items()]
+            for row in product(*columns):
+                yield make_function(dict(zip(factors, row, strict=True)))
+
+
+def format_constant(given: Any) -> str:
+    """A plain value in the syntax of configurations, where a list is a set."""
+    if is_collection(given):
+        return f"{{{', '.join(map(format_constant, given))}}}"
+    return show(boolean(given) if is_bool(given) else given)
+
+
+def _is_object(given: Any) -> bool:
+    """Lists have attributes such as `index` and `count`, which are no fields."""
+    return hasattr(given, "_fields") or not is_collection(given)
+
+
+def _is_member(value: Value, collection: Value) -> bool:
+    """Unlike `\\in`, it is false for a value of another kind than the elements."""
+    if type(collection) is frozenset:
+        return value in collection
+    if type(collection) is sets.Union:
+        return any(_is_member(value, part) for part in collection.sets)
+    if type(collection) is sets.Difference:
+        return _is_member(value, collection.base) and not _is_member(value, collection.removed)
+    if type(collection) is sets.Filter:
+        return _is_member(value, collection.base) and collection.test(value)
+    if type(collection) in (sets.Interval, sets.InfiniteSet):
+        kind = getattr(collection, "kind", int)
+        return kind in (None, type(value)) and collection.contains(value)
+    as_set(collection)
+    with suppress(EvaluationError):
+        return sets.member(value, collection)
+    return False
+
+
+@lru_cache(maxsize=1024, typed=True)
+def _find_string(member: enum.Enum, strings: frozenset[str]) -> str | None:
+    """The string of the model that a member stands for.
+
+    The strings of all purposes are mixed, so `COMMIT = "committed"` is no doubt about "Commit".
+    """
+    value = member.value
+    if not isinstance(value, str) or value not in strings:
+        return member.name if member.name in strings else None
+    names_another = any(value.lower() == name.lower() for name in type(member).__members__)
+    return find_name(member, strings if names_another else strings & {member.name, value})
+
+
+def _can_pair(given: Collection[Any], values: Collection[Value], fits: Callable[..., bool]) -> bool:
+    """Does each pattern stand for a value of its own, with none left over?"""
+    if len(given) != len(values):
+        return False
+    partners: dict[Value, Any] = {}
+
+    def find_partner(element: Any, tried: set[Value]) -> bool:
+        # With `...` inside, an element may fit several values, so earlier choices are revised.
+        for value in values:
+            if value not in tried and fits(element, value):
+                tried.add(value)
+                if value not in partners or find_partner(partners[value], tried):
+                    partners[value] = element
+                    return True
+        return False
+
+    return all(find_partner(element, set()) for element in given)

@@ -1,0 +1,34 @@
+"""The hint on what to do next, which is printed below the report of a check."""
+
+from __future__ import annotations
+
+from spectrace.core.base.spec_files import as_argument
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.report.needed_sizes import unbounded_growth_hint
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import ErrorKind
+
+LIMITS = ("states", "depth", "memory", "time")
+
+
+def suggest_next_step(instance: Instance, result: Result) -> str | None:
+    """A hint for a deadlock, for a full network, or for a search that a limit stopped."""
+    model = instance.model
+    match result.verdict:
+        case Verdict.DEADLOCK if model.terminal is None:
+            return "if the protocol may stop here, say in which states: `terminal: EXPR`"
+        case Verdict.DEADLOCK:
+            return "`terminal` is false here; extend it if the protocol may stop in this state"
+        case Verdict.SPEC_FAULT if result.error_kind is ErrorKind.NETWORK_FULL:
+            line = f" (line {model.network.span.line})" if model.network.span else ""
+            return f"raise the capacity{line}, or limit the instance with `bound EXPR`"
+        case Verdict.UNKNOWN:
+            if result.growing and (hint := unbounded_growth_hint(instance, result.growing)):
+                return hint
+            if result.stopped_by in LIMITS and not result.advice:
+                return (
+                    "smaller sizes (-D NAME=VALUE) can be explored exhaustively; "
+                    f"`spectrace simulate {as_argument(model.source)} --swarm` samples "
+                    "longer traces"
+                )
+    return None

@@ -1,0 +1,50 @@
+"""What the text notations for sequence diagrams, Mermaid and PlantUML, have in common."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep
+from spectrace.core.report.display import StateChange
+from spectrace.core.report.trace.events import TakenMessage
+
+MAX_LINE_COLUMNS = 120
+MAX_NAME_COLUMNS = 40
+
+
+class Participants:
+    """The identifiers of the lanes. A diagram without lanes gets one, to attach its notes to."""
+
+    def __init__(self, diagram: Diagram) -> None:
+        lanes: list[str | None] = [*diagram.lanes] or [None]
+        self.ids = {lane: f"p{i}" for i, lane in enumerate(lanes)}
+        # The first and the last participant: a note over these spans all lanes.
+        self.outermost = list(dict.fromkeys(["p0", f"p{len(lanes) - 1}"]))
+
+    def over(self, step: DrawnStep) -> list[str]:
+        """The participants over which the note of a step is placed."""
+        actor = self.ids.get(step.event.process)
+        return [actor] if actor else self.outermost
+
+    def arrow_message(self, step: DrawnStep) -> TakenMessage | None:
+        """The message of a step that is drawn as an arrow. Other steps are notes."""
+        message = step.event.message
+        if message is None or step.event.kind == "duplication":
+            return None
+        return message if message.sender in self.ids and message.receiver in self.ids else None
+
+
+def initial_lines(diagram: Diagram) -> Iterator[str]:
+    """The verdict and the first state. Equal entries of a map share a line."""
+    if diagram.claim:
+        yield diagram.claim
+    for path, value in diagram.summarise_first():
+        variable = path.removesuffix("[…]")
+        yield f"{path}: {value}" if variable == path else f"{variable}: {value} (for each)"
+
+
+def format_change(change: StateChange) -> str:
+    """`term[N1]: 1 → 2`"""
+    if change.old and not change.short:
+        return f"{change.path}: {change.old} → {change.new}"
+    return f"{change.path}: {change.short or change.new}"

@@ -1,0 +1,510 @@
+"""Formats values, steps and changes in the terms of the spec.
+
+Examples are `RM2: Prepare` and `rm_state[RM2]: working → prepared`. All output about traces is
+built from these texts; layout and colours are decided elsewhere. Hidden variables (the network and
+the budgets of faults) are not listed: messages appear where they are sent and received.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import islice
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.engines.results import State, Step
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.instance import Instance, Transition, Var
+from spectrace.core.spec.typed.ir import Choose, Send, base_name
+from spectrace.core.spec.typed.traversal import statements
+from spectrace.core.spec.typed.types import Int, MapOf, Option, Record, Tuple, Type
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
+
+MAX_PROCESSES = 1_000  # of one kind that are listed
+MAX_POSITIONAL_FIELDS = 2  # a message with more fields shows their names
+MAX_LINE_LENGTH = 100  # a longer change of a set or sequence is shown as a difference
+
+REMOVED = "(removed)"  # the new value of a location that no longer exists
+LOOP_HEADING = "repeat forever"  # before the cycle of a lasso
+STUTTERING = "then stutter forever"  # after a lasso whose cycle has no step
+
+
+@dataclass(frozen=True)
+class StateChange:
+    """A location of the state whose value changes."""
+
+    path: str
+    """The location, as a spec would write it: `log[N1].term`."""
+    old: str
+    new: str
+    short: str | None = None
+    """For a long set or sequence: only the difference."""
+
+
+class Display:
+    """Formats the values, steps and states of one instance."""
+
+    def __init__(self, instance: Instance) -> None:
+        self.instance = instance
+        self.visible = [
+            var
+            for var in instance.vars.values()
+            if not var.hidden or var.name.startswith("byzantine ")
+        ]
+        # The kinds of processes that send and receive each kind of message.
+        self.senders: dict[str, set[str | None]] = {name: set() for name in instance.messages}
+        self.receivers: dict[str, set[str | None]] = {name: set() for name in instance.messages}
+        for action in instance.actions:
+            if action.receive:
+                self.receivers.setdefault(action.receive.message, set()).add(action.process)
+            for statement in statements(action.body):
+                if isinstance(statement, Send):
+                    self.senders.setdefault(statement.message, set()).add(action.process)
+
+    # ── values ──
+
+    def value(self, value: Value, t: Type | None = None) -> str:
+        """A value as a spec would write it. The type tells tuples from sequences."""
+        if isinstance(t, Option):
+            t = t.elem
+        element_type = getattr(t, "elem", None)
+        match value:
+            case bool():
+                return "true" if value else "false"
+            case None:
+                return "none"
+            case Id():
+                return self.identity(value)
+            case Rec() if self.is_message(value):
+                return self.message(value)
+            case Rec():
+                return self._record(value)
+            case frozenset():
+                return "{" + _join_sorted(self.value(x, element_type) for x in value) + "}"
+            case Map():
+                return self._map(value, t)
+            case Bag():
+                elements = (_with_copies(self.value(x, element_type), value[x]) for x in value)
+                return "{" + _join_sorted(elements) + "}"
+            case tuple() if isinstance(t, Tuple):
+                return "(" + ", ".join(map(self.value, value, t.elems)) + ")"
+            case tuple():
+                return "[" + ", ".join(self.value(x, element_type) for x in value) + "]"
+        return str(value)
+
+    def identity(self, identity: Id) -> str:
+        """The name that the instance gives an identity, or else its sort and number."""
+        names = self.instance.names.get(identity.sort, ())
+        if identity.index < len(names):
+            return names[identity.index]
+        return f"{identity.sort}{identity.index + 1}"
+
+    def sort(self, values: Iterable[Value]) -> list[Value]:
+        """Sorts values by their text."""
+        return sorted(values, key=lambda value: natural_sort_key(self.value(value)))
+
+    def _map(self, value: Map, t: Type | None) -> str:
+        key_type = t.key if isinstance(t, MapOf) else None
+        value_type = t.val if isinstance(t, MapOf) else None
+        entries = [
+            f"{self.value(k, key_type)}: {self.value(v, value_type)}" for k, v in value.items()
+        ]
+        if isinstance(value, Sparse):
+            entries.append(f"else: {self.value(value.rest, value_type)}")
+        return "{" + ", ".join(entries) + "}"
+
+    def _record(self, record: Rec) -> str:
+        if declaration := self.instance.records.get(record.name):
+            fields = map(self.value, record.values, (t for _, t in declaration.fields))
+        else:
+            fields = map(self.value, record.values)
+        return f"{record.name}({', '.join(fields)})"
+
+    # ── messages ──
+    # The values of a message are its payload, then its receiver and its sender if it has them.
+
+    def is_message(self, record: Rec) -> bool:
+        """False also for the records in `channel_log`, which have only a message's payload."""
+        message = self.instance.messages.get(record.name)
+        return message is not None and len(record.values) == len(message.full.fields)
+
+    def message(self, message: Rec, ends: bool = True) -> str:
+        """A message with its payload, and with `ends` also its receiver and sender."""
+        fields = self.instance.messages[message.name].payload.fields
+        arguments = []
+        for (name, t), value in zip(fields, message.values, strict=False):
+            prefix = f"{name} = " if len(fields) > MAX_POSITIONAL_FIELDS else ""
+            arguments.append(prefix + self.value(value, t))
+        text = message.name + _parenthesise(arguments)
+        return text + self._to(message) + self._from(message) if ends else text
+
+    def partial_message(self, name: str, known: dict[int, Value]) -> str:
+        """A message of which only some values are known, by position: `Vote(term = 2, …)`."""
+        fields = self.instance.messages[name].payload.fields
+        arguments = [
+            f"{field} = {self.value(known[i], t)}"
+            for i, (field, t) in enumerate(fields)
+            if i in known
+        ]
+        if len(arguments) < len(fields):
+            arguments.append("…")
+        return name + _parenthesise(arguments)
+
+    def sent(self, message: Rec) -> str:
+        """A message that was just sent, with its receiver."""
+        return self.message(message, ends=False) + self._to(message)
+
+    def all_sent(self, messages: Iterable[Rec]) -> list[str]:
+        """The lines for the messages of one step. A multicast is shown once."""
+        receivers: dict[str, list[str]] = {}
+        for message in messages:
+            names = receivers.setdefault(self.message(message, ends=False), [])
+            if name := self._addressee(message):
+                names.append(name)
+        texts = [
+            f"{text} to {_join_sorted(names)}" if names else text
+            for text, names in receivers.items()
+        ]
+        if texts and sum(map(len, texts)) <= MAX_LINE_LENGTH:
+            return [", ".join(texts)]
+        return texts
+
+    def receiver(self, message: Rec) -> str | None:
+        """The process that a message is for; None if several can receive it."""
+        return self._addressee(message) or self._single_process(self.receivers[message.name])
+
+    def sender(self, message: Rec) -> str | None:
+        """The process that sent a message; None if that is not known."""
+        return self._origin(message) or self._single_process(self.senders[message.name])
+
+    def _to(self, message: Rec) -> str:
+        name = self._addressee(message)
+        return f" to {name}" if name else ""
+
+    def _from(self, message: Rec) -> str:
+        name = self._origin(message)
+        return f" from {name}" if name else ""
+
+    def _addressee(self, message: Rec) -> str | None:
+        """The receiver, if the message itself names one."""
+        declaration = self.instance.messages[message.name]
+        if not declaration.to:
+            return None
+        identity = message.values[len(declaration.payload.fields)]
+        return self._endpoint(identity, self.receivers[message.name])
+
+    def _origin(self, message: Rec) -> str | None:
+        """The sender, if the message itself names one."""
+        if not self.instance.messages[message.name].sender:
+            return None
+        return self._endpoint(message.values[-1], self.senders[message.name])
+
+    def _endpoint(self, identity: Value, kinds: Collection[str | None]) -> str:
+        return self.process(_only(kinds), identity) or self.value(identity)
+
+    def _single_process(self, kinds: Collection[str | None]) -> str | None:
+        """The name of the process, if there is only one kind and that is `single`."""
+        kind = _only(kinds)
+        return kind if kind and self.instance.model.processes[kind].ident is None else None
+
+    # ── processes ──
+
+    def process(self, kind: str | None, identity: Value) -> str | None:
+        """The name of a process: `TM` if it is single, else `RM2` or `Node 3`."""
+        if identity is None or kind is None:
+            return kind
+        if isinstance(identity, int):
+            return f"{kind} {self.value(identity)}"
+        return self.value(identity)
+
+    def actor(self, step: Step) -> str | None:
+        """The name of the process that takes a step; None for a global action."""
+        return self.process(step.process, step.chosen.get("self"))
+
+    def processes(self) -> list[str]:
+        """The names of all processes that have actions, in declared order."""
+        names: list[str] = []
+        for kind in self.instance.model.processes:
+            action = next((a for a in self.instance.actions if a.process == kind), None)
+            if action is None:
+                continue
+            identity_type = dict(action.params).get("self")
+            if identity_type is None:
+                names.append(kind)
+            else:
+                identities = islice(types.values(identity_type), MAX_PROCESSES)
+                names += filter(None, (self.process(kind, identity) for identity in identities))
+        return names
+
+    def owners(self) -> dict[str, str]:
+        """For each variable of a process, the kind of that process."""
+        return {var.name: var.process for var in self.visible if var.process}
+
+    # ── steps ──
+
+    def label(self, step: Step, before: State | None = None) -> str:
+        """A step in one line. The state `before` it tells which message a FIFO network loses."""
+        actor = self.actor(step)
+        match step.kind:
+            case "handler" if step.received is not None:
+                message = self.message(step.received, ends=False) + self._from(step.received)
+                return f"{actor} receives {message}{self._choices(step)}"
+            case "crash":
+                return f"{actor} crashes and restarts{self._choices(step)}"
+            case "stop":
+                return f"{actor} stops for good"
+            case "byzantine" if self.instance.network != "set":
+                return self._byzantine_receipt_label(step)
+            case "byzantine" if step.sent:
+                return f"Byzantine {actor} sends {self.sent(step.sent[0])}"
+            case "loss" | "duplication":
+                verb = "loses" if step.kind == "loss" else "duplicates"
+                affected = self.lost(step, before)
+                return f"the network {verb} {self.message(affected) if affected else 'a message'}"
+        action = self.transition(step)
+        params = [name for name, _ in action.params] if action else []
+        text = base_name(step.action) + self.parameters(step) + self._choices(step, params)
+        return f"{actor}: {text}" if actor else text
+
+    def parameters(self, step: Step) -> str:
+        """The arguments of a step, such as `(v1, 2)`; empty if it has none."""
+        action = self.transition(step)
+        values = dict(step.binders)
+        params = action.params if action else ()
+        return _parenthesise([self.value(values[name], t) for name, t in params if name != "self"])
+
+    def named_arguments(self, values: dict[str, Value]) -> str:
+        """`(term = 2, leader = N1)`; empty if there are no values."""
+        return _parenthesise([f"{name} = {self.value(value)}" for name, value in values.items()])
+
+    def _choices(self, step: Step, shown: Collection[str] = ()) -> str:
+        """`, choosing b = 2` for the values of a step that are not already `shown`."""
+        type_of: dict[str, Type | None] = {}
+        if action := self.transition(step):
+            type_of.update(action.params)
+            for choose in _choose_statements(action):
+                type_of[choose.name] = getattr(choose.domain.type, "elem", None)
+        choices = [
+            f"{base_name(name)} = {self.value(value, type_of.get(name))}"
+            for name, value in step.binders
+            if name != "self" and name not in shown
+        ]
+        return f", choosing {', '.join(choices)}" if choices else ""
+
+    def _byzantine_receipt_label(self, step: Step) -> str:
+        message, sender = self.from_byzantine(step)
+        text = f"receives {self.message(message, ends=False)} from Byzantine {sender}"
+        return f"{self.actor(step)} {text}{self._choices(step, self._parameter_names(step))}"
+
+    def from_byzantine(self, step: Step) -> tuple[Rec, str | None]:
+        """The message that a Byzantine process sends and another receives in one step; its sender.
+
+        The last parameters of the step are the fields of the message. The one before them is the
+        sender, unless that is a single process.
+        """
+        _, sender_kind, message_name = step.action.split()
+        values = dict(step.binders)
+        params = self._parameter_names(step)
+        first_field = len(params) - len(self.instance.messages[message_name].payload.fields)
+        message = Rec(message_name, tuple(values[name] for name in params[first_field:]))
+        is_single = self.instance.model.processes[sender_kind].ident is None
+        identity = None if is_single else values[params[first_field - 1]]
+        return message, self.process(sender_kind, identity)
+
+    def _parameter_names(self, step: Step) -> list[str]:
+        action = self.transition(step)
+        return [name for name, _ in (action.params if action else step.binders)]
+
+    def transition(self, step: Step) -> Transition | None:
+        """The action of the instance that a step belongs to.
+
+        All handlers of a message have the same name, so they are told apart by what they bind.
+        """
+        wanted = (step.action, step.process, step.kind)
+        candidates = [a for a in self.instance.actions if (a.name, a.process, a.kind) == wanted]
+        if len(candidates) > 1:
+            bound = {name for name, _ in step.binders}
+            for action in candidates:
+                params = {name for name, _ in action.params}
+                chosen = {choose.name for choose in _choose_statements(action)}
+                if params <= bound <= params | chosen:
+                    return action
+        return candidates[0] if candidates else None
+
+    def lost(self, step: Step, before: State | None) -> Rec | None:
+        """The message that the network loses or duplicates in a step."""
+        chosen = step.chosen
+        if isinstance(message := chosen.get("message"), Rec):
+            return message
+        if before is None:
+            return None
+        for channels in self._network_values(before):
+            queue: tuple[Rec, ...] = channels.get(chosen["sender"], {}).get(chosen["receiver"], ())
+            if chosen["at"] < len(queue):
+                return queue[chosen["at"]]
+        return None
+
+    # ── states ──
+
+    def state(self, state: State) -> list[tuple[str, str]]:
+        """The visible variables of a state with their values."""
+        return [
+            (_variable_name(var), self._variable_value(var, state[var.name]))
+            for var in self.visible
+            if var.name in state
+        ]
+
+    def _variable_value(self, var: Var, value: Value) -> str:
+        """The value of a variable. A map whose entries are all equal is `0 (for each Node)`."""
+        t = var.type
+        if isinstance(value, Map) and isinstance(t, MapOf):
+            has_several_keys = len(value) > 1 or isinstance(value, Sparse)
+            if has_several_keys and len(image := value.image()) == 1:
+                (entry,) = image
+                return f"{self.value(entry, t.val)} (for each {self._key_type_name(var.name, t)})"
+        return self.value(value, t)
+
+    def _key_type_name(self, variable: str, t: MapOf) -> str:
+        """The key type of a map variable, by its declared name if it has one."""
+        declaration = self.instance.model.vars.get(variable)
+        if declaration is not None and isinstance(declaration.type, MapOf):
+            key = declaration.type.key
+            if isinstance(key, Int) and key.name:
+                return key.name
+        return types.show(t.key)
+
+    def hidden(self, state: State) -> list[tuple[str, str]]:
+        """The hidden part of a state: the messages in the network, and the counters of faults."""
+        rows = [("in the network", self.network(state))] if self.instance.messages else []
+        for var in self.instance.vars.values():
+            if var.hidden == "fault" and var not in self.visible:
+                rows.append((var.name, self.value(state[var.name], var.type)))
+        return rows
+
+    def network(self, state: State, kinds: Iterable[str] | None = None) -> str:
+        """The messages in the network in one line, or only those of `kinds`."""
+        return ", ".join(self.network_messages(state, kinds)) or "nothing"
+
+    def network_messages(self, state: State, kinds: Iterable[str] | None = None) -> list[str]:
+        """The messages in the network, or only those of `kinds`. FIFO channels keep their order."""
+        wanted = self.instance.messages.keys() if kinds is None else set(kinds)
+        texts = []
+        if self.instance.network == "fifo":
+            for channels in self._network_values(state):
+                for queues in channels.values():
+                    for queue in queues.values():
+                        texts += [self.message(m) for m in queue if m.name in wanted]
+        else:
+            world = EvaluationScope(self.instance, state)
+            for name in wanted:
+                content = state[self.instance.messages[name].var]
+                for message in messages_in_network(world, name):
+                    copies = content[message] if isinstance(content, Bag) else 1
+                    texts.append(_with_copies(self.message(message), copies))
+            texts.sort(key=natural_sort_key)
+        return texts
+
+    def _network_values(self, state: State) -> list[Value]:
+        return [state[var.name] for var in self.instance.vars.values() if var.hidden == "network"]
+
+    # ── locations and their changes ──
+    # A location is a variable, an entry of a map, or a field of a record with several fields.
+
+    def cells(self, state: State) -> list[tuple[str, str]]:
+        """All innermost locations of a state, with their values."""
+        cells: list[tuple[str, str]] = []
+        for var in self.visible:
+            cells += self._cells(var.name, state[var.name], var.type)
+        return cells
+
+    def _cells(self, path: str, value: Value, t: Type) -> Iterator[tuple[str, str]]:
+        if isinstance(t, MapOf):
+            for key in value:
+                yield from self._cells(f"{path}[{self.value(key, t.key)}]", value[key], t.val)
+        elif isinstance(t, Record) and len(t.fields) > 1:
+            for (name, field_type), field_value in zip(t.fields, value.values, strict=True):
+                yield from self._cells(f"{path}.{name}", field_value, field_type)
+        else:
+            yield path, self.value(value, t)
+
+    def changes(self, old: State, new: State) -> list[StateChange]:
+        """The innermost locations that differ between two states."""
+        changes: list[StateChange] = []
+        for var in self.visible:
+            changes += self._changes(var.name, old[var.name], new[var.name], var.type)
+        return changes
+
+    def _changes(self, path: str, old: Value, new: Value, t: Type) -> Iterator[StateChange]:
+        if old == new:
+            return
+        if isinstance(t, MapOf):
+            keys = dict.fromkeys((*old, *new)) if isinstance(old, Sparse) else old
+            for key in keys:
+                entry = f"{path}[{self.value(key, t.key)}]"
+                yield from self._changes(entry, old[key], new[key], t.val)
+        elif isinstance(t, Record) and len(t.fields) > 1:
+            for i, (name, field_type) in enumerate(t.fields):
+                yield from self._changes(f"{path}.{name}", old.values[i], new.values[i], field_type)
+        else:
+            old_text = self.value(old, t)
+            new_text = self.value(new, t)
+            is_long = len(old_text) + len(new_text) > MAX_LINE_LENGTH
+            difference = self._difference(old, new, t) if is_long else None
+            yield StateChange(path, old_text, new_text, difference)
+
+    def _difference(self, old: Value, new: Value, t: Type) -> str | None:
+        """What a set loses and gains, or what a sequence appends; None for other changes."""
+        element_type = getattr(t, "elem", None)
+        if isinstance(old, frozenset) and isinstance(new, frozenset):
+            parts = [
+                f"{verb} {_join_sorted(self.value(x, element_type) for x in elements)}"
+                for verb, elements in (("loses", old - new), ("gains", new - old))
+                if elements
+            ]
+            return ", ".join(parts)
+        is_sequence = type(old) is tuple and type(new) is tuple and not isinstance(t, Tuple)
+        if is_sequence and new[: len(old)] == old:
+            return "appends " + ", ".join(self.value(x, element_type) for x in new[len(old) :])
+        return None
+
+
+def compare_texts(old: Mapping[str, str], new: Mapping[str, str]) -> list[StateChange]:
+    """The locations whose texts differ. The old text of a new location is empty."""
+    return [
+        StateChange(path, old.get(path, ""), new.get(path, REMOVED))
+        for path in dict.fromkeys([*old, *new])
+        if old.get(path) != new.get(path)
+    ]
+
+
+def natural_sort_key(text: str) -> tuple[tuple[int, int, str], ...]:
+    """A sort key that puts RM10 after RM9."""
+    parts = filter(None, re.split(r"(\d+)", text))
+    return tuple((0, int(part), "") if part.isdigit() else (1, 0, part) for part in parts)
+
+
+def _join_sorted(texts: Iterable[str]) -> str:
+    return ", ".join(sorted(texts, key=natural_sort_key))
+
+
+def _parenthesise(arguments: list[str]) -> str:
+    return f"({', '.join(arguments)})" if arguments else ""
+
+
+def _with_copies(text: str, copies: int) -> str:
+    return f"{text} ×{copies}" if copies > 1 else text
+
+
+def _only(kinds: Collection[str | None]) -> str | None:
+    """The element of a collection that has exactly one, else None."""
+    return next(iter(kinds)) if len(kinds) == 1 else None
+
+
+def _choose_statements(action: Transition) -> Iterator[Choose]:
+    return (s for s in statements(action.body) if isinstance(s, Choose))
+
+
+def _variable_name(var: Var) -> str:
+    """The name of a variable as properties write it: the hidden ones are `byzantine(General)`."""
+    return f"byzantine({var.name.removeprefix('byzantine ')})" if var.hidden else var.name

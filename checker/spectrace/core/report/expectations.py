@@ -1,0 +1,67 @@
+"""Compares a result with the `expect` of its instance.
+
+`states` and `transitions` apply to a run without symmetry, `orbits` to one with symmetry, and
+everything else to both.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.spec.typed.model import Expect
+
+KEYWORDS = {  # as `expect` writes the verdicts
+    Verdict.HOLDS: "holds",
+    Verdict.VIOLATED: "violates",
+    Verdict.DEADLOCK: "deadlock",
+    Verdict.SPEC_FAULT: "fault",
+}
+
+
+def find_mismatches(expect: Expect, result: Result) -> list[str]:
+    """Describes how a result differs from `expect`. Counts that the run lacks are ignored."""
+    mismatches = []
+    expected = f"{expect.verdict} {expect.property}" if expect.property else expect.verdict
+    if verdict_of(result) != expected:
+        mismatches.append(f"expected `{expected}`, got `{verdict_of(result)}`")
+    if result.verdict is Verdict.UNKNOWN:
+        return mismatches
+    for name, count in expect.counts.items():
+        actual = _get_count(name, result)
+        if actual is not None and actual != count.number:
+            witness = f" (by {count.witness})" if count.witness else ""
+            mismatches.append(f"expected {name} {count.number:,}{witness}, got {actual:,}")
+    return mismatches
+
+
+def verdict_of(result: Result) -> str:
+    """A verdict as `expect` writes it."""
+    keyword = KEYWORDS.get(result.verdict, result.verdict.value)
+    return f"{keyword} {result.property}" if result.verdict is Verdict.VIOLATED else keyword
+
+
+def expectation_data(expect: Expect | None) -> dict[str, Any] | None:
+    """The `expect` of an instance as JSON."""
+    if expect is None:
+        return None
+    counts = {name: count.number for name, count in expect.counts.items()}
+    return {"verdict": expect.verdict, "property": expect.property, **counts}
+
+
+def _get_count(name: str, result: Result) -> int | None:
+    """The value of a count that `expect` names, or None if this run does not have it."""
+    if name == "length":
+        return None if result.trace is None or result.swarm else len(result.trace)
+    if result.reduced or result.swarm:
+        return None
+    match name:
+        case "depth" if result.stopped_by is None:
+            return result.depth
+        case "orbits" if result.symmetry:
+            return result.distinct_states
+        case "states" if not result.symmetry:
+            return result.distinct_states
+        case "transitions" if not result.symmetry:
+            return result.transitions
+    return None

@@ -1,0 +1,165 @@
+"""Finds the actions whose fairness would make a violated liveness property hold.
+
+Nearly every counterexample is excluded by the fairness of some action, but often another one takes
+its place. So an action is proposed only if it belongs to a minimal set of actions whose strong
+fairness leaves no counterexample. This is decided on the whole state graph if that is small, and
+otherwise on the states near the counterexample.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from itertools import islice
+
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.engines.results import Trace
+from spectrace.core.spec.semantics import liveness
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.semantics.liveness import FairnessCondition, ReferenceGraph
+from spectrace.core.spec.semantics.refinement import fairness_violations
+from spectrace.core.spec.typed.capacities import CapacityExceeded
+from spectrace.core.spec.typed.instance import Instance, Transition
+from spectrace.core.spec.typed.ir import base_name
+from spectrace.core.spec.typed.model import Fairness
+
+MAX_STATES = 1_000  # of the graph on which fairness is tried
+MAX_WORK = 400_000  # for each stage, in the units of base/meter.py
+
+CAMEL_CASE_WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
+# Words in the names of actions. Fairness makes sense for a reaction to a failure, not a failure.
+FAILURE = re.compile(
+    r"crash(es)?|fail(s|ures?)?|faults?|los(e|es|s|t)|drops?|kill|dies?|stop|halt|partition"
+    r"|disconnect|corrupt|garble|duplicate|outage"
+)
+REACTION = re.compile(r"detect|handle|notice|suspect|report|recover|repair|heal|restart|over|end")
+
+ActionName = tuple[str | None, str]  # the process, and the action
+# a graph, its fair components, and the sets of states that a cycle must visit
+Cycles = tuple[ReferenceGraph, list[set[int]], list[set[int]]]
+
+
+def is_failure(action: Transition) -> bool:
+    """Whether an action's name says that it models a failure, as `Crash` and `LoseMessage` do."""
+    if action.receive:
+        return False
+    words = [word.lower() for word in CAMEL_CASE_WORD.findall(base_name(action.name))]
+    return any(map(FAILURE.fullmatch, words)) and not any(map(REACTION.fullmatch, words))
+
+
+def can_be_fairer(action: Transition) -> bool:
+    """Whether the spec could sensibly declare more fairness for an action than it does."""
+    is_declared = action.kind in ("action", "handler")
+    is_strongly_fair = any(fairness.strong and not fairness.joint for fairness in action.fair)
+    return is_declared and not is_strongly_fair and not is_failure(action)
+
+
+def helpful_actions(
+    instance: Instance, name: str, trace: Trace, candidates: Collection[ActionName]
+) -> set[ActionName]:
+    """The candidates whose fairness helps the property or refinement that `trace` violates."""
+    experiment = _Experiment(instance, name, trace)
+    minimal = list(experiment.optional)
+    if not experiment.holds_with(minimal):
+        return set()
+    for action in experiment.optional:
+        others = [other for other in minimal if other != action]
+        if experiment.holds_with(others):
+            minimal = others
+    if not minimal:
+        return set()
+    return {action for action in candidates if action in minimal or experiment.holds_with([action])}
+
+
+class _Experiment:
+    """The cycles that violate a property, for trying whether more fairness excludes them all."""
+
+    def __init__(self, instance: Instance, name: str, trace: Trace) -> None:
+        self.instance = instance
+        self.optional: dict[ActionName, None] = {}  # the actions whose fairness can be switched on
+        actions = []
+        for action in instance.actions:
+            if can_be_fairer(action):
+                self.optional[action.process, action.name] = None
+                action = replace(action, fair=(*action.fair, Fairness(strong=True)))
+            actions.append(action)
+        self.graph = _explore_around(replace(instance, actions=tuple(actions)), trace)
+        self.cycles: list[Cycles] = []
+        with suppress(WorkLimitExceeded, CapacityExceeded), Meter(MAX_WORK).running():
+            self.cycles.extend(self._find_violating_cycles(name))
+
+    def _find_violating_cycles(self, name: str) -> Iterator[Cycles]:
+        """Yields the cycles that violate a property under the declared fairness."""
+        states = range(len(self.graph.steps))
+        declared = replace(self.graph, steps=[self._steps(self.graph, s, ()) for s in states])
+        for temporal in self.instance.temporal:
+            if temporal.name != name:
+                continue
+            for env in liveness.quantifier_cases(temporal):
+                if temporal.kind == "nested":
+                    from spectrace.core.spec.semantics.formulas import find_formula_violations
+
+                    for nested in find_formula_violations(self.instance, declared, temporal, env):
+                        yield declared, nested.components, nested.visits
+                elif violation := liveness.find_violation(self.instance, declared, temporal, env):
+                    _, _, visits, components = violation
+                    yield declared, components, [visits]
+        for refinement in self.instance.refinements:
+            if refinement.name == name:
+                for unfair in fairness_violations(self.instance, refinement, declared):
+                    yield unfair.graph, unfair.parts, [unfair.visits]
+
+    def _steps(
+        self, graph: ReferenceGraph, state: int, fair: Collection[ActionName]
+    ) -> list[tuple[int | None, frozenset[FairnessCondition], bool]]:
+        """The steps of `graph` from a state, under the declared fairness and that of `fair`."""
+
+        def applies(condition: FairnessCondition) -> bool:
+            action = (condition.process, condition.action)
+            is_added = condition.strong and condition.given is not None and action in self.optional
+            return not is_added or action in fair
+
+        pairs = zip(graph.steps[state], self.graph.steps[state], strict=True)
+        return [
+            (target, frozenset(filter(applies, conditions)), own)
+            for (target, _, own), (_, conditions, _) in pairs
+        ]
+
+    def holds_with(self, fair: Collection[ActionName]) -> bool:
+        """Whether no violating cycle is left if these actions are strongly fair."""
+        for graph, components, visits in self.cycles:
+            fairer = replace(graph, steps=list(graph.steps))
+            for component in components:
+                for state in component:
+                    fairer.steps[state] = self._steps(graph, state, fair)
+                for part in liveness.fair_components(component, fairer, component):
+                    if all(part & states for states in visits):
+                        return False
+        return True
+
+
+def _explore_around(instance: Instance, trace: Trace) -> ReferenceGraph:
+    """Explores breadth first from a trace, as far as the limits allow.
+
+    Steps to unexplored states count as cut, so every counterexample in the graph is a real one.
+    """
+    initial = [trace.initial]
+    with suppress(WorkLimitExceeded), Meter(MAX_WORK).running():
+        initial.extend(islice(initial_states(instance), MAX_STATES))
+    on_trace = {frozenset(state.items()): state for state in trace.states}
+    graph = ReferenceGraph(states=list(on_trace.values()))
+    with suppress(WorkLimitExceeded), Meter(MAX_WORK).running():
+        for state in liveness.expand_graph(instance, graph, initial):
+            if state >= len(on_trace) + MAX_STATES:
+                break
+    expanded = len(graph.steps)
+
+    def cut(target: int | None) -> int | None:
+        return target if target is not None and target < expanded else None
+
+    steps = [[(cut(target), met, own) for target, met, own in row] for row in graph.steps]
+    return ReferenceGraph(
+        graph.states[:expanded], [n for n in graph.initial if n < expanded], steps
+    )

@@ -1,0 +1,150 @@
+"""Describes counterexamples to liveness properties: what repeats forever, and why that is fair."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import pairwise
+
+from spectrace.core.engines.results import Result, State, Trace
+from spectrace.core.report.display import Display
+from spectrace.core.report.explanations.fairness_hint import (
+    ActionName,
+    can_be_fairer,
+    helpful_actions,
+)
+from spectrace.core.report.units import format_count
+from spectrace.core.spec.semantics.interpreter import successors
+from spectrace.core.spec.semantics.liveness import FairnessCondition, conditions_met
+from spectrace.core.spec.typed.instance import Instance, Transition
+from spectrace.core.spec.typed.ir import base_name
+from spectrace.core.spec.typed.model import Fairness, InstanceDecl
+from spectrace.core.spec.typed.values import Rec
+
+
+def temporal_property_names(instance: Instance) -> list[str]:
+    """The names of the temporal properties that the instance checks."""
+    return [temporal.name for temporal in instance.temporal]
+
+
+def skipped_lines(instance: Instance) -> list[str]:
+    """Lines that list the properties that only `check` and `test` check."""
+    model = instance.model
+    declaration = model.instances.get(instance.name, InstanceDecl(instance.name))
+    skipped = {
+        "liveness": temporal_property_names(instance),
+        "refinements": [r.name for r in model.refinements if model.checks(r.name, declaration)],
+        "scenarios": [scenario.name for scenario in instance.scenarios],
+    }
+    return [
+        f"not checked: {', '.join(names)} (use `spectrace check` for {kind})"
+        for kind, names in skipped.items()
+        if names
+    ]
+
+
+def describe_lasso(trace: Trace) -> str:
+    """The shape of a liveness counterexample: a cycle, stuttering, or a state without recovery."""
+    if trace.loop is None:
+        return f"no recovery after {format_count(len(trace), 'step')}"
+    stem = format_count(trace.loop, "step")
+    if trace.loop == len(trace):
+        return f"{stem}, then stuttering"
+    cycle = f"a cycle of {format_count(len(trace) - trace.loop, 'step')}"
+    return f"{stem}, then {cycle}" if trace.loop else cycle
+
+
+def explain_lasso(instance: Instance, result: Result) -> Iterator[str]:
+    """Yields the lines below a lasso: why it is fair, and which fairness would exclude it."""
+    trace = result.trace
+    if trace is None or trace.loop is None:
+        return
+    conditions = explain_fairness(instance, trace)
+    if conditions:
+        yield "This behaviour is fair:"
+        yield from (f"    {line}" for line in conditions)
+    else:
+        yield "The spec's fairness conditions allow this behaviour."
+    if candidates := _find_excluding_fairness(instance, trace):
+        helpful = helpful_actions(instance, str(result.property), trace, candidates)
+        declarations = [f"`{text}`" for action, text in candidates.items() if action in helpful]
+        if declarations:
+            yield f"{' or '.join(dict.fromkeys(declarations))} would exclude it."
+
+
+def explain_fairness(instance: Instance, trace: Trace) -> list[str]:
+    """For each fairness condition, why a lasso satisfies it."""
+    display = Display(instance)
+    lines = []
+    for condition, how, step in trace.fair:
+        if how == "taken":
+            evidence = f"taken in step {step}"
+        else:
+            evidence = f"disabled after step {step}" if step else "disabled initially"
+        lines.append(f"{format_fairness(display, condition)}: {evidence}")
+    return lines
+
+
+def format_fairness(display: Display, condition: FairnessCondition) -> str:
+    """`fair Get(Client1)`, `fair RM2: Prepare`, `strongly fair RM1 receives Commit`"""
+    keyword = "strongly fair" if condition.strong else "fair"
+    return f"{keyword} {_format_fair_action(display, condition)}"
+
+
+def _format_fair_action(display: Display, condition: FairnessCondition) -> str:
+    wanted = (condition.action, condition.process)
+    action = next(a for a in display.instance.actions if (a.name, a.process) == wanted)
+    if condition.given is None:
+        return _format_declaration(action)
+    values = dict(zip((name for name, _ in action.params), condition.given, strict=False))
+    actor = display.process(action.process, values.pop("self", None))
+    if action.receive:
+        message_or_sender = condition.given[-1]
+        if isinstance(message_or_sender, Rec):
+            return f"{actor} receives {display.message(message_or_sender, ends=False)}"
+        return f"{actor} receives {action.receive.message} from {display.value(message_or_sender)}"
+    text = base_name(action.name)
+    if arguments := [*values.values(), *condition.given[len(action.params) :]]:
+        text += f"({', '.join(map(display.value, arguments))})"
+    return f"{actor}: {text}" if actor else text
+
+
+def _format_declaration(action: Transition) -> str:
+    """The start of an action's declaration: `action Prepare`, `on Commit`."""
+    return action.name.split("#")[0] if action.receive else f"action {action.name}"
+
+
+def _find_excluding_fairness(instance: Instance, trace: Trace) -> dict[ActionName, str]:
+    """The declarations that would exclude a lasso, by actions that its cycle enables but omits."""
+    states = trace.states
+    cycle = list(pairwise(states[trace.loop :])) or [(states[-1], states[-1])]
+    declarations = {}
+    for action in filter(can_be_fairer, instance.actions):
+        neglected = _find_neglected_conditions(instance, action, cycle)
+        if set.intersection(*neglected):
+            keyword = "fair"
+        elif set.union(*neglected):
+            keyword = "strongly fair"
+        else:
+            continue
+        declarations[action.process, action.name] = f"{keyword} {_format_declaration(action)}"
+    return declarations
+
+
+def _find_neglected_conditions(
+    instance: Instance, action: Transition, cycle: list[tuple[State, State]]
+) -> list[set[FairnessCondition]]:
+    """For each step of a cycle, the instances of an action that are enabled but never taken."""
+    fair_action = replace(action, fair=(Fairness(),))
+    taken: set[FairnessCondition] = set()
+    enabled: list[set[FairnessCondition]] = []
+    for before, after in cycle:
+        enabled.append(set())
+        for outcome in successors(instance, action, before):
+            if outcome.state in (None, before):  # fairness ignores stuttering steps
+                continue
+            conditions = conditions_met(instance, fair_action, outcome)
+            enabled[-1].update(conditions)
+            if outcome.state == after:
+                taken.update(conditions)
+    return [conditions - taken for conditions in enabled]

@@ -1,0 +1,299 @@
+"""Actions in TLA+: each is one formula over the state before and after.
+
+An intermediate value is bound by `\\E x \\in {value}`, which TLC evaluates once; it would evaluate
+a LET at each use. If nothing can fail afterwards, the primed variable is assigned directly.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import fields, replace
+from itertools import count
+from typing import Any, NamedTuple
+
+from spectrace.core.report.export.expressions import ExpressionTranslator, VariableNames, subscript
+from spectrace.core.report.export.names import identifier
+from spectrace.core.report.export.numbers import ExportError
+from spectrace.core.report.export.values import tla_tuple
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.instance import Transition
+from spectrace.core.spec.typed.operators.table import apply, fresh_name
+from spectrace.core.spec.typed.traversal import statements, subst
+from spectrace.core.spec.typed.types import Record, Seq, Type, card, values
+
+MAX_ITERATIONS = 256  # of a `for`: they become nested formulas, and TLC's stack is finite
+
+Body = tuple[ir.Stmt, ...]
+
+
+class TranslatedAction(NamedTuple):
+    """An action in the module."""
+
+    name: str
+    definition: str
+    call: str
+    """Its disjunct of `Next`, which quantifies over its parameters."""
+
+
+class ActionTranslator:
+    """Translates actions, or with `is_init` the initial predicate, which has no state before."""
+
+    def __init__(self, expressions: ExpressionTranslator, is_init: bool = False) -> None:
+        self.expressions = expressions
+        self.instance = expressions.instance
+        self.names = expressions.names
+        self.numbers = expressions.numbers
+        self.is_init = is_init
+        self.bound_names: list[str] = []  # by the enclosing statements
+        # With step properties, the module has the variable `broken`.
+        self.has_step_properties = any(p.kind == "step" for p in self.instance.properties)
+
+    def translate_init(self) -> str:
+        """The body of `Init`."""
+        body = self.expressions.lowering.block(self.instance.initial)
+        unassigned = VariableNames(dict.fromkeys(self.names.vars, ""))
+        return indent(self._block(body, unassigned), 4)
+
+    def translate_action(self, action: Transition, name: str) -> TranslatedAction:
+        """Translates an action. Its leading choices over whole types become parameters."""
+        self.numbers.span = action.span
+        body = self.expressions.lowering.action(action).body
+        domains: dict[str, ir.Expr] = {}  # by parameter
+        while body and isinstance(body[0], ir.Choose) and is_whole_type(body[0].domain):
+            domains[self.names.local(body[0].name)] = body[0].domain
+            body = body[1:]
+        head = format_call(name, list(domains))
+        definition = self.define(head, body)
+        self.numbers.span = action.span
+        quantifiers = "".join(
+            f"\\E {param} \\in {self.expressions.translate(domain)} : "
+            for param, domain in domains.items()
+        )
+        return TranslatedAction(name, definition, quantifiers + head)
+
+    def define(self, head: str, body: Body) -> str:
+        """The definition of an operator that takes the step that `body` describes."""
+        formula = self._block(body, VariableNames(dict(self.names.vars)))
+        return f"{head} ==\n{indent(formula, 4)}\n"
+
+    def _block(self, body: Body, scope: VariableNames) -> str:
+        """Translates the remaining statements of an action as a list of conjuncts."""
+        if not body:
+            return self._finish(scope)
+        statement = body[0]
+        rest = body[1:]
+        self.numbers.span = statement.span or self.numbers.span
+        match statement:
+            case ir.Require():
+                guard = _as_guard(self.expressions.translate(statement.cond, scope))
+                return f"/\\ {guard}\n{self._block(rest, scope)}"
+            case ir.Check():
+                success = indent(self._block(rest, scope), 6)
+                cond = self.expressions.translate(statement.cond, scope)
+                return f"/\\ IF {cond}\n   THEN\n{success}\n   ELSE {self._fail()}"
+            case ir.LetStmt() if isinstance(statement.value, ir.Local | ir.Const):
+                return self._block(_substitute_all(rest, {statement.name: statement.value}), scope)
+            case ir.LetStmt():
+                value = self.expressions.translate(statement.value, scope)
+                with self._bind(statement.name) as name:
+                    return _let(name, value, self._block(rest, scope))
+            case ir.Choose():
+                domain = self.expressions.domain(statement.domain, scope)
+                with self._bind(statement.name) as name:
+                    return f"/\\ \\E {name} \\in {domain} :\n{indent(self._block(rest, scope), 6)}"
+            case ir.Assign():
+                name = self._name_for_assignment(statement.var, rest)
+                value = self._assigned_value(statement, scope)
+                return _let(name, value, self._block(rest, scope.assign(statement.var, name)))
+            case ir.IfStmt():
+                return self._if(statement, rest, scope)
+            case ir.ForAll():
+                return self._block((*self._unroll(statement), *rest), scope)
+        raise AssertionError(statement)
+
+    @contextmanager
+    def _bind(self, name: str) -> Iterator[str]:
+        """Gives a bound name its TLA+ name, a new one in each iteration, since iterations nest."""
+        outer = self.names.locals.pop(name) if name in self.bound_names else None
+        self.bound_names.append(name)
+        yield self.names.local(name)
+        self.bound_names.pop()
+        if outer is not None:
+            self.names.locals[name] = outer
+
+    def _finish(self, scope: VariableNames) -> str:
+        """The last conjuncts, which give every remaining variable its value."""
+        if self.is_init:
+            conjuncts = [f"{name} = {scope.vars[var]}" for var, name in self.names.vars.items()]
+            conjuncts.append("fault = FALSE")
+            if self.has_step_properties:
+                conjuncts.append('broken = ""')
+        else:
+            conjuncts = []
+            unchanged = []
+            for var, name in self.names.vars.items():
+                if scope.vars[var] == name:
+                    unchanged.append(name)
+                elif scope.vars[var] != f"{name}'":
+                    conjuncts.append(f"{name}' = {scope.vars[var]}")
+            conjuncts.append(f"UNCHANGED {tla_tuple([*unchanged, 'fault'])}")
+            if self.has_step_properties:  # last, as it reads the other primed variables
+                conjuncts.append("broken' = Broken")
+        return "\n".join(f"/\\ {conjunct}" for conjunct in conjuncts)
+
+    def _fail(self) -> str:
+        """The formula for an evaluation error, which sets `fault`."""
+        variables = list(self.names.vars.values())
+        if self.is_init:
+            conjuncts = ["fault = TRUE"]
+            if self.has_step_properties:
+                conjuncts.append('broken = ""')
+            return " /\\ ".join([*conjuncts, *(f"{name} = none" for name in variables)])
+        if self.has_step_properties:
+            variables.append("broken")
+        return f"fault' = TRUE /\\ UNCHANGED {tla_tuple(variables)}"
+
+    def _name_for_assignment(self, var: str, rest: Body) -> str:
+        """The primed variable if `rest` can neither fail nor assign it again, else a new name."""
+        name = self.names.vars[var]
+        is_final = not any(
+            isinstance(s, ir.Check) or (isinstance(s, ir.Assign) and s.var == var)
+            for s in statements(rest)
+        )
+        if is_final and not self.is_init:
+            return f"{name}'"
+        return self.names.take_first_unused(f"{name}_{k}" for k in count(1))
+
+    def _assigned_value(self, assign: ir.Assign, scope: VariableNames) -> str:
+        """The value of the whole variable after an assignment."""
+        old = scope.vars[assign.var]
+        if self.is_init and assign.path:
+            # A variable of a process is initialised entry by entry, each a function on one key.
+            (key,) = assign.path
+            assert isinstance(key, ir.Expr)
+            key_text = self.expressions.translate(key, scope)
+            entry = f"({key_text} :> {self.expressions.translate(assign.value, scope)})"
+            return f"{old} @@ {entry}" if old else entry
+        value = self.expressions.translate(assign.value, scope)
+        return f"[{old} EXCEPT {self._path(assign, scope)} = {value}]" if assign.path else value
+
+    def _path(self, assign: ir.Assign, scope: VariableNames) -> str:
+        t: Type = self.instance.vars[assign.var].type
+        path = "!"
+        for key in assign.path:
+            if isinstance(key, str):
+                assert isinstance(t, Record)
+                path += f".{identifier(key)}"
+                t = dict(t.fields)[key]
+            else:
+                path += subscript(self.expressions.translate(key, scope), t)
+                t = t.elem if isinstance(t, Seq) else t.val  # type: ignore[attr-defined]
+        return path
+
+    def _if(self, statement: ir.IfStmt, rest: Body, scope: VariableNames) -> str:
+        """Copies `rest` into both branches, or merges their values if they only assign."""
+        cond = self.expressions.translate(statement.cond, scope)
+        inner = (*statement.then, *statement.orelse)
+        assignments = [s for s in inner if isinstance(s, ir.Assign)]
+        if len(assignments) < len(inner):
+            then = indent(self._block((*statement.then, *rest), scope), 6)
+            orelse = indent(self._block((*statement.orelse, *rest), scope), 6)
+            return f"/\\ IF {cond}\n   THEN\n{then}\n   ELSE\n{orelse}"
+
+        after_then = self._apply_assignments(statement.then, scope).vars
+        after_else = self._apply_assignments(statement.orelse, scope).vars
+        merged = {}
+        for var in dict.fromkeys(assign.var for assign in assignments):
+            name = self._name_for_assignment(var, rest)
+            merged[name] = f"IF {cond} THEN {after_then[var]} ELSE {after_else[var]}"
+            scope = scope.assign(var, name)
+        formula = self._block(rest, scope)
+        for name, value in reversed(merged.items()):
+            formula = _let(name, value, formula)
+        return formula
+
+    def _apply_assignments(self, body: Body, scope: VariableNames) -> VariableNames:
+        """The values of the variables after some assignments, as expressions."""
+        for assign in body:
+            assert isinstance(assign, ir.Assign)
+            scope = scope.assign(assign.var, f"({self._assigned_value(assign, scope)})")
+        return scope
+
+    def _unroll(self, loop: ir.ForAll) -> Body:
+        """Unrolls a loop over all values of its type, each guarded by membership in the domain."""
+        t: Type = loop.domain.type.elem  # type: ignore[attr-defined]
+        if card(t) > MAX_ITERATIONS:
+            raise ExportError(
+                f"{self.numbers.place}a `for` over a type of {card(t):,} values is too long "
+                f"to be written out for TLA+ (at most {MAX_ITERATIONS})"
+            )
+        domain = ir.Local(loop.domain.type, fresh_name("domain"))
+        unrolled: list[ir.Stmt] = [ir.LetStmt(domain.name, loop.domain)]
+        for value in values(t):
+            element = ir.Const(t, value)
+            iteration = tuple(_substitute(s, {loop.name: element}) for s in loop.body)
+            if is_whole_type(loop.domain):
+                unrolled += iteration
+            else:
+                unrolled.append(ir.IfStmt(apply("in_set", element, domain), iteration, ()))
+        return tuple(unrolled)
+
+
+def qualified_action_name(action: Transition) -> str:
+    """An action's name after that of its process, since two processes may use the same name."""
+    name = f"{action.process}_{action.name}" if action.process else action.name
+    return re.sub(r"\W+|_+", "_", name)
+
+
+def is_whole_type(domain: ir.Expr) -> bool:
+    """Whether a domain is the set of all values of a type."""
+    return isinstance(domain, ir.Apply) and domain.op == "all"
+
+
+def format_call(name: str, arguments: list[str]) -> str:
+    return f"{name}({', '.join(arguments)})" if arguments else name
+
+
+def indent(text: str, columns: int) -> str:
+    lines = text.rstrip("\n").split("\n")
+    return "\n".join(" " * columns + line if line else line for line in lines)
+
+
+def _let(name: str, value: str, body: str) -> str:
+    """Gives a primed variable or a new name a value."""
+    if name.endswith("'"):
+        return f"/\\ {name} = {value}\n{body}"
+    return f"/\\ \\E {name} \\in {{{value}}} :\n{indent(body, 6)}"
+
+
+def _as_guard(cond: str) -> str:
+    """Keeps TLC from treating `\\/` or `\\E` in a guard as a choice between steps."""
+    return f"TRUE = {cond}" if re.search(r"\\/|=>|\\E", cond) else cond
+
+
+def _substitute_all(body: Body, env: dict[str, ir.Expr]) -> Body:
+    """Replaces locals in statements, until a later iteration binds the same name again."""
+    substituted = []
+    for statement in body:
+        substituted.append(_substitute(statement, env))
+        if isinstance(statement, ir.LetStmt | ir.Choose):
+            env = {name: value for name, value in env.items() if name != statement.name}
+    return tuple(substituted)
+
+
+def _substitute(statement: ir.Stmt, env: dict[str, ir.Expr]) -> ir.Stmt:
+    """Replaces locals in a statement."""
+    changes: dict[str, Any] = {}
+    for field in fields(statement):
+        part = getattr(statement, field.name)
+        if isinstance(part, ir.Expr):
+            changes[field.name] = subst(part, env)
+        elif isinstance(part, tuple) and part and isinstance(part[0], ir.Stmt):
+            changes[field.name] = _substitute_all(part, env)
+        elif isinstance(part, tuple):
+            changes[field.name] = tuple(
+                subst(x, env) if isinstance(x, ir.Expr) else x for x in part
+            )
+    return replace(statement, **changes)

@@ -1,0 +1,130 @@
+"""Reports on the sizes that a spec leaves open: how large they became, and which keep growing."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.capacities import LOWER_PREFIX, Capacity
+from spectrace.core.spec.typed.instance import Instance, Var
+
+MAX_SHOWN = 6
+IN_FLIGHT = "in_flight"  # how a spec writes the number of messages in the network
+NETWORK_NAMES = {"bag": "messages in the network", "fifo": "messages in a channel"}
+
+Sizes = Mapping[str, int]  # by the name of a capacity
+
+
+@dataclass(frozen=True)
+class SizedValue:
+    """A part of the state whose size the spec leaves open."""
+
+    name: str
+    capacities: tuple[str, ...]
+    """The names of its capacities: two for the range of a number, one for a length."""
+    bound: str
+    """The start of a condition that would limit it, such as `len(log) <= `; may be empty."""
+
+    def sizes(self, sizes: Sizes) -> list[int]:
+        """Its length, or the ends of its range."""
+        return [sizes[name] for name in self.capacities if name in sizes]
+
+
+def describe_needed_sizes(instance: Instance, sizes: Sizes) -> list[str]:
+    """The sizes that were reached: `log 7`, `count 0..12`, `messages in a channel 3`."""
+    values = [value for value in _values_with(instance, sizes) if any(value.sizes(sizes))]
+    values.sort(key=lambda value: not value.bound)  # those nested in another value come last
+    texts = [f"{value.name} {'..'.join(map(str, value.sizes(sizes)))}" for value in values]
+    return texts if len(texts) <= MAX_SHOWN else [*texts[:MAX_SHOWN], "…"]
+
+
+def needed_sizes_data(instance: Instance, sizes: Sizes) -> dict[str, int | list[int]]:
+    """The sizes that were reached, as JSON: a length, or the two ends of a range."""
+    data: dict[str, int | list[int]] = {}
+    for value in _values_with(instance, sizes):
+        numbers = value.sizes(sizes)
+        data[value.name] = numbers if len(numbers) > 1 else numbers[0]
+    return data
+
+
+def unbounded_growth_hint(instance: Instance, growing: Sizes) -> str | None:
+    """A hint for a search that did not finish while these sizes kept growing."""
+    names = list(dict.fromkeys(value.name for value in _values_with(instance, growing)))
+    if not names:
+        return None
+    owners = _find_owners(instance)
+    examples = (
+        f"{owners[capacity].bound}{max(1, size // 2)}"
+        for capacity, size in growing.items()
+        if capacity in owners and owners[capacity].bound and not capacity.startswith(LOWER_PREFIX)
+    )
+    verb = "grows" if len(names) == 1 else "grow"
+    return (
+        f"{', '.join(names)} {verb} from level to level; if that never ends, "
+        f"the instance needs a limit, such as `bound {next(examples, 'EXPR')}`"
+    )
+
+
+def _values_with(instance: Instance, sizes: Sizes) -> list[SizedValue]:
+    """The values that own the capacities in `sizes`, each once."""
+    owners = _find_owners(instance)
+    return list(dict.fromkeys(owners[capacity] for capacity in sizes if capacity in owners))
+
+
+def _find_owners(instance: Instance) -> dict[str, SizedValue]:
+    """For the name of each capacity, the first value that has it."""
+    owners: dict[str, SizedValue] = {}
+    for var in instance.vars.values():
+        for value in _sized_values_of(instance, var):
+            for capacity in value.capacities:
+                owners.setdefault(capacity, value)
+    return owners
+
+
+def _sized_values_of(instance: Instance, var: Var) -> Iterator[SizedValue]:
+    if var.hidden == "network":
+        message = next(m.name for m in instance.messages.values() if m.var == var.name)
+        name = NETWORK_NAMES.get(instance.network, f"{message} messages")
+        return _sized_values_in(var.type, name, IN_FLIGHT)
+    if not var.keyed:
+        return _sized_values_in(var.type, var.name, var.name)
+    entry_type = var.type.val if isinstance(var.type, types.MapOf) else var.type
+    return _sized_values_in(entry_type, var.name, f"{var.name}[p]", f"forall p: {var.process}. ")
+
+
+def _sized_values_in(
+    t: types.Type, name: str, expression: str = "", quantifier: str = ""
+) -> Iterator[SizedValue]:
+    """Yields the parts of a type that have open sizes.
+
+    Args:
+        t: The type.
+        name: How a value of it is called in the report.
+        expression: How a spec writes that value; empty inside collections and records.
+        quantifier: What must precede a condition on `expression`.
+    """
+
+    def bound_on(measure: str) -> str:
+        return f"{quantifier}{measure} <= " if expression else ""
+
+    match t:
+        case types.Int(lo, hi) if isinstance(lo, Capacity) and isinstance(hi, Capacity):
+            yield SizedValue(name, (lo.name, hi.name), bound_on(expression))
+            return
+        case types.Set(_, cap) | types.Seq(_, cap) | types.BagOf(_, cap):
+            if isinstance(cap, Capacity):
+                length = expression if expression == IN_FLIGHT else f"len({expression})"
+                yield SizedValue(name, (cap.name,), bound_on(length))
+            name += "[_]"
+        case types.Record(record, fields):
+            for field, field_type in fields:
+                yield from _sized_values_in(field_type, f"{record}.{field}")
+            return
+        case types.MapOf(_, channel) if expression == IN_FLIGHT:
+            yield from _sized_values_in(channel, name, expression, quantifier)
+            return
+        case types.MapOf():
+            name += "[_]"
+    for child in types.children(t):
+        yield from _sized_values_in(child, name)

@@ -1,0 +1,356 @@
+"""The report of a search, as text, as JSON and as a diagram, for both languages.
+
+The text has a title, the verdict with its scope, and then any counterexample with its explanation.
+A failure is repeated in the last line as `file:line: verdict`, which editors can follow. The
+verdict is always the second line, since programs read it there.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict
+from typing import TYPE_CHECKING, Any
+
+from rich.text import Text
+
+from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.not_checked import NotChecked, mark_intended
+from spectrace.core.base.source import LINES_PER_MODULE
+from spectrace.core.base.stops import format_bugs, recording_bugs
+from spectrace.core.engines.results import Limits, Result, Trace, Verdict
+from spectrace.core.report import text
+from spectrace.core.report.audit import format_audit
+from spectrace.core.report.explanations.explain import Reason
+from spectrace.core.report.explanations.stuck import BlockedAction
+from spectrace.core.report.forecast import forecast
+from spectrace.core.report.text import verdicts
+from spectrace.core.report.text.swarm import origin_data
+
+if TYPE_CHECKING:
+    from spectrace.core.report.diagrams.diagram import Diagram
+
+
+class SearchReport(CommandResult, ABC):
+    """What `spectrace check` prints. A subclass describes the model of one language."""
+
+    result: Result
+    threads: int
+    limits: Limits
+
+    # ── what a language supplies ──
+
+    @property
+    @abstractmethod
+    def names(self) -> tuple[str, str]:
+        """Of the spec, and of its instance or configuration."""
+
+    @property
+    @abstractmethod
+    def checks_deadlock(self) -> bool: ...
+
+    @property
+    @abstractmethod
+    def has_liveness(self) -> bool: ...
+
+    @property
+    @abstractmethod
+    def bound(self) -> str | None:
+        """What bounds the search, as the user has written or named it."""
+
+    @property
+    @abstractmethod
+    def view(self) -> str | None:
+        """Likewise, the view."""
+
+    @property
+    @abstractmethod
+    def intended(self) -> Sequence[str]:
+        """What the instance or configuration declares as `not_checked`."""
+
+    @abstractmethod
+    def format_sizes(self, defaults: bool = True) -> str:
+        """`RM = 3, max_ballot = 2`. defaults: also the parameters that have their default."""
+
+    @abstractmethod
+    def format_claim(self) -> str:
+        """The verdict's line without its first word."""
+
+    @abstractmethod
+    def format_checked(self, by_name: bool) -> str:
+        """The properties, by name or by number."""
+
+    @abstractmethod
+    def format_states(self) -> str:
+        """`80 states up to symmetry of RM`"""
+
+    @abstractmethod
+    def list_conditions(self, verbose: bool) -> Iterator[str]:
+        """What else the verdict depends on, or leaves out."""
+
+    @abstractmethod
+    def list_counts(self) -> list[str]:
+        """The size of the search."""
+
+    @abstractmethod
+    def locate(self) -> tuple[str, int | None]:
+        """The file and line of the property that fails, or of the evaluation error."""
+
+    @abstractmethod
+    def behaviour(self) -> text.Lines:
+        """The counterexample, if there is one."""
+
+    @abstractmethod
+    def list_steps(self) -> list[tuple[str, int | None]]:
+        """The label of each of its steps, with the line of the action in the file of `locate`."""
+
+    @abstractmethod
+    def format_explanation(self) -> text.Lines: ...
+
+    @abstractmethod
+    def describe_walks(self) -> list[str]:
+        """What random walks without a failure have covered."""
+
+    @abstractmethod
+    def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
+        """A trace that the library returned for this model, as an ITF object."""
+
+    @abstractmethod
+    def picture(self) -> Diagram: ...
+
+    @abstractmethod
+    def sizes_data(self) -> dict[str, Any]:
+        """The sizes and parameters, or the constants, as JSON."""
+
+    @abstractmethod
+    def model_data(self) -> dict[str, Any]:
+        """The JSON keys whose values depend on the language."""
+
+    @property
+    def caveat(self) -> str | None:
+        """What the verdict is for, if that is not what the user may take it for."""
+        return None
+
+    def list_warnings(self) -> list[str]:
+        return self.result.warnings
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return mark_intended(self.result.omissions, self.intended)
+
+    def format_warnings(self) -> text.Lines:
+        """Those that do not repeat an entry of `not_checked`."""
+        repeated = {entry.warning for entry in self.not_checked}
+        warnings = [warning for warning in self.list_warnings() if warning not in repeated]
+        return text.format_warnings(warnings)
+
+    def format_appendix(self) -> text.Lines:
+        """What follows the explanation, such as witnesses and hints."""
+        if self.result.profile is None:
+            return []
+        from spectrace.core.report.profile import format_profile
+
+        return paragraph(format_profile(self.result.profile, self.result.distinct_states))
+
+    # ── text ──
+
+    @property
+    def has_failed(self) -> bool:
+        return self.result.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN)
+
+    def lines(self) -> list[str]:
+        return to_lines(self._format(verbose=False))
+
+    def verbose(self) -> list[str]:
+        return to_lines(self._format(verbose=True))
+
+    def _format(self, verbose: bool) -> text.Lines:
+        others = [other.reporter(other) for other in self.result.others if other.reporter]
+        reports = [report for report in others if isinstance(report, SearchReport)]
+        behaviour = self.behaviour() if verbose else self.summarise_behaviour()
+        body = paragraph(behaviour) + self.why() + self.format_appendix()
+        body += self.format_footer()
+        for report in reports:
+            if report.result.trace is not None:
+                body += paragraph([report.headline()])
+                body += paragraph(report.behaviour()) + report.why() + report.format_footer()
+        details = [*self._list_details(verbose), *format_bugs(self.result.internal_errors)]
+        lines = self.format_heading(self.headline(), verbose)
+        lines += [Text(f"  {line}") for line in details]
+        lines += [Text(f"  {line}") for line in self.format_not_checked()]
+        lines += self.format_warnings()
+        lines += [Text("  also ") + report.headline() for report in reports]
+        return lines + body
+
+    def title(self, defaults: bool = True) -> Text:
+        """`two_phase_commit · small (RM = 3)`"""
+        return text.make_title(*self.names, self.format_sizes(defaults))
+
+    def format_heading(self, headline: Text, verbose: bool = False) -> text.Lines:
+        """The title and the verdict. Sizes that do not fit into the title follow them."""
+        title = self.title(defaults=verbose)
+        if len(title) <= text.COLUMNS:
+            return [title, headline]
+        sizes = Text(f"  with {self.format_sizes(defaults=verbose)}")
+        return [text.make_title(*self.names, ""), headline, sizes]
+
+    def headline(self) -> Text:
+        """`violated: Consistent (shortest counterexample: 3 steps)`"""
+        claim = self.format_claim()
+        if self.caveat and self.result.verdict is Verdict.HOLDS:
+            claim = f"{self.caveat}: {claim}"
+        return verdicts.with_verdict(self.result, claim)
+
+    def summarise_behaviour(self) -> text.Lines:
+        """What is shown of the counterexample without `--verbose`."""
+        return self.behaviour()
+
+    def why(self) -> text.Lines:
+        """The explanation after an empty line, or nothing if there is none."""
+        with recording_bugs(self.result.internal_errors, "explanation"):
+            return paragraph(self.format_explanation())
+        return []
+
+    def format_footer(self) -> text.Lines:
+        """`commit.spec:16: violated: Unanimous` after an empty line; nothing without a failure."""
+        if not self.has_failed:
+            return []
+        file, line = self.locate()
+        failure = verdicts.with_verdict(self.result, verdicts.name_failure(self.result, False))
+        return paragraph([Text(f"{file}:{line}: " if line else f"{file}: ") + failure])
+
+    def _list_details(self, verbose: bool) -> Iterator[str]:
+        """The lines below the verdict."""
+        result = self.result
+        yield from self._list_scope(verbose)
+        if verbose:
+            if counts := self.list_counts():
+                yield ", ".join(counts)
+            yield verdicts.format_cost(result, self.total)
+        audit = result.audit
+        if audit and (verbose or not audit.states):
+            yield format_audit(audit, self.has_liveness)
+        if not verbose and not self.has_failed:
+            counts = self.list_counts()
+            if audit and audit.states:
+                audited = (
+                    "all states" if audit.complete else text.format_count(audit.states, "state")
+                )
+                counts.append(f"{audited} audited")
+            yield ", ".join([*counts, text.format_seconds(self.total)])
+
+    def _list_scope(self, verbose: bool) -> Iterator[str]:
+        result = self.result
+        if result.verdict is Verdict.HOLDS:
+            checked = f"checked: {self.format_checked(by_name=True)}"
+            if not verbose and len(checked) + 2 > text.COLUMNS:
+                checked = f"checked: {self.format_checked(by_name=False)}"
+            yield checked
+        if result.verdict is Verdict.UNKNOWN and result.stopped_by:
+            depth = "" if result.depth_first else f" to depth {result.depth}"
+            yield f"no violation in {self.format_states()}{depth}"
+            if result.message:
+                yield result.message
+            estimate = None
+            with recording_bugs(result.internal_errors, "hint"):
+                estimate = forecast(result.levels, result.bytes_per_state)
+            if estimate and result.stopped_by != "view":
+                yield str(estimate)
+        yield from verdicts.format_origin(result)
+        yield from self.list_conditions(verbose)
+        if result.advice:
+            yield result.advice
+        if not self.checks_deadlock and result.verdict is not Verdict.DEADLOCK:
+            yield "deadlocks were not checked"
+
+    # ── diagram ──
+
+    def draw(self, form: str = "html") -> str:
+        from spectrace.core.report.diagrams.formats import render_diagram
+
+        return render_diagram(self.picture(), form)
+
+    def make_captions(self) -> dict[str, Any]:
+        """The texts above a diagram."""
+        facts = [self.format_sizes(), *self._list_scope(True), ", ".join(self.list_counts())]
+        return {
+            "title": " · ".join(self.names),
+            "claim": self.headline().plain,
+            "facts": [fact for fact in facts if fact],
+        }
+
+    # ── JSON ──
+
+    def data(self) -> dict[str, Any]:
+        result = self.result
+        compiling = result.seconds.get("compile", 0.0)
+        exploring = result.seconds.get("explore", 0.0)
+        spec, instance = self.names
+        return {
+            "spec": spec,
+            "instance": instance,
+            "sizes": self.sizes_data(),
+            "verdict": result.verdict.value,
+            "property": result.property,
+            "message": result.message,
+            "place": result.place,
+            "distinct_states": result.distinct_states,
+            "transitions": result.transitions,
+            "depth": result.depth,
+            "exhaustive": result.exhaustive,
+            "cut": result.cut,
+            "excluded": result.excluded,
+            "bound": self.bound,
+            "view": self.view,
+            "symmetry": result.symmetry,
+            "reduced": result.reduced,
+            "obstacles": result.obstacles,
+            "advice": result.advice,
+            "deadlock_checked": self.checks_deadlock,
+            "stopped_by": None if result.stopped_by == "event" else result.stopped_by,
+            "limits": limits_data(self.limits),
+            "engine": result.engine,
+            "threads": self.threads,
+            "seconds": {"compile": compiling, "explore": exploring, "total": self.total},
+            "cpu_seconds": result.cpu_seconds,
+            "states_per_second": result.distinct_states / exploring if exploring else None,
+            "peak_memory_bytes": result.peak_memory_bytes,
+            "bytes_per_state": result.bytes_per_state,
+            "fired": result.fired,
+            "warnings": self.list_warnings(),
+            "not_checked": self.not_checked_data(),
+            "switched_off": result.switched_off,
+            "witnesses": result.witnesses,
+            **origin_data(result),
+            "loop": None if result.trace is None else result.trace.loop,
+            "others": [other.data() for other in result.others],
+            "audit": asdict(result.audit) if result.audit else None,
+            "profile": asdict(result.profile) if result.profile else None,
+            **self.model_data(),
+            "internal_errors": result.internal_errors,
+        }
+
+
+def paragraph(lines: text.Lines) -> text.Lines:
+    """Puts an empty line before some lines, unless there are none."""
+    return [Text(""), *lines] if lines else []
+
+
+def blocked_data(actions: list[BlockedAction]) -> list[dict[str, Any]]:
+    return [{"who": b.who, "action": b.action, "why": b.why} for b in actions]
+
+
+def reason_data(reason: Reason) -> dict[str, Any]:
+    return {
+        **({"file": reason.file} if reason.file else {}),
+        "line": reason.line and reason.line % LINES_PER_MODULE,
+        "bindings": [list(binding) for binding in reason.bindings],
+        "parts": [
+            {"text": p.text, "value": p.truth, "values": dict(p.values), **reason_data(p)}
+            for p in reason.parts
+        ],
+    }
+
+
+def limits_data(limits: Limits) -> dict[str, Any]:
+    return {name: value for name, value in asdict(limits).items() if value is not None}

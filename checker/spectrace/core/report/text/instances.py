@@ -1,0 +1,83 @@
+"""Describes an instance: its sizes, faults, bound and view."""
+
+from __future__ import annotations
+
+from rich.text import Text
+
+from spectrace.core.report.display import Display
+from spectrace.core.report.explanations.explain import snippet
+from spectrace.core.report.text.styles import BOLD
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Const
+from spectrace.core.spec.typed.model import FaultDecl, InstanceDecl
+
+
+def format_title(instance: Instance) -> Text:
+    """`two_phase_commit · small (RM = 3)`"""
+    return make_title(instance.model.name, instance.name, format_sizes(instance, defaults=False))
+
+
+def make_title(spec: str, instance: str, sizes: str) -> Text:
+    return Text.assemble((spec, BOLD), f" · {instance}", f" ({sizes})" if sizes else "")
+
+
+def format_sizes(instance: Instance, defaults: bool = True) -> str:
+    """`RM = 3, max_ballot = 2`. defaults: also the parameters that have their default."""
+    display = Display(instance)
+    model = instance.model
+    params = [name for name in model.params if defaults or not _has_default(instance, name)]
+    sizes = [f"{name} = {display.value(instance.sizes[name])}" for name in (*model.sorts, *params)]
+    return ", ".join(sizes)
+
+
+def _has_default(instance: Instance, param: str) -> bool:
+    default = instance.model.params[param].default
+    return isinstance(default, Const) and default.value == instance.sizes[param]
+
+
+def format_faults(instance: Instance) -> list[str]:
+    """The faults of an instance, such as `crash(Shop) <= 1`."""
+    return [_format_fault(instance, fault) for fault in _declaration(instance).faults]
+
+
+def _format_fault(instance: Instance, fault: FaultDecl) -> str:
+    if fault.span:
+        return snippet(instance.model.source, fault.span).removeprefix("fault ")
+    # It was given on the command line, so it has no source text.
+    target = f"({fault.target})" if fault.target else ""
+    budget = f" <= {fault.budget.value}" if isinstance(fault.budget, Const) else ""
+    return fault.kind + target + budget
+
+
+def format_bound(instance: Instance) -> str | None:
+    """The source text of an instance's bound, if it has one."""
+    span = _declaration(instance).bound_span
+    return snippet(instance.model.source, span) if span else None
+
+
+def format_view(instance: Instance) -> str | None:
+    """The source text of an instance's view, if it has one."""
+    texts = [snippet(instance.model.source, e.span) for e in _declaration(instance).view]
+    return ", ".join(texts) or None
+
+
+def format_conditions(instance: Instance) -> str:
+    """`under crash(Shop) <= 1, within the bound x <= 3`; empty if there are none."""
+    parts = []
+    if faults := format_faults(instance):
+        parts.append(f"under {', '.join(faults)}")
+    if bound := format_bound(instance):
+        parts.append(f"within the bound {bound}")
+    if hidden := _declaration(instance).hidden:
+        pronoun = "it" if len(hidden) == 1 else "them"
+        parts.append(f"without {', '.join(hidden)} and the properties that read {pronoun}")
+    return ", ".join(parts)
+
+
+def symmetric_sorts(instance: Instance) -> list[str]:
+    """The sorts that have several interchangeable identities."""
+    return [sort for sort, size in instance.sorts.items() if size > 1]
+
+
+def _declaration(instance: Instance) -> InstanceDecl:
+    return instance.model.instances.get(instance.name) or InstanceDecl(instance.name)

@@ -1,0 +1,76 @@
+"""Describes what swarm walks have covered, and how they found a counterexample."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import asdict
+from typing import Any
+
+from spectrace.core.engines.results import Result, SwarmSummary
+from spectrace.core.report.forecast import round_estimate
+from spectrace.core.report.units import format_count
+
+RAREST_ACTIONS = 3
+
+
+def describe_coverage(result: Result) -> Iterator[str]:
+    """Lines about the walks of `simulate --swarm`."""
+    swarm = result.swarm
+    if swarm is None:
+        return
+    if result.trace is not None and swarm.found_steps and swarm.found_steps > len(result.trace):
+        yield f"shortened from {swarm.found_steps} steps"
+    taken = sorted((times, name) for name, times in result.fired.items() if times)
+    yield (
+        f"coverage: about {format_count(round_estimate(swarm.states), 'distinct state')} "
+        f"to depth {swarm.depth}, {len(taken)} of {format_count(len(result.fired), 'action')}, "
+        f"{format_count(swarm.restarts, 'restart')} from new or rare states"
+    )
+    if len(taken) > RAREST_ACTIONS and result.trace is None:
+        rarest = [f"{name} ({times:,})" for times, name in taken[:RAREST_ACTIONS]]
+        yield f"taken least: {', '.join(rarest)}"
+    if swarm.remark:
+        yield swarm.remark
+    if swarm.unwatched:
+        yield f"not evaluated: {', '.join(swarm.unwatched)}"
+
+
+def describe_origin(result: Result, cause: str) -> Iterator[str]:
+    """Lines about a counterexample of `check` that walks have found.
+
+    cause: what has stopped the search, if it was a limit.
+    """
+    swarm = result.swarm
+    if swarm is None:
+        return
+    yield f"found by swarm walks (seed {swarm.seed}) in {format_count(swarm.steps, 'step')}"
+    if swarm.search_stopped_by == "out_of_reach":
+        yield (
+            f"the search was ended at depth {result.depth}, since it would take too long to get "
+            "there; --no-swarm lets it go on"
+        )
+    elif swarm.search_stopped_by:
+        yield f"the search was stopped by {cause} at depth {result.depth}"
+    else:
+        yield "the search has missed it, since it explores only one of the states that it merges"
+    if swarm.remark:
+        yield swarm.remark
+
+
+def name_counterexample(result: Result, steps: int) -> str:
+    """`shortest counterexample: 3 steps`"""
+    length = format_count(steps, "step")
+    if result.swarm or result.depth_first:
+        return f"counterexample: {length}, not known to be shortest"
+    return f"counterexample: {length}" if result.viewed else f"shortest counterexample: {length}"
+
+
+def origin_data(result: Result) -> dict[str, Any]:
+    """The JSON keys of `check` that say where its counterexample comes from."""
+    is_finite = result.trace is not None and result.trace.loop is None
+    shortest = not (result.swarm or result.viewed or result.depth_first) if is_finite else None
+    return {"shortest": shortest, "swarm": swarm_data(result.swarm)}
+
+
+def swarm_data(swarm: SwarmSummary | None) -> dict[str, Any] | None:
+    return asdict(swarm) if swarm else None

@@ -1,0 +1,153 @@
+"""Writes text and the progress line to a terminal or a pipe."""
+
+from __future__ import annotations
+
+import os
+import re
+import sys
+from collections.abc import Iterable, Iterator
+from functools import cached_property
+from typing import TYPE_CHECKING, TextIO
+
+from rich.text import Text
+
+from spectrace.core.base import cache
+from spectrace.core.engines.results import Progress
+from spectrace.core.report.forecast import forecast
+from spectrace.core.report.text.styles import COLUMNS
+from spectrace.core.report.units import (
+    format_bytes,
+    format_count,
+    format_large_number,
+    format_seconds,
+)
+from spectrace.core.system.files import is_terminal
+
+if TYPE_CHECKING:
+    from rich.console import Console
+
+# Environment variables that make Rich treat any stream as a terminal.
+TERMINAL_OVERRIDES = {"FORCE_COLOR", "TTY_COMPATIBLE"}
+WRAP_INDENT = 4  # the extra indentation of continuation lines
+MIN_COLUMNS = 24  # lines are not wrapped to fewer columns
+# Quoted source and locations, and the steps of a trace, which `spectrace scenario` reads back.
+UNBROKEN = re.compile(r" *\d* \|| *--> |\S+:\d+: | *\d+  \w")
+WORD = re.compile(r"\S+(?: = \S+)?")
+CLEAR_LINE = "\r\x1b[2K"
+
+
+class Printer:
+    """Writes lines to a stream. On a terminal they are coloured and wrapped.
+
+    wrap: also wrap them for a pipe or a file, at 80 columns or at $COLUMNS.
+    """
+
+    def __init__(self, stream: TextIO | None = None, wrap: bool = False) -> None:
+        self.stream = stream or sys.stdout
+        self.wrap = wrap
+
+    @cached_property
+    def console(self) -> Console:
+        from rich.console import Console  # slow to import, and not needed for a pipe
+
+        return Console(file=self.stream, highlight=False, markup=False, soft_wrap=True, emoji=False)
+
+    def __call__(self, lines: Iterable[Text | str]) -> None:
+        texts = (line if isinstance(line, Text) else Text(line) for line in lines)
+        may_be_terminal = self.stream.isatty() or not TERMINAL_OVERRIDES.isdisjoint(os.environ)
+        if may_be_terminal and self.console.is_terminal:
+            for line in wrap_lines(texts, self.console.width):
+                self.console.print(line)
+        else:
+            columns = os.environ.get("COLUMNS", "")
+            width = int(columns) if columns.isdecimal() else COLUMNS
+            for written in wrap_lines(texts, width) if self.wrap else lines:
+                self.stream.write(str(written).rstrip() + "\n")
+        self.stream.flush()
+
+
+def wrap_lines(lines: Iterable[Text], width: int) -> Iterator[Text]:
+    """Breaks long lines between words."""
+    for line in lines:
+        plain = line.plain
+        indent = len(plain) - len(plain.lstrip())
+        if len(plain) <= width or width < indent + MIN_COLUMNS or UNBROKEN.match(plain):
+            yield line
+            continue
+        margin = " " * (indent + WRAP_INDENT)
+        breaks = []
+        end = width  # of the present part, in the unbroken line
+        for word in WORD.finditer(plain):
+            if word.end() > end and word.start() > indent:
+                breaks.append(word.start())
+                end = word.start() + width - len(margin)
+        for number, part in enumerate(line.divide(breaks)):
+            part.rstrip()
+            yield Text(margin) + part if number else part
+
+
+class ProgressLine:
+    """Shows the progress of a search on stderr, if that is a terminal."""
+
+    def __init__(self) -> None:
+        self.active = is_terminal(sys.stderr)
+        self.shown = False
+        self.found = ""
+
+    def __call__(self, progress: Progress) -> None:
+        if progress.note:
+            _write_stderr(progress.note + "\n")
+            return
+        if progress.found and progress.found != self.found:  # news, so also for a pipe
+            self.found = progress.found
+            self.done()
+            _write_stderr(
+                f"found on a random walk: {progress.found}. The search for a shortest "
+                "counterexample goes on; Ctrl-C shows this one.\n"
+            )
+        if self.active:
+            # Only a line that has not wrapped can be overwritten.
+            _write_stderr(CLEAR_LINE + _format_progress(progress)[: _stderr_columns() - 1])
+            self.shown = True
+
+    def first_run(self) -> None:
+        """Says why the first run takes some seconds."""
+        if self.active and cache.is_new():
+            _write_stderr("first run: the search is compiled, once\n")
+
+    def done(self) -> None:
+        """Removes the line."""
+        if self.shown:
+            _write_stderr(CLEAR_LINE)
+            self.shown = False
+
+
+def _format_progress(progress: Progress) -> str:
+    rate = progress.distinct / progress.seconds if progress.seconds else 0.0
+    memory = format_bytes(progress.memory)
+    if progress.disk:
+        memory += f" + {format_bytes(progress.disk)} on disk"
+    parts = [
+        format_count(progress.distinct, "state"),
+        f"{format_large_number(rate)}/s",
+        f"frontier {progress.frontier:,}",
+        f"depth {progress.depth}",
+        memory,
+        format_seconds(progress.seconds),
+    ]
+    bytes_per_state = (progress.disk or progress.memory) / max(1, progress.distinct)
+    if estimate := forecast(progress.levels, bytes_per_state):
+        parts.append(estimate.short)
+    return " · ".join(parts)
+
+
+def _write_stderr(text: str) -> None:
+    sys.stderr.write(text)
+    sys.stderr.flush()
+
+
+def _stderr_columns() -> int:
+    try:
+        return os.get_terminal_size(sys.stderr.fileno()).columns or 80
+    except (OSError, ValueError):
+        return 80

@@ -1,0 +1,325 @@
+"""Formats the verdict of a check or a simulation.
+
+A verdict always comes with its scope: the number of states, whether these are all, and the
+symmetry, bound and limits that applied.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from rich.text import Text
+
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.report.display import Display
+from spectrace.core.report.explanations.liveness import (
+    describe_lasso,
+    skipped_lines,
+    temporal_property_names,
+)
+from spectrace.core.report.needed_sizes import describe_needed_sizes
+from spectrace.core.report.text.instances import (
+    format_conditions,
+    format_view,
+    symmetric_sorts,
+)
+from spectrace.core.report.text.styles import BAD, COLOURS, COLUMNS, DOUBT, Lines
+from spectrace.core.report.text.swarm import describe_origin, name_counterexample
+from spectrace.core.report.units import (
+    format_bytes,
+    format_count,
+    format_large_number,
+    format_seconds,
+)
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Expect
+from spectrace.core.spec.typed.view import ignored_variables
+
+SAMPLED_FROM = 1 << 22  # with more states, the engine measures sizes on a sample of them
+DEADLOCK = "no action is enabled"
+STOPS = {  # by `Result.stopped_by`
+    "states": "the state limit",
+    "depth": "the depth limit",
+    "memory": "the memory limit",
+    "time": "the time limit",
+    "interrupt": "Ctrl-C",
+    "disk": "a full disk or another storage error",
+    "exit": 'TLCSet("exit", TRUE)',
+    "size": "a size that seems to be unbounded",
+    "view": "the view, which may hide a witness",
+    "bound": "the bound, beyond which infinite behaviours may continue",
+}
+
+
+# ── the headline ──
+
+
+def with_verdict(result: Result, claim: str) -> Text:
+    """Puts the verdict in front of a claim."""
+    word = (f"{_verdict_word(result)}:", COLOURS.get(result.verdict, BAD))
+    return Text.assemble(word, " ", claim)
+
+
+def _verdict_word(result: Result) -> str:
+    return "spec fault" if result.verdict is Verdict.SPEC_FAULT else result.verdict.value
+
+
+def format_claim(instance: Instance, result: Result) -> str:
+    """The headline without its first word."""
+    match result.verdict:
+        case Verdict.HOLDS:
+            return _format_coverage(instance, result)
+        case Verdict.VIOLATED if result.property in {s.name for s in instance.scenarios}:
+            return f"{result.property} — the scenario does not have the declared outcome"
+        case Verdict.VIOLATED if result.trace is None:
+            return f"{result.property} — {result.message or 'no reachable state is a witness'}"
+        case Verdict.VIOLATED | Verdict.DEADLOCK | Verdict.SPEC_FAULT:
+            return f"{name_failure(result, False)} ({_summarise_counterexample(instance, result)})"
+    return describe_stop(result)
+
+
+def describe_stop(result: Result) -> str:
+    """Why a search ended without a verdict."""
+    if result.stopped_by is None:
+        return f"nothing was explored: {result.message}"
+    return f"stopped by {STOPS.get(result.stopped_by, result.stopped_by)}, not exhaustive"
+
+
+def format_unknown(result: Result, states: str) -> str:
+    """Like `describe_stop`, with what the search has covered. `states`: see `format_states`."""
+    if result.stopped_by is None:
+        return describe_stop(result)
+    remark = f" ({result.message})" if result.message else ""
+    return f"{describe_stop(result)}{remark}; no violation in {states} to depth {result.depth}"
+
+
+def format_properties(instance: Instance, deadlock: bool, by_name: bool = True) -> str:
+    """Everything that was checked: `Safe, 2 lemmas; Done reachable; no deadlock`."""
+    names = [p.name for p in instance.properties if p.kind not in ("reachable", "lemma")]
+    names += [refinement.name for refinement in instance.refinements]
+    names += temporal_property_names(instance)
+    asserted = [join_properties(names, by_name)] if names else []
+    if lemmas := sum(p.kind == "lemma" for p in instance.properties):
+        asserted.append(format_count(lemmas, "lemma"))
+    parts = [", ".join(asserted)] if asserted else []
+    if reachable := [p.name for p in instance.properties if p.kind == "reachable"]:
+        goals = ", ".join(reachable) if by_name else format_count(len(reachable), "goal")
+        parts.append(f"{goals} reachable")
+    if by_name:
+        for scenario in instance.scenarios:
+            parts.append(f"{scenario.name} {'possible' if scenario.possible else 'impossible'}")
+    elif instance.scenarios:
+        parts.append(format_count(len(instance.scenarios), "scenario"))
+    if deadlock:
+        parts.append("no deadlock")
+    return "; ".join(parts) or "no property"
+
+
+def join_properties(names: list[str], by_name: bool) -> str:
+    """`Safe, Live`, or `2 properties`."""
+    return ", ".join(names) if by_name or len(names) < 2 else f"{len(names):,} properties"
+
+
+def claim_failure(result: Result) -> str:
+    """A clause that says what is wrong."""
+    name = name_failure(result)
+    return f"{name} is violated" if result.verdict is Verdict.VIOLATED else name
+
+
+def name_failure(result: Result, located: bool = True) -> str:
+    """The violated property, the deadlock, or the evaluation error, `located` with its place."""
+    if result.verdict is Verdict.DEADLOCK:
+        return DEADLOCK
+    if result.verdict is Verdict.SPEC_FAULT:
+        return f"{result.message} at {result.place}" if result.place and located else result.message
+    return result.property or result.message
+
+
+def _summarise_counterexample(instance: Instance, result: Result) -> str:
+    trace = result.trace
+    is_temporal = result.property in temporal_property_names(instance)
+    if trace is not None and (is_temporal or trace.loop is not None):
+        return f"counterexample: {describe_lasso(trace)}"
+    if not trace:
+        return "in an initial state"
+    return name_counterexample(result, len(trace))
+
+
+def format_states(instance: Instance, result: Result, noun: str = "state") -> str:
+    """`80 states up to symmetry of RM`"""
+    equivalences = []
+    if result.symmetry:
+        equivalences.append(f"symmetry of {' and '.join(symmetric_sorts(instance))}")
+    if result.reduced:
+        equivalences.append("reduction")
+    if result.viewed:
+        equivalences.append("the view")
+    states = format_count(result.distinct_states, noun)
+    return f"{states} up to {' and '.join(equivalences)}" if equivalences else states
+
+
+def _format_coverage(instance: Instance, result: Result) -> str:
+    """The states that a finished search covered."""
+    if result.cut or result.excluded:
+        return f"in {format_states(instance, result)} within the bound"
+    if result.viewed:
+        return f"in {format_states(instance, result)}, not exhaustive"
+    if result.distinct_states == 1:
+        return "the one reachable state, exhaustive"
+    return f"all {format_states(instance, result, 'reachable state')}, exhaustive"
+
+
+def _format_cut(result: Result) -> str:
+    """What the bound excluded."""
+    parts = []
+    if result.excluded:
+        parts.append(format_count(result.excluded, "initial state"))
+    if result.cut:
+        parts.append(format_count(result.cut, "transition"))
+    return " and ".join(parts)
+
+
+# ── the lines below the headline ──
+
+
+def list_conditions(instance: Instance, result: Result) -> Iterator[str]:
+    """The faults, bound and view under which a verdict was reached, and what they left out."""
+    if result.verdict is Verdict.VIOLATED and result.trace is None:
+        yield f"explored: {_format_coverage(instance, result)}"
+    if conditions := format_conditions(instance):
+        yield conditions
+    if result.cut or result.excluded:
+        yield f"the bound cut {_format_cut(result)}"
+        if result.verdict is Verdict.HOLDS:
+            yield "no state beyond the bound was checked (TLC checks one step further)"
+    if result.viewed:
+        yield from _format_view_caveats(instance, result)
+    for obstacle in result.obstacles:
+        yield f"not reduced further: {obstacle}"
+    if result.verdict is Verdict.UNKNOWN and (unreached := unreached_properties(instance, result)):
+        yield f"not reached so far: {', '.join(unreached)}"
+
+
+def describe_capacities(instance: Instance, result: Result) -> Iterator[str]:
+    """How large the collections and numbers have grown whose sizes the spec leaves out."""
+    if sizes := describe_needed_sizes(instance, result.needed):
+        heading = "sizes so far" if result.verdict is Verdict.UNKNOWN else "sizes that were needed"
+        if result.distinct_states > SAMPLED_FROM:
+            heading += " in a sample of the states"
+        yield f"{heading}: {', '.join(sizes)}"
+
+
+def format_origin(result: Result) -> Iterator[str]:
+    """Why the counterexample of a check comes from random walks, if it does."""
+    cause = result.swarm and result.swarm.search_stopped_by
+    return describe_origin(result, STOPS.get(cause or "", ""))
+
+
+def _format_view_caveats(instance: Instance, result: Result) -> Iterator[str]:
+    view = f"with the view {format_view(instance)}"
+    if omitted := ignored_variables(instance):
+        view += f" (without {', '.join(omitted)})"
+    if result.trace is not None:
+        yield view
+        return
+    yield f"{view}: only one state was explored for each value of it, so behaviours may be missing"
+    model = instance.model
+    # These are checked only in the instances that ask for them.
+    on_request = {name for declaration in model.instances.values() for name in declaration.asks}
+    names = [t.name for t in model.temporal] + [r.name for r in model.refinements]
+    if skipped := [name for name in names if name not in on_request]:
+        yield f"not checked: {', '.join(skipped)} (that needs an instance without a view)"
+
+
+def format_cost(result: Result, total: float) -> str:
+    """The time and the memory of a search. `total`: the seconds of the whole request."""
+    compiling = result.seconds.get("compile", 0.0)
+    exploring = result.seconds.get("explore", 0.0)
+    text = f"{format_seconds(total)}: compiled in {format_seconds(compiling)}"
+    text += f", explored in {format_seconds(exploring)}"
+    if exploring > 0.05 and result.distinct_states > 10_000:  # else the rate would be noise
+        text += f" ({format_large_number(result.distinct_states / exploring)} states/s)"
+    if result.peak_memory_bytes:
+        text += f", {format_bytes(result.peak_memory_bytes)}"
+    if result.engine != "native":
+        text += f", {result.engine} engine"
+    return text
+
+
+def unreached_properties(instance: Instance, result: Result) -> list[str]:
+    """The `reachable` properties for which no witness was found."""
+    names = [p.name for p in instance.properties if p.kind == "reachable"]
+    unwatched = result.swarm.unwatched if result.swarm else ()
+    return [name for name in names if name not in result.witnesses and name not in unwatched]
+
+
+def format_witnesses(result: Result) -> Lines:
+    """When each `reachable` property was first reached; nothing if the check failed."""
+    if result.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN):
+        return []
+    return [
+        Text(f"  {name} first reached after {format_count(depth, 'step')}")
+        for name, depth in result.witnesses.items()
+    ]
+
+
+def describe_expectation(
+    expect: Expect | None, mismatches: list[str], result: Result
+) -> Iterator[str]:
+    """Whether the result agrees with the instance's `expect`."""
+    for mismatch in mismatches:
+        yield f"not as the spec expects: {mismatch}"
+    if expect is None or mismatches:
+        return
+    text = "as the spec expects"
+    unchecked = [name for name in ("states", "transitions") if name in expect.counts]
+    if unchecked and result.symmetry and result.exhaustive and not result.reduced:
+        text += f"; --no-symmetry counts its {' and '.join(unchecked)}, too"
+    yield text
+
+
+def format_warnings(warnings: Iterable[str]) -> Lines:
+    return [Text.assemble(("warning: ", DOUBT), warning) for warning in warnings]
+
+
+def describe_disabled_actions(instance: Instance, result: Result, verbose: bool) -> Iterator[str]:
+    """`not in this instance: Heartbeat (resend = false)`"""
+    display = Display(instance)
+    by_settings: dict[str, list[str]] = {}
+    for action, params in result.switched_off.items():
+        settings = ", ".join(f"{name} = {display.value(instance.sizes[name])}" for name in params)
+        by_settings.setdefault(settings, []).append(action)
+    groups = [f"{', '.join(actions)} ({settings})" for settings, actions in by_settings.items()]
+    if not groups:
+        return
+    line = f"not in this instance: {'; '.join(groups)}"
+    if verbose or len(line) + 2 <= COLUMNS:
+        yield line
+    else:
+        yield f"not in this instance: {format_count(len(result.switched_off), 'action')} (see -v)"
+
+
+# ── random walks ──
+
+
+def format_walk_failure(result: Result) -> Text:
+    """The headline for a failure that a random walk found."""
+    steps = format_count(len(result.trace or ()), "step")
+    if result.trace is not None and result.trace.loop is not None:
+        steps = describe_lasso(result.trace)
+    failure = name_failure(result, False)
+    return with_verdict(result, f"{failure} (counterexample from a random walk: {steps})")
+
+
+def describe_walks(instance: Instance, result: Result) -> list[str]:
+    """What random walks without a failure have covered."""
+    details = []
+    if conditions := format_conditions(instance):
+        details.append(conditions)
+    for name, depth in result.witnesses.items():
+        details.append(f"{name} reached after {format_count(depth, 'step')} at best")
+    if unused := [action for action, times in result.fired.items() if not times]:
+        details.append(f"never taken: {', '.join(unused)}")
+    if unreached := unreached_properties(instance, result):
+        details.append(f"not reached: {', '.join(unreached)}")
+    return [*details, *skipped_lines(instance)]

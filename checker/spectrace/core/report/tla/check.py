@@ -1,0 +1,436 @@
+"""The report of a check of a TLA+ model."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import field
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from rich.text import Text
+
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.exits import VERDICTS, Exit
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.stops import recording_bugs
+from spectrace.core.engines.results import Limits, Result, Trace, Verdict
+from spectrace.core.report import text
+from spectrace.core.report.explanations.explain import Reason
+from spectrace.core.report.explanations.liveness import describe_lasso
+from spectrace.core.report.explanations.stuck import BlockedAction
+from spectrace.core.report.search import SearchReport, blocked_data, reason_data
+from spectrace.core.report.text.swarm import name_counterexample
+from spectrace.core.report.text.verdicts import (
+    describe_stop,
+    join_properties,
+    name_failure,
+)
+from spectrace.core.report.tla.display import TlaDisplay
+from spectrace.core.report.tla.explain import Scope, TlaExplainer
+from spectrace.core.report.tla.trace_specs import DeadEnd, Deepest, find_entries, reads_file
+from spectrace.core.report.tla.traces import ShownBehaviour
+from spectrace.core.report.tla.values import to_json
+from spectrace.core.report.units import truncate
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.tla.replay import Failure
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.terms import Term
+from spectrace.core.tla.semantics.values import LazySet, Value
+
+if TYPE_CHECKING:
+    from spectrace.core.report.diagrams.diagram import Diagram
+
+EXPLAIN_SECONDS = 10.0
+CONSTANT_UNITS = 2_000  # of work, for the value of a constant
+MAX_TITLE_CONSTANTS = 120  # characters
+EXITS = {  # as TLC's, by the kind of failure
+    "initial_property": Exit.NEVER,
+    "action_property": Exit.NEVER,
+    "temporal_property": Exit.NEVER,
+    "postcondition": Exit.ASSUMPTION,
+}
+
+
+@dataclass
+class TlaReport(SearchReport):
+    """The report for a module with its configuration."""
+
+    model: Model
+    evaluator: Evaluator
+    """It must be silent."""
+    result: Result
+    failure: Failure | None = None
+    threads: int = 1
+    limits: Limits = field(default_factory=Limits)
+    watched: Mapping[str, Term] = field(default_factory=dict)
+    caveats: tuple[str, ...] = ()
+    """What limits the verdict on temporal properties."""
+    fairness: tuple[str, ...] = ()
+    """Why a lasso meets each fairness condition."""
+    deepest: Deepest = ()
+
+    @property
+    def verdict_exit(self) -> int:
+        if self.result.stopped_by == "interrupt":
+            return Exit.INTERRUPTED
+        kind = self.failure.kind if self.failure else ""
+        return EXITS.get(kind) or VERDICTS[self.result.verdict]
+
+    @cached_property
+    def display(self) -> TlaDisplay:
+        return TlaDisplay(self.model, self.evaluator.order)
+
+    @cached_property
+    def shown(self) -> ShownBehaviour | None:
+        """The counterexample."""
+        if self.failure is None or self.failure.behaviour is None:
+            return None
+        return ShownBehaviour(self.model, self.evaluator, self.failure.behaviour, self.watched)
+
+    @cached_property
+    def constants(self) -> dict[str, Value]:
+        """The constants whose values cost little."""
+        values = {}
+        for constant in self.model.constants:
+            if not constant.term.has_effects:
+                with suppress(EvaluationError, WorkLimitExceeded), Meter(CONSTANT_UNITS).running():
+                    value = self.evaluator.evaluate(constant.term)
+                    if not isinstance(value, LazySet) or not value.has_condition:
+                        values[constant.name] = value
+        return values
+
+    @contextmanager
+    def _explaining(self) -> Iterator[None]:
+        """The verdict stands if the block fails or takes too long."""
+        with (
+            recording_bugs(self.result.internal_errors, "explanation"),
+            suppress(TimeLimitExceeded, KeyboardInterrupt),
+            enforce_deadline(perf_counter() + EXPLAIN_SECONDS),
+            self.evaluator.session(),
+        ):
+            yield
+
+    @cached_property
+    def _reason(self) -> Reason | list[BlockedAction] | None:
+        """Why a formula is false, or why each action is disabled."""
+        with self._explaining():
+            return self._explain(self.failure) if self.failure else None
+        return None
+
+    @cached_property
+    def _dead_end(self) -> list[str]:
+        """Why a trace spec cannot follow its log."""
+        if self.failure or self.deepest:
+            with self._explaining():
+                return DeadEnd(self.evaluator).explain(self.failure, self.deepest)
+        return []
+
+    def _explain(self, failure: Failure) -> Reason | list[BlockedAction] | None:
+        explainer = TlaExplainer(self.model, self.evaluator)
+        states = failure.behaviour.states if failure.behaviour else []
+        self.evaluator.level = len(states)
+        if failure.kind == "deadlock":
+            return explainer.list_blocked(states[-1])
+        if failure.formula is None or failure.kind in ("error", "temporal_property"):
+            return None
+        if failure.kind == "action_property":
+            self.evaluator.level -= 1
+            return explainer.explain(failure.formula, Scope(states[-2], states[-1]))
+        return explainer.explain(failure.formula, Scope(states[-1] if states else None))
+
+    # ── the model ──
+
+    @property
+    def names(self) -> tuple[str, str]:
+        return self.model.name, self.display.config_name
+
+    @property
+    def checks_deadlock(self) -> bool:
+        return self.model.check_deadlock
+
+    @property
+    def has_liveness(self) -> bool:
+        return bool(self.model.temporal_properties)
+
+    @property
+    def bound(self) -> str | None:
+        return _join_names(*self.model.bounds) or None
+
+    @property
+    def view(self) -> str | None:
+        return self.model.view.name if self.model.view else None
+
+    @property
+    def intended(self) -> Sequence[str]:
+        return self.model.intended
+
+    @property
+    def caveat(self) -> str | None:
+        algorithms = self.model.algorithms
+        if any(each.translation == "stale" and not each.is_checked for each in algorithms):
+            return "only for a stale translation, not for the PlusCal algorithm"
+        if not all(each.is_checked for each in algorithms):
+            return "only for the TLA+ in the file, not for the PlusCal algorithm"
+        flags = [each.added_fairness for each in algorithms if each.added_fairness]
+        if flags and self.has_liveness:
+            return f"with the fairness that {flags[0]} has added to the PlusCal translation"
+        return None
+
+    def locate(self) -> tuple[str, int | None]:
+        failure = self.failure
+        locations = failure.error.locations if failure and failure.error else []
+        if failure and failure.formula:
+            locations.append(failure.formula.location)
+        if not locations:
+            return self.model.sources[0].name, None
+        return locations[0].source.name, locations[0].span.line
+
+    # ── text ──
+
+    def format_sizes(self, defaults: bool = True) -> str:
+        """`N = 3, RM = {r1, r2}`, without the model values that stand for themselves."""
+        pairs = [(name, self.display.value(value)) for name, value in self.constants.items()]
+        listed = ", ".join(f"{name} = {value}" for name, value in pairs if value != name)
+        return truncate(listed, MAX_TITLE_CONSTANTS)
+
+    def format_claim(self) -> str:
+        result = self.result
+        if result.verdict is Verdict.UNKNOWN:
+            return describe_stop(result)
+        if self.has_failed:
+            return f"{name_failure(result, False)} ({self._summarise_failure()})"
+        if self.model.init is None:
+            return "the assumptions; the configuration names no behaviour"
+        if result.cut or result.excluded:
+            return f"in {self.format_states()} within the constraint {self.bound}"
+        if result.viewed or not result.exhaustive:
+            return f"in {self.format_states()}, not exhaustive"
+        return f"all {self.format_states('reachable state')}, exhaustive"
+
+    def format_checked(self, by_name: bool) -> str:
+        model = self.model
+        if model.init is None:
+            return text.format_count(len(model.assumptions), "assumption")
+        formulas = (
+            *model.invariants,
+            *model.initial_properties,
+            *model.action_properties,
+            *model.temporal_properties,
+            *model.postconditions,
+        )
+        names = list(dict.fromkeys(formula.name for formula in formulas))
+        parts = [join_properties(names, by_name), "no deadlock" if model.check_deadlock else ""]
+        return "; ".join(filter(None, parts)) or "no property"
+
+    def format_states(self, noun: str = "state") -> str:
+        states = text.format_count(self.result.distinct_states, noun)
+        merging = {"the symmetry": self.model.symmetry, "the view": self.model.view}
+        names = [f"{kind} {formula.name}" for kind, formula in merging.items() if formula]
+        return f"{states} up to {' and '.join(names)}" if names else states
+
+    def _summarise_failure(self) -> str:
+        trace = self.result.trace
+        if trace is None:
+            formula = self.failure and self.failure.formula
+            if formula and formula.is_possibility:
+                return "it is listed under _POSSIBLE, but was never true"
+            is_after_search = self.result.distinct_states and self.result.stopped_by is None
+            return "after the search" if is_after_search else "before the first state"
+        if trace.loop is not None:
+            return f"counterexample: {describe_lasso(trace)}"
+        if not trace:
+            return "in an initial state"
+        return name_counterexample(self.result, len(trace))
+
+    def list_conditions(self, verbose: bool) -> Iterator[str]:
+        result = self.result
+        is_named = result.verdict is Verdict.HOLDS and (result.cut or result.excluded)
+        if self.bound and not is_named:
+            yield f"within the constraint {self.bound}"
+        if self.view and self.has_failed:
+            yield f"with the view {self.view}"
+        if result.depth_first:
+            yield "searched depth first"
+        yield from self.caveats
+
+    def list_counts(self) -> list[str]:
+        result = self.result
+        if self.model.init is None:
+            return []
+        counts = [
+            f"{text.format_count(result.generated_states or 0, 'state')} generated",
+            text.format_count(result.distinct_states, "distinct state"),
+            f"depth {result.depth}",
+        ]
+        if result.stopped_by:
+            counts[1] += " so far"
+        if result.cut:
+            counts.append(f"{text.format_count(result.cut, 'transition')} cut")
+        return counts
+
+    def behaviour(self) -> text.Lines:
+        return self.shown.lines() if self.shown else []
+
+    def summarise_behaviour(self) -> text.Lines:
+        """That of a trace spec only repeats the log."""
+        if self.shown and self._dead_end and reads_file(find_entries(self.model)):
+            return [Text("--verbose shows the steps")]
+        return self.behaviour()
+
+    def list_steps(self) -> list[tuple[str, int | None]]:
+        if self.shown is None:
+            return []
+        file, _ = self.locate()
+        here = [action for action in self.model.actions if action.location.source.name == file]
+        lines: dict[object, int] = {action.term: action.location.span.line for action in here}
+        steps = []
+        for call, step in zip(self.shown.calls, self.shown.behaviour.steps, strict=True):
+            origin = call.origin if call.origin and call.origin.file == file else None
+            steps.append((call.label, origin.label.line if origin else lines.get(step.term)))
+        return steps
+
+    def format_explanation(self) -> text.Lines:
+        dead_end = [Text(line) for line in self._dead_end]
+        if dead_end and reads_file(find_entries(self.model)):
+            return dead_end
+        return self._format_failure() + dead_end
+
+    def _format_failure(self) -> text.Lines:
+        failure = self.failure
+        if failure and failure.error:
+            return self._format_error(failure.error)
+        if failure and failure.formula and failure.kind == "temporal_property":
+            return self._format_temporal(failure.formula)
+        if isinstance(self._reason, Reason):
+            return text.format_reason(self._reason)
+        return text.format_blocked(self._reason) if self._reason else []
+
+    def _format_temporal(self, formula: Formula) -> text.Lines:
+        location = formula.location
+        lines = [Text.assemble((formula.name, text.BOLD), " is false of this behaviour:")]
+        lines += text.format_source_span(location.source, location.span)
+        if self.fairness:
+            reasons = [Text(f"    {reason}") for reason in self.fairness]
+            return [*lines, Text("This behaviour is fair:"), *reasons]
+        if self.model.fairness:
+            return [*lines, Text("The spec's fairness conditions allow this behaviour.")]
+        return [*lines, Text("The spec has no fairness conditions, so it may stop in any state.")]
+
+    def _name_origin(self, error: EvaluationError) -> str:
+        """The property, the action, or else the outermost definition in which an error occurs."""
+        if self.failure and self.failure.formula:
+            return self.failure.formula.name
+        if self.failure and (behaviour := self.failure.behaviour):
+            self.evaluator.level = behaviour.level
+            explainer = TlaExplainer(self.model, self.evaluator)
+            if action := explainer.find_failing_action(behaviour.last):
+                return action
+        names = [location.definition for location in error.locations if location.definition]
+        return names[-1] if names else "the spec"
+
+    def _format_error(self, error: EvaluationError) -> text.Lines:
+        origin = self._name_origin(error)
+        lines = [Text.assemble((origin, text.BOLD), f" causes an evaluation error: {error.text}")]
+        locations = error.locations
+        if locations:
+            lines += text.format_source_span(locations[0].source, locations[0].span)
+        innermost = {x.definition: x for x in reversed(locations) if x.definition}
+        if len(innermost) > 1:
+            places = [f"{name} ({x.place})" for name, x in innermost.items()]
+            lines.append(Text(f"    in {' → '.join(places)}"))
+        if error.hint:
+            lines.append(Text(f"hint: {error.hint}"))
+        return lines
+
+    # ── for random walks ──
+
+    def describe_walks(self) -> list[str]:
+        details = []
+        if self.bound:
+            details.append(f"within the constraint {self.bound}")
+        if unused := [action for action, times in self.result.fired.items() if not times]:
+            details.append(f"never taken: {', '.join(unused)}")
+        details += self.caveats  # they say how far temporal properties were checked
+        temporal = () if self.caveats else self.model.temporal_properties
+        if skipped := _join_names(*temporal, *self.model.postconditions):
+            details.append(f"not checked: {skipped} (that needs `spectrace check`)")
+        return details
+
+    def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
+        assert isinstance(trace.drawer, ShownBehaviour)
+        return trace.drawer.itf(description, why)
+
+    # ── diagram ──
+
+    def pictured(self) -> bool:
+        return self.shown is not None
+
+    def picture(self) -> Diagram:
+        from spectrace.core.report.diagrams.diagram import Diagram
+
+        heading = self.make_captions()
+        heading["wrong"] = self.failure is not None
+        heading["why"] = [line.plain for line in self.format_explanation()]
+        return self.shown.diagram(**heading) if self.shown else Diagram(**heading)
+
+    # ── JSON ──
+
+    def sizes_data(self) -> dict[str, Any]:
+        order = self.evaluator.order
+        return {name: to_json(value, order) for name, value in self.constants.items()}
+
+    def model_data(self) -> dict[str, Any]:
+        """The keys are those for any other spec, and `config`, `generated_states` and `printed`."""
+        result = self.result
+        error = self.failure and self.failure.error
+        return {
+            "file": self.model.sources[0].name,
+            "config": self.display.config_file,
+            "generated_states": result.generated_states,
+            "beyond_bound": "one step checked" if result.cut or result.excluded else None,
+            "needed": {},
+            "faults": [],
+            "symmetric_sorts": [],
+            "hint": error.hint if error else None,
+            "warnings": [*result.warnings, *self.caveats],
+            "printed": result.printed,
+            "expected": None,
+            "as_expected": None,
+            "problems": [],
+            "trace": self.shown.data() if self.shown else None,
+            "fairness": list(self.fairness),
+            "witness": None,
+            "reason": self._reason_data(),
+            **({"dead_end": self._dead_end} if self._dead_end else {}),
+            "crosscheck": None,
+            **self._algorithms_data(),
+        }
+
+    def _algorithms_data(self) -> dict[str, Any]:
+        rows = [
+            {
+                "file": algorithm.location.source.name,
+                "line": algorithm.location.span.line,
+                "translation": algorithm.translation,
+                "flags": list(algorithm.flags),
+                "checked": "algorithm" if algorithm.is_checked else "translation",
+            }
+            for algorithm in self.model.algorithms
+        ]
+        return {"pluscal": rows, "caveat": self.caveat} if rows else {}
+
+    def _reason_data(self) -> dict[str, Any] | None:
+        if self.failure and (error := self.failure.error):
+            line = error.locations[0].span.line if error.terms else None
+            return {"where": self._name_origin(error), "line": line, "values": {}}
+        if isinstance(self._reason, Reason):
+            return {"property": self._reason.text, **reason_data(self._reason)}
+        return {"blocked": blocked_data(self._reason)} if self._reason else None
+
+
+def _join_names(*formulas: Formula) -> str:
+    return ", ".join(dict.fromkeys(formula.name for formula in formulas))

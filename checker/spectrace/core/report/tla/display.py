@@ -1,0 +1,131 @@
+"""Formats the values, steps and changes of a TLA+ model: `Prepare(r1)`, `log[n1][2].term`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import PurePath
+
+from spectrace.core.report.display import MAX_LINE_LENGTH, REMOVED, StateChange
+from spectrace.core.tla.semantics.evaluator import Step
+from spectrace.core.tla.semantics.model import Model
+from spectrace.core.tla.semantics.order import Order
+from spectrace.core.tla.semantics.printing import show
+from spectrace.core.tla.semantics.terms import Location
+from spectrace.core.tla.semantics.values import Function, State, Value
+
+Values = Mapping[str, Value]
+ADDED = "(none)"  # the old value of a location that did not exist
+
+
+class TlaDisplay:
+    """Formats for one model."""
+
+    def __init__(self, model: Model, order: Order) -> None:
+        self.model = model
+        self.order = order
+        self._parameters = {action.term: action.parameters for action in model.actions}
+
+    @property
+    def config_file(self) -> str:
+        """The file with the configuration, which may be a section of the root module's."""
+        root, *others = (source.name for source in self.model.sources)
+        return others[0] if others and not others[0].endswith(".tla") else root
+
+    @property
+    def config_name(self) -> str:
+        """The name of the configuration, which stands where other specs have an instance."""
+        return PurePath(self.config_file).stem
+
+    def value(self, value: Value) -> str:
+        return show(value, self.order)
+
+    def name_values(self, state: State) -> dict[str, Value]:
+        return {variable.name: state[variable.index] for variable in self.model.variables}
+
+    def name_arguments(self, step: Step) -> dict[str, Value]:
+        """The arguments that have a value."""
+        names = self._parameters.get(step.term, ()) if step.term else ()
+        pairs = zip(names, step.arguments, strict=False)
+        return {name: value for name, value in pairs if value is not None}
+
+    def arguments(self, values: Iterable[Value]) -> str:
+        """`(r1, 2)`, or nothing if there are none."""
+        texts = ", ".join("_" if value is None else self.value(value) for value in values)
+        return f"({texts})" if texts else ""
+
+    def label(self, step: Step) -> str:
+        return f"{step.action}{self.arguments(step.arguments)}"
+
+    def state(self, values: Values) -> list[tuple[str, str]]:
+        return [(name, self.value(value)) for name, value in values.items()]
+
+    def file_of(self, location: Location) -> str | None:
+        """The name of the file, unless it is that of the root module."""
+        is_root = location.source.name == self.model.sources[0].name
+        return None if is_root else PurePath(location.source.name).name
+
+    # ── locations and their changes ──
+
+    def path(self, function: str, key: Value) -> str:
+        """`f.name` or `f[key]`"""
+        if isinstance(key, str) and key.isidentifier():
+            return f"{function}.{key}"
+        return f"{function}[{self.value(key)}]"
+
+    def changes(self, old: Values, new: Values) -> list[StateChange]:
+        """The innermost locations that differ. With an ALIAS, the names may differ, too."""
+        changes: list[StateChange] = []
+        for name in dict.fromkeys([*old, *new]):
+            changes += self._entry_changes(name, name, old, new)
+        return changes
+
+    def _entry_changes(
+        self, path: str, key: Value, old: Mapping[Value, Value], new: Mapping[Value, Value]
+    ) -> Iterator[StateChange]:
+        if key not in new:
+            yield StateChange(path, self.value(old[key]), REMOVED)
+        elif key not in old:
+            yield StateChange(path, ADDED, self.value(new[key]))
+        else:
+            yield from self._changes(path, old[key], new[key])
+
+    def _changes(self, path: str, old: Value, new: Value) -> Iterator[StateChange]:
+        if old == new:
+            return
+        if type(old) is tuple and type(new) is tuple and len(old) == len(new):
+            for index, (before, after) in enumerate(zip(old, new, strict=True), 1):
+                yield from self._changes(self.path(path, index), before, after)
+        elif type(old) is Function and type(new) is Function and old.keys() & new.keys():
+            for key in self.order.sort(frozenset((*old, *new))):
+                yield from self._entry_changes(self.path(path, key), key, old, new)
+        else:
+            old_text = self.value(old)
+            new_text = self.value(new)
+            is_long = len(old_text) + len(new_text) > MAX_LINE_LENGTH
+            yield StateChange(
+                path, old_text, new_text, self._shorten(old, new) if is_long else None
+            )
+
+    def _shorten(self, old: Value, new: Value) -> str | None:
+        """What a set or a sequence loses and gains; None for other changes."""
+        parts: dict[str, Iterable[Value]] = {}
+        if type(old) is frozenset and type(new) is frozenset:
+            parts = {"loses": self.order.sort(old - new), "gains": self.order.sort(new - old)}
+        elif type(old) is tuple and type(new) is tuple:
+            if new[: len(old)] == old:
+                parts = {"appends": new[len(old) :]}
+            elif old[1:] == new:
+                parts = {"loses its head": old[:1]}
+        texts = [f"{verb} {', '.join(map(self.value, xs))}" for verb, xs in parts.items() if xs]
+        return ", ".join(texts) or None
+
+    def cells(self, values: Values, split: Iterable[str]) -> dict[str, str]:
+        """The text of each location. The variables in `split` have one for each key."""
+        cells = {}
+        for name, value in values.items():
+            if name in split:
+                for key, item in self.order.items(value):
+                    cells[f"{name}[{self.value(key)}]"] = self.value(item)
+            else:
+                cells[name] = self.value(value)
+        return cells

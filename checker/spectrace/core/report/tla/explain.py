@@ -1,0 +1,398 @@
+"""Explains why a TLA+ formula is false, and why an action is disabled."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import field, replace
+from itertools import accumulate, islice
+from pathlib import PurePath
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.report.explanations.explain import (
+    MAX_SNIPPET_LENGTH,
+    Pair,
+    Reason,
+    cut_lines,
+    format_pairs,
+)
+from spectrace.core.report.explanations.stuck import BlockedAction
+from spectrace.core.report.tla.display import TlaDisplay
+from spectrace.core.report.units import truncate
+from spectrace.core.tla.semantics import sets
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.misses import DEFINITIONS, LEVEL, Mismatch, Miss, NearestMisses
+from spectrace.core.tla.semantics.model import Action, Formula, Model
+from spectrace.core.tla.semantics.operands import as_mapping
+from spectrace.core.tla.semantics.terms import LITERALS, NAMES, Kind, Location, Term, sort_terms
+from spectrace.core.tla.semantics.values import Function, State, Value
+
+MAX_VALUE_LENGTH = 200
+MAX_PARTS = 12  # of a disjunction, of which all are false
+MAX_BRANCHINGS = 2  # nested disjunctions whose parts are all explained
+MAX_INSTANCES = 200  # of one action, among which the guards are compared
+MAX_NAMED_INSTANCES = 4
+MAX_MISSES = 3
+MAX_MISS_VALUES = 4
+MAX_CALL = 70  # characters
+TRANSLATED = re.compile(r"[\s']|\[self\]")  # what the translator of PlusCal changes
+COMMENT = re.compile(r'("(?:[^"\\\n]|\\.)*")|\\\*[^\n]*|\(\*.*?\*\)', re.S)
+CONNECTIVES = (Kind.AND, Kind.OR, Kind.IMPLIES, Kind.FORALL, Kind.EXISTS, Kind.IF, Kind.NOT)
+
+
+def quote(location: Location) -> str:
+    """The text at a location, on one line and without comments."""
+    location = location.generated or location
+    lines = cut_lines(location.source, location.span)
+    text = COMMENT.sub(lambda match: match[1] or "", "\n".join(lines))
+    # The location of a formula can begin or end inside the parentheses of an operand.
+    depths = [0, *accumulate({"(": 1, ")": -1}.get(c, 0) for c in COMMENT.sub("", text))]
+    text = "(" * -min(depths) + text + ")" * (depths[-1] - min(depths))
+    return truncate(" ".join(text.split()), MAX_SNIPPET_LENGTH)
+
+
+@dataclass(frozen=True)
+class Scope:
+    """Where a term is evaluated."""
+
+    state: State | None = None
+    next_state: State | None = None
+    bound: Mapping[Term, Value] = field(default_factory=dict)
+    branchings: int = 0
+    """The number of enclosing disjunctions that are explained part by part."""
+
+    def bind(self, name: Term, value: Value) -> Scope:
+        return replace(self, bound={**self.bound, name: value})
+
+
+class TlaExplainer:
+    """Evaluates parts of formulas again, in the order in which TLC does."""
+
+    def __init__(self, model: Model, evaluator: Evaluator) -> None:
+        self.model = model
+        self.evaluator = evaluator
+        self.display = TlaDisplay(model, evaluator.order)
+
+    def _evaluate(self, term: Term, scope: Scope) -> Value:
+        return self.evaluator.evaluate(term, scope.state, scope.next_state, scope.bound)
+
+    def _bindings(self, name: Term, domain: Term, scope: Scope) -> Iterator[Scope]:
+        for value in self.evaluator.elements(self._evaluate(domain, scope)):
+            yield scope.bind(name, value)
+
+    def _show(self, value: Value) -> str:
+        return truncate(self.display.value(value), MAX_VALUE_LENGTH)
+
+    # ── formulas ──
+
+    def explain(self, formula: Formula, scope: Scope) -> Reason:
+        """Why a formula is false."""
+        reason = self._start(formula.term.location or formula.location, formula.term, False)
+        with suppress(EvaluationError):  # the search may have stopped before this error
+            reason = self._explain(formula.term, False, scope, None)
+        if not formula.name or reason.text == formula.name:
+            return reason
+        if reason.parts:
+            return replace(reason, text=formula.name)
+        return Reason(formula.name, False, reason.line, parts=[reason], file=reason.file)
+
+    def _start(self, location: Location | None, term: Term, truth: bool) -> Reason:
+        if location is None:
+            return Reason(self._name(term), truth)
+        file = self.display.file_of(location)
+        return Reason(quote(location), truth, location.span.line, file=file)
+
+    def _explain(self, term: Term, truth: bool, scope: Scope, written: Location | None) -> Reason:
+        """`written`: where the term is used, if it may be the body of a definition."""
+        reason = self._start(term.location, term, truth)
+        self._fill(reason, term, scope)
+        outer = self._start(written, term, truth)
+        if written is None or outer.text == reason.text:
+            return reason
+        if reason.parts:
+            return replace(outer, parts=reason.parts, bindings=reason.bindings)
+        return replace(outer, parts=[reason])
+
+    def _explain_body(self, term: Term, truth: bool, scope: Scope) -> Reason:
+        """Of a false conjunction, only the conjunct is quoted."""
+        reason = self._explain(term, truth, scope, None)
+        return reason.parts[0] if term.kind is Kind.AND and reason.parts else reason
+
+    def _fill(self, reason: Reason, term: Term, scope: Scope) -> None:
+        """Adds the parts or the values that decide a term."""
+        truth = reason.truth
+        operands = term.operands
+        match term.kind:
+            case Kind.AND | Kind.OR if truth == (term.kind is Kind.OR):
+                deciding = (i for i, x in enumerate(operands) if self._holds(x, scope) == truth)
+                reason.parts = [
+                    self._explain_part(term, i, truth, scope) for i in islice(deciding, 1)
+                ]
+            case Kind.OR if scope.branchings < MAX_BRANCHINGS:
+                inner = replace(scope, branchings=scope.branchings + 1)
+                numbers = range(min(len(operands), MAX_PARTS))
+                reason.parts = [self._explain_part(term, i, truth, inner) for i in numbers]
+            case Kind.IMPLIES if not truth:
+                premise = self._start(operands[0].location, operands[0], True)
+                if operands[0].kind not in CONNECTIVES:
+                    self._fill(premise, operands[0], scope)
+                reason.parts = [premise, self._explain_body(operands[1], False, scope)]
+            case Kind.FORALL | Kind.EXISTS if truth == (term.kind is Kind.EXISTS):
+                self._fill_witness(reason, term, scope)
+            case Kind.IF:
+                branch = operands[1] if self._holds(operands[0], scope) else operands[2]
+                reason.parts = [self._explain_body(branch, truth, scope)]
+            case Kind.NOT if operands[0].kind in CONNECTIVES:
+                reason.parts = [self._explain(operands[0], not truth, scope, None)]
+            case Kind.NOT:
+                reason.values = tuple(self._list_values(operands[0], scope))
+            case Kind.ACTION:
+                self._fill(reason, operands[0], scope)
+            case _:
+                pairs = self._list_values(term, scope)
+                reason.values = tuple(x for x in pairs if format_pairs([x]) != reason.text)
+
+    def _holds(self, term: Term, scope: Scope) -> bool:
+        return bool(self._evaluate(term, scope))
+
+    def _explain_part(self, term: Term, index: int, truth: bool, scope: Scope) -> Reason:
+        return self._explain(term.operands[index], truth, scope, _locate_part(term, index))
+
+    def _fill_witness(self, reason: Reason, quantifier: Term, scope: Scope) -> None:
+        domain, body = quantifier.operands
+        for inner in self._bindings(quantifier.data, domain, scope):
+            if self._holds(body, inner) == reason.truth:
+                value = inner.bound[quantifier.data]
+                reason.bindings.append((self._name(quantifier.data), self._show(value)))
+                if body.kind is quantifier.kind:
+                    self._fill_witness(reason, body, inner)
+                else:
+                    reason.parts = [self._explain_body(body, reason.truth, inner)]
+                return
+
+    # ── values ──
+
+    def _name(self, term: Term) -> str:
+        if term.location is not None:
+            return quote(term.location)
+        return repr(term) if term.kind in NAMES else self._show(self._evaluate(term, Scope()))
+
+    def _list_values(self, term: Term, scope: Scope) -> Iterator[Pair]:
+        """The values of those operands of a false or true relation that are not constants."""
+        if term.kind in (Kind.AND, Kind.OR, Kind.IMPLIES, Kind.ENABLED, Kind.COMPOSE):
+            return
+        if term.kind is Kind.IN and (outsider := self._find_outsider(term, scope)):
+            yield outsider
+            return
+        if term.kind is Kind.EQUAL and (difference := self._find_difference(term, scope)):
+            yield from difference
+            return
+        yield from self._list_constants(term)
+        for operand in dict.fromkeys(term.operands):
+            if operand.kind in LITERALS or operand.kind is Kind.LAMBDA:
+                continue
+            is_closed = all(x in scope.bound for x in operand.free if x.kind is Kind.BOUND)
+            if is_closed and (operand.free or operand.has_effects or scope.state is None):
+                with suppress(EvaluationError):
+                    yield self._name(operand), self._show(self._evaluate(operand, scope))
+
+    def _find_difference(self, equation: Term, scope: Scope) -> list[Pair]:
+        """Of two values that are too long to show, the first parts that differ."""
+        left, right = (self._evaluate(side, scope) for side in equation.operands)
+        if left == right or len(self.display.value(left)) <= MAX_VALUE_LENGTH:
+            return []
+        names = [self._name(side) for side in equation.operands]
+        while type(left) is type(right) and type(left) in (tuple, Function):
+            entries = as_mapping(left), as_mapping(right)
+            if entries[0].keys() != entries[1].keys():
+                left, right = map(frozenset, entries)
+                names = [f"DOMAIN {name}" for name in names]
+                break
+            key = next(key for key, item in entries[0].items() if item != entries[1][key])
+            left, right = (each[key] for each in entries)
+            names = [self.display.path(name, key) for name in names]
+        if type(left) is type(right) is frozenset:
+            left, right = left - right, right - left
+            names = [f"only in {name}" for name in names]
+        return list(zip(names, map(self._show, (left, right))))
+
+    def _list_constants(self, term: Term) -> Iterator[Pair]:
+        """The numbers of the configuration that the text of a term names."""
+        words = re.findall(r"\w+", quote(term.location)) if term.location else []
+        for constant in self.model.constants:
+            if constant.name in words and constant.term.kind is Kind.NUMBER:
+                yield constant.name, str(constant.term.data)
+
+    def _find_outsider(self, membership: Term, scope: Scope) -> Pair | None:
+        """The innermost part of a function or record that is not in its set."""
+        element, container = membership.operands
+        path = self._name(element)
+        value = whole = self._evaluate(element, scope)
+        while found := next(self._find_entries_outside(value, container, scope), None):
+            key, value, container = found
+            path = self.display.path(path, key)
+        return None if value is whole else (path, self._show(value))
+
+    def _find_entries_outside(
+        self, value: Value, container: Term, scope: Scope
+    ) -> Iterator[tuple[Value, Value, Term]]:
+        if type(value) not in (tuple, Function):
+            return
+        for key, item in self.evaluator.order.items(value):
+            if container.kind is Kind.FUNCTION_SET:
+                part = container.operands[1]
+            elif container.kind is Kind.RECORD_SET and key in container.data:
+                part = container.operands[container.data.index(key)]
+            else:
+                continue
+            if not sets.member(item, self._evaluate(part, scope)):
+                yield key, item, part
+
+    # ── actions ──
+
+    def find_failing_action(self, state: State) -> str | None:
+        """The first action, with its arguments, whose steps cannot be evaluated."""
+        with suppress(EvaluationError):
+            for action in self.model.actions:
+                for scope in self._list_instances(action.binders, Scope(state)):
+                    try:
+                        self.evaluator.solve(action.term, state, scope.bound)
+                    except EvaluationError:
+                        return self._label(action.name, action.arguments, scope)
+        return None
+
+    def _label(self, name: str, arguments: Sequence[Term], scope: Scope) -> str:
+        values: list[Value] = [None] * len(arguments)
+        for index, argument in enumerate(arguments):
+            with suppress(EvaluationError):  # it may be primed
+                values[index] = self._evaluate(argument, scope)
+        return truncate(name + self.display.arguments(values), MAX_VALUE_LENGTH)
+
+    def list_blocked(self, state: State) -> list[BlockedAction]:
+        """For each instance of an action that is disabled, the first conjunct that is false."""
+        rows: list[BlockedAction] = []
+        for action in self.model.actions:
+            with suppress(EvaluationError):
+                rows += self._explain_action(action, Scope(state))
+        return rows
+
+    def _explain_action(self, action: Action, scope: Scope) -> Iterator[BlockedAction]:
+        instances: dict[tuple[str, int | None], list[tuple[str, Reason]]] = {}
+        scopes = list(islice(self._list_instances(action.binders, scope), MAX_INSTANCES))
+        if not scopes:
+            sets = " or ".join(f"`{self._name(domain)}`" for _, domain in action.binders)
+            yield BlockedAction([], action.name, f"{sets} is empty")
+        for inner in scopes:
+            if not self._is_enabled(action.term.operands[0], inner):
+                guard = self._find_guard(action.term.operands[0], inner)
+                label = self._label(action.name, action.arguments, inner)
+                instances.setdefault((guard.text, guard.line), []).append((label, guard))
+        for group in instances.values():
+            labels = [label for label, _ in group[:MAX_NAMED_INSTANCES]]
+            if len(group) > MAX_NAMED_INSTANCES:
+                labels.append("…")
+            guard = group[0][1]
+            why = guard.claim
+            if guard.values and all(other.values == guard.values for _, other in group):
+                why += f", as {format_pairs(guard.values)}"
+            yield BlockedAction([], ", ".join(labels), why)
+
+    def _list_instances(
+        self, binders: Sequence[tuple[Term, Term]], scope: Scope
+    ) -> Iterator[Scope]:
+        if not binders:
+            yield scope
+            return
+        for inner in self._bindings(*binders[0], scope):
+            yield from self._list_instances(binders[1:], inner)
+
+    def _is_enabled(self, formula: Term, scope: Scope) -> bool:
+        assert scope.state is not None
+        return self.evaluator.enabled(formula, scope.state, scope.bound)
+
+    def _find_guard(self, formula: Term, scope: Scope) -> Reason:
+        """The conjunct at which a disabled action comes nearest to a step."""
+        assert scope.state is not None
+        nearest = NearestMisses(self.evaluator)
+        nearest.search(formula, scope.state, None, scope.bound)
+        if len(nearest.misses) != 1:
+            return self._start(formula.location, formula, False)
+        return self._explain_miss(next(iter(nearest.misses.values())))
+
+    # ── nearest misses ──
+
+    def format_misses(
+        self, nearest: NearestMisses, describe: Callable[[Mismatch], list[str]] | None = None
+    ) -> list[str]:
+        """`Take(n1): Lock.tla:9: `free` is false`, with the values on the lines below."""
+        lines = []
+        for miss in islice(nearest.misses.values(), MAX_MISSES):
+            if miss.mismatch and describe:
+                claim, *details = describe(miss.mismatch)
+            else:
+                reason = self._explain_miss(miss, with_names=True)
+                claim = reason.claim
+                details = [format_pairs([pair]) for pair in reason.values[:MAX_MISS_VALUES]]
+            lines.append(": ".join(filter(None, [*self._locate_miss(miss), claim])))
+            lines += [f"    {detail}" for detail in details]
+        if len(nearest.misses) > MAX_MISSES:
+            lines.append(f"and {len(nearest.misses) - MAX_MISSES} more")
+        return lines
+
+    def _explain_miss(self, miss: Miss, with_names: bool = False) -> Reason:
+        term, truth = _strip_negation(miss.term)
+        scope = Scope((None,) * len(self.model.variables), None, miss.env)
+        self.evaluator.level = miss.env[LEVEL]
+        reason = self._start(term.location, term, truth)
+        with suppress(EvaluationError):
+            self._fill(reason, term, scope)
+        values = dict(reason.leaf_values())
+        words = re.findall(r"\w+", reason.text) if with_names else []
+        names = {repr(x): x for x in sort_terms(term.free) if x.kind is Kind.BOUND}
+        names |= {x.name: x.term for x in self.model.constants if not x.term.has_effects}
+        for name in filter(words.__contains__, names):
+            with suppress(EvaluationError):
+                shown = self._show(self._evaluate(names[name], scope))
+                if shown != name and (len(shown) <= MAX_CALL or names[name] in term.operands):
+                    values.setdefault(name, shown)
+        return replace(reason, parts=[], bindings=[], values=tuple(values.items()))
+
+    def _locate_miss(self, miss: Miss) -> tuple[str, str]:
+        """The innermost definition with its arguments, and the place."""
+        location = _strip_negation(miss.term)[0].location
+        call = ""
+        for definition in miss.env.get(DEFINITIONS, ())[-1:]:
+            location = location or definition.location
+            call = self._label(
+                definition.data.names[0], definition.operands[1:], Scope(bound=miss.env)
+            )
+            call = truncate(call, MAX_CALL)
+        if location is None or location.source.name.startswith("<"):
+            return call, ""
+        return call, f"{PurePath(location.source.name).name}:{self._find_line(location)}"
+
+    def _find_line(self, location: Location) -> int:
+        """For a translation of PlusCal, the line of the algorithm with that text, or the label."""
+        label = self.model.find_label(location)
+        if label is None or location.generated:
+            return location.span.line
+        labels = (x for each in self.model.algorithms for x in each.labels.values())
+        end = min((x.line for x in labels if x.line > label.line), default=location.span.line)
+        text = TRANSLATED.sub("", location.text)
+        numbers = range(label.line, min(end + 1, location.span.line))
+        found = (n for n in numbers if text in TRANSLATED.sub("", location.source.line(n)))
+        return next(found, label.line)
+
+
+def _strip_negation(term: Term) -> tuple[Term, bool]:
+    """A false term as written, and its truth: the route to an ELSE negates the condition."""
+    is_added = term.kind is Kind.NOT and term.location is None
+    return (term.operands[0], True) if is_added else (term, False)
+
+
+def _locate_part(term: Term, index: int) -> Location | None:
+    """Where an operand of a conjunction or disjunction is written."""
+    parts = term.location.parts if term.location else ()
+    return parts[index] if len(parts) == len(term.operands) else None

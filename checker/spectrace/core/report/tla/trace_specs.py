@@ -1,0 +1,138 @@
+"""Explains where a *trace spec*, a module that reads a log itself, cannot follow its log.
+
+Such a module reports a mismatch only indirectly: by a deadlock, by a POSTCONDITION or a liveness
+property that says that the end is reached, or by an invariant that says that it is not. The cause
+is always that no step leaves the states that have come furthest.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+
+from spectrace.core.report.tla.explain import TlaExplainer
+from spectrace.core.report.units import truncate
+from spectrace.core.tla.replay import Failure
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.misses import NearestMisses
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.printing import show
+from spectrace.core.tla.semantics.terms import Kind, Term, make, walk
+from spectrace.core.tla.semantics.values import State, Value
+
+MAX_DEEPEST = 64  # states that a search keeps for this report
+MAX_ENTRY_LENGTH = 500
+
+Deepest = Sequence[tuple[State, int]]
+"""States with their levels."""
+
+
+def may_follow_log(model: Model) -> bool:
+    return bool(model.postconditions or find_entries(model))
+
+
+def find_entries(model: Model) -> list[Term]:
+    """The terms like `Log[line]`, where `Log` is read from a file or written out as records."""
+    roots = filter(None, [model.next, *(formula.term for formula in model.bounds)])
+    lookups = [x for x in walk(roots) if x.kind is Kind.APPLY and x.operands[1].level]
+    logs = set(filter(_is_log, {x.operands[0] for x in lookups}))
+    return [x for x in lookups if x.operands[0] in logs]
+
+
+def reads_file(terms: Iterable[Term]) -> bool:
+    names = (x.data for x in walk(terms) if x.kind in (Kind.BUILTIN, Kind.EFFECT))
+    return any(name.endswith(("Deserialize", "CSVRead")) for name in names)
+
+
+def _is_log(term: Term) -> bool:
+    if term.kind is Kind.TUPLE:
+        return not term.free and all(x.kind in (Kind.RECORD, Kind.TUPLE) for x in term.operands)
+    return all(name.kind is Kind.BOUND for name in term.free) and reads_file([term])
+
+
+class DeadEnd:
+    """Explains the end of one search. The evaluator must be silent."""
+
+    def __init__(self, evaluator: Evaluator) -> None:
+        self._evaluator = evaluator
+        self._model = evaluator.model
+        self._entries = find_entries(self._model)
+        self._logs = {entry.operands[0] for entry in self._entries}
+
+    def explain(self, failure: Failure | None, deepest: Deepest) -> list[str]:
+        """Nothing if the verdict is not about a log, or if its end was reached."""
+        states = self._select_states(failure, deepest)
+        if not states:
+            return []
+        positions = [self._find_position(*each) for each in states]
+        furthest, log = max(positions, key=lambda position: position[0])
+        if log is not None and furthest > len(log):
+            return []
+        states = [x for x, position in zip(states, positions) if position[0] == furthest]
+        nearest = NearestMisses(self._evaluator)
+        for state, level in states:
+            with suppress(EvaluationError):
+                self._search(nearest, state, level)
+        if all(self._tests_for_end(miss.term) for miss in nearest.misses.values()):
+            return []
+        steps = max(level for _, level in states) - 1
+        lines = [f"no step leads on from the deepest state, at depth {steps:,}:"]
+        if log is not None:
+            entry = truncate(show(log[furthest - 1]), MAX_ENTRY_LENGTH)
+            lines.append(f"    entry {furthest:,} of {len(log):,} in the log: {entry}")
+        reasons = TlaExplainer(self._model, self._evaluator).format_misses(nearest)
+        return lines + [f"    {line}" for line in reasons]
+
+    def _select_states(self, failure: Failure | None, deepest: Deepest) -> Deepest:
+        if failure is None:
+            terms = walk(formula.term for formula in self._model.invariants)
+            return deepest if deepest and any(map(self._tests_for_end, terms)) else ()
+        terms = walk([failure.formula.term] if failure.formula else [])
+        if failure.kind == "postcondition" and failure.formula and not failure.error:
+            is_about_log = self._logs or any(term.data == "diameter" for term in terms)
+            return deepest if is_about_log and not failure.formula.is_possibility else ()
+        behaviour = failure.behaviour
+        if behaviour is None or not self._logs:
+            return ()
+        last = [(behaviour.last, behaviour.level)]
+        if failure.kind == "temporal_property":
+            return deepest or last
+        is_stuck = failure.kind == "invariant" and any(x.kind is Kind.ENABLED for x in terms)
+        return last if is_stuck or failure.kind == "deadlock" else ()
+
+    def _find_position(self, state: State, level: int) -> tuple[int, Value]:
+        """The last entry that a step may read, and the log; or else the level and None."""
+        self._evaluator.level = level
+        found = []
+        for log, index in dict.fromkeys(entry.operands for entry in self._entries):
+            with suppress(EvaluationError):
+                position = self._evaluator.evaluate(index, state, state)
+                entries = self._evaluator.evaluate(log)
+                if type(position) is int and type(entries) is tuple:
+                    found.append((position + (index.kind is Kind.NEXT), entries))
+        return max(found, key=lambda pair: pair[0], default=(level, None))
+
+    def _tests_for_end(self, term: Term) -> bool:
+        """Is it a comparison like `line <= Len(Log)`?"""
+        parts = set(walk([term]))
+        return bool(term.level and parts & self._logs) and parts.isdisjoint(self._entries)
+
+    def _search(self, nearest: NearestMisses, state: State, level: int) -> None:
+        """A module may compare the log in its action, or in constraints."""
+        evaluator = self._evaluator
+        model = self._model
+        evaluator.level = level
+        steps = [x for x in evaluator.successors(state) if x.state != state] if model.bounds else []
+        for step in steps:
+            evaluator.level = level
+            nearest.search(_conjoin(model.action_constraints), state, step.state)
+            evaluator.level = level + 1
+            nearest.search(_conjoin(model.constraints), step.state)
+        if not (steps and nearest.misses):
+            evaluator.level = level
+            nearest.search(model.mark_definitions(), state)
+
+
+def _conjoin(formulas: Iterable[Formula]) -> Term:
+    return make(Kind.AND, *(formula.term for formula in formulas))

@@ -1,0 +1,250 @@
+"""A behaviour of a TLA+ model as text, JSON, ITF, a diagram, and a `Trace` for the library."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import field
+from functools import cached_property
+from pathlib import PurePath
+from typing import TYPE_CHECKING, Any
+
+from rich.text import Text
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.source import line_name
+from spectrace.core.engines import results
+from spectrace.core.report.display import compare_texts
+from spectrace.core.report.text import traces as text
+from spectrace.core.report.text.styles import BOLD, DIM, Lines
+from spectrace.core.report.tla.calls import Call, name_step
+from spectrace.core.report.tla.display import TlaDisplay, Values
+from spectrace.core.report.tla.values import to_itf, to_json, to_python
+from spectrace.core.tla.replay import Behaviour
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Model
+from spectrace.core.tla.semantics.terms import Term
+from spectrace.core.tla.semantics.values import Function, ModelValue, Value, is_record
+
+if TYPE_CHECKING:
+    from spectrace.core.report.diagrams.diagram import Diagram
+
+ALIAS_ERROR = "ALIAS"  # the name under which a state shows why its alias has no value
+
+
+@dataclass(frozen=True)
+class ShownBehaviour:
+    """A behaviour with what is needed to show it."""
+
+    model: Model
+    evaluator: Evaluator
+    behaviour: Behaviour
+    watched: Mapping[str, Term] = field(default_factory=dict)
+    """Expressions whose values are shown beside the variables, by their texts."""
+
+    @cached_property
+    def display(self) -> TlaDisplay:
+        return TlaDisplay(self.model, self.evaluator.order)
+
+    @property
+    def labels(self) -> list[str]:
+        return [call.label for call in self.calls]
+
+    @cached_property
+    def calls(self) -> list[Call]:
+        calls: list[Call] = []
+        for step, before in zip(self.behaviour.steps, self.behaviour.states, strict=False):
+            self.evaluator.level = len(calls) + 1
+            calls.append(name_step(self.display, self.evaluator, before, step))
+        return calls
+
+    @cached_property
+    def _variables(self) -> list[Values]:
+        return [self.display.name_values(state) for state in self.behaviour.states]
+
+    @cached_property
+    def _shown(self) -> list[Values]:
+        """Each state, or its ALIAS."""
+        if self.model.alias is None:
+            return self._variables
+        return [self._evaluate_alias(self.model.alias.term, n) for n in range(len(self._variables))]
+
+    def _evaluate(self, term: Term, number: int) -> Value:
+        """The value of a term after `number` steps. Primes refer to the next state, if any."""
+        states = self.behaviour.states
+        following = number + 1
+        if following == len(states):
+            loop = self.behaviour.loop
+            following = number if loop is None else min(number, loop + 1)
+        self.evaluator.level = number + 1
+        return self.evaluator.evaluate(term, states[number], states[following])
+
+    def _evaluate_alias(self, alias: Term, number: int) -> Values:
+        try:
+            record = self._evaluate(alias, number)
+        except EvaluationError as error:
+            return {**self._variables[number], ALIAS_ERROR: f"no value: {error.text}"}
+        if not is_record(record):
+            return {**self._variables[number], ALIAS_ERROR: record}
+        return dict(self.evaluator.order.items(record))
+
+    def _watch(self, number: int) -> dict[str, str]:
+        values = {}
+        for expression, term in self.watched.items():
+            try:
+                values[expression] = self.display.value(self._evaluate(term, number))
+            except EvaluationError as error:
+                values[expression] = f"no value ({error.text})"
+        return values
+
+    # ── text and data ──
+
+    def lines(self, head: str = "initially") -> Lines:
+        display = self.display
+        watched = [self._watch(number) for number in range(len(self._shown))]
+        first = [Text(head, BOLD), *text.format_values(display.state(self._shown[0]))]
+        first += text.format_watched_values(watched[0].items())
+        steps = []
+        for number, call in enumerate(self.calls):
+            effects = self._format_origin(call)
+            effects += text.format_changes(display.changes(*self._shown[number : number + 2]))
+            effects += text.format_watched_changes(compare_texts(*watched[number : number + 2]))
+            steps.append((call.label, effects))
+        return text.lay_out_trace(first, steps, self.behaviour.loop)
+
+    def _format_origin(self, call: Call) -> Lines:
+        """`process Worker = 2, label take, line 14`"""
+        if call.origin is None:
+            return []
+        file, label = call.origin
+        own = call.arguments.get("self")
+        identity = "" if own is None else f" = {self.display.value(own)}"
+        is_root = file == self.model.sources[0].name
+        parts = [
+            f"process {label.process or 'self'}{identity}" if label.process or identity else "",
+            f"procedure {label.procedure}" if label.procedure else "",
+            f"label {label.label}",
+            f"line {line_name(label.line, None if is_root else PurePath(file).name)}",
+        ]
+        return [Text(", ".join(filter(None, parts)), DIM)]
+
+    def _origin_data(self, call: Call) -> dict[str, Any]:
+        if call.origin is None:
+            return {}
+        file, label = call.origin
+        place = {
+            "label": label.label,
+            "procedure": label.procedure,
+            "file": file,
+            "line": label.line,
+        }
+        identity = self._to_json(call.arguments).get("self")
+        return {"process": label.process, "self": identity, "pluscal": place}
+
+    def data(self) -> list[dict[str, Any]]:
+        """The initial state as step 0, then each step with the state after it."""
+        rows: list[dict[str, Any]] = [{"step": 0, "action": None, "label": "initially"}]
+        for call in self.calls:
+            rows.append(
+                {
+                    "step": len(rows),
+                    "action": call.action,
+                    "kind": "action",
+                    "process": None,
+                    "self": None,
+                    "choices": self._to_json(call.arguments),
+                    "received": None,
+                    "sent": [],
+                    "label": call.label,
+                    **self._origin_data(call),
+                }
+            )
+        for row, variables, shown in zip(rows, self._variables, self._shown, strict=True):
+            row["state"] = self._to_json(variables)
+            if self.model.alias:
+                row["alias"] = self._to_json(shown)
+        return rows
+
+    def _to_json(self, values: Values) -> dict[str, Any]:
+        return {name: to_json(value, self.evaluator.order) for name, value in values.items()}
+
+    def itf(self, description: str = "", why: Sequence[str] = ()) -> dict[str, Any]:
+        """The behaviour as an ITF object."""
+        from spectrace.core.report.trace.writing import make_document  # slow to import
+
+        metas: list[dict[str, Any]] = [{"index": 0}]
+        for call in self.calls:
+            metas.append({"index": len(metas), "action": call.action, "label": call.label})
+        order = self.evaluator.order
+        states = [
+            {"#meta": meta, **{name: to_itf(value, order) for name, value in values.items()}}
+            for meta, values in zip(metas, self._variables, strict=True)
+        ]
+        meta = {"description": description or self.model.name, "why": list(why)}
+        source = self.model.sources[0]
+        return make_document(source, meta, self._variables[0], states, self.behaviour.loop)
+
+    def trace(self, fault: str | None = None) -> results.Trace:
+        """The behaviour in plain Python values."""
+        initial, *states = map(_to_python, self._variables)
+        steps = []
+        for call, state in zip(self.calls, states, strict=True):
+            choices = tuple(_to_python(call.arguments).items())
+            steps.append(results.Step(call.action, "action", None, choices, None, (), state))
+        return results.Trace(initial, tuple(steps), fault, self.behaviour.loop, drawer=self)
+
+    # ── diagram ──
+
+    def __call__(self, _trace: results.Trace, form: str) -> str:
+        """Draws the behaviour, as the `drawer` of its trace."""
+        from spectrace.core.report.diagrams.formats import render_diagram
+
+        return render_diagram(self.diagram(title=self.model.name), form)
+
+    def diagram(self, **fields: Any) -> Diagram:
+        """A diagram with a lane for each actor. `fields` are further fields of the `Diagram`."""
+        from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep, mark_failure
+        from spectrace.core.report.trace.events import TraceEvent
+
+        display = self.display
+        actors = [self._find_actor(call) for call in self.calls]
+        owned = _find_owned(self._shown, {actor for actor in actors if actor is not None})
+        cells = [display.cells(values, owned) for values in self._shown]
+        steps = []
+        for number, (call, actor) in enumerate(zip(self.calls, actors, strict=True)):
+            lane = None if actor is None else display.value(actor)
+            arguments = display.arguments(list(call.arguments.values())[actor is not None :])
+            event = TraceEvent(lane, "action", call.action, arguments=arguments)
+            changes = tuple(compare_texts(*cells[number : number + 2]))
+            steps.append(DrawnStep(call.label, event, changes))
+        return Diagram(
+            first=list(cells[0].items()),
+            steps=mark_failure(steps) if fields.get("wrong") else steps,
+            loop=self.behaviour.loop,
+            **fields,
+        )
+
+    def _find_actor(self, call: Call) -> Value | None:
+        """The first argument, if it is `self`, a model value, or a key of a variable's function."""
+        if not call.arguments:
+            return None
+        name, first = next(iter(call.arguments.items()))
+        is_self = name == "self"
+        functions = [value for value in self.behaviour.initial if type(value) is Function]
+        is_key = isinstance(first, int | str) and any(first in function for function in functions)
+        return first if is_self or is_key or isinstance(first, ModelValue) else None
+
+
+def _find_owned(states: Sequence[Values], actors: set[Value]) -> list[str]:
+    """The variables that are functions of some actor in every state."""
+
+    def has_actor(value: Value) -> bool:
+        if type(value) is tuple:
+            return not actors.isdisjoint(range(1, len(value) + 1))
+        return type(value) is Function and not actors.isdisjoint(value)
+
+    return [name for name in states[0] if all(has_actor(state.get(name)) for state in states)]
+
+
+def _to_python(values: Values) -> dict[str, Any]:
+    return {name: to_python(value) for name, value in values.items()}

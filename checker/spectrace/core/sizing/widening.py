@@ -1,0 +1,439 @@
+"""Widening: repeats a search with larger capacities until nothing overflows.
+
+Breadth-first search finds most overflows early, in small levels, where a restart is cheap. After a
+later overflow, the finished levels are carried over (engines/native/carry.py). The final capacities
+are cached, so the next check of the instance starts with them.
+
+The first capacities are generous, since wide states cost nothing in a small search. After TRIAL,
+the search restarts with 1.5 times what it has needed. The trial uses one thread, so the capacities
+do not depend on the machine. If one overflows later, all that are near their limit grow with it.
+
+Nothing is carried over if the old and new states do not fit in memory together; on several
+machines or with `--reduce`; if a set overflows that had no capacity; or when capacities shrink
+after the trial, as they may be too small for intermediate values of earlier steps.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base import cache
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.engines.results import Limits, Result, State, Verdict
+from spectrace.core.spec.language import model_cache
+from spectrace.core.spec.semantics.initial import InitialOverflowError
+from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
+from spectrace.core.spec.typed.cache_keys import code_version, get_cache_key
+from spectrace.core.spec.typed.capacities import (
+    DEFAULT_KEY,
+    LOWER_PREFIX,
+    OVERFLOW_TEXT,
+    UNLIMITED_CAPACITIES,
+    UPPER_PREFIX,
+    capacities_in,
+    enlarge_capacities,
+    has_capacities,
+    record_needs,
+)
+from spectrace.core.spec.typed.ir import ErrorKind
+from spectrace.core.spec.typed.relocation import move_capacities
+from spectrace.core.system.clocks import perf_counter
+
+if TYPE_CHECKING:
+    from spectrace.core.base.source import Source
+    from spectrace.core.engines.native.run import Exploration
+    from spectrace.core.spec.typed.instance import Instance
+    from spectrace.core.spec.typed.model import Model
+
+Capacities = Mapping[str, int]
+# Searches an instance within limits. The third argument is true on a restart.
+Explore = Callable[["Instance", Limits, bool], Result]
+
+MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be unbounded
+MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
+# limits of the first search, whose generous capacities are only a guess
+TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)
+SMALL_SIZE = 4  # see `_extrapolate`
+
+
+def capacities_of(instance: Instance) -> dict[str, int]:
+    """The current capacity of each size that the spec leaves out, by name."""
+    return {
+        capacity.name: int(capacity)
+        for v in instance.vars.values()
+        for capacity in capacities_in(v.type)
+    } | instance.depths
+
+
+def has_overflowed(result: Result) -> bool:
+    """Did the search end because a value overflowed its capacity?"""
+    return result.verdict is Verdict.SPEC_FAULT and result.error_kind is ErrorKind.OVERFLOW
+
+
+def needed_capacities(instance: Instance, result: Result) -> dict[str, int]:
+    """The sizes that the overflowing values need; empty if the search had no overflow."""
+    if not has_overflowed(result):
+        return {}
+    if result.growing:  # in an abstract spec, or in an initial value
+        return result.growing
+    needed: dict[str, int] = {}
+    if result.trace is not None:  # else not even the initial states fit
+        for error in _find_errors(instance, result.trace.states[-1]):
+            for name, size in (error.needs or {}).items():
+                needed[name] = max(size, needed.get(name, size), key=abs)
+    return needed or {name: 2 * n + 1 for name, n in capacities_of(instance).items()}
+
+
+def _find_errors(instance: Instance, state: State) -> Iterator[EvaluationError]:
+    """The evaluation errors of all steps and properties in a state."""
+    from spectrace.core.engines.replay import outcomes
+
+    successors = [state]
+    for _, outcome in outcomes(instance, state):
+        if outcome.fault:
+            yield outcome.fault
+        if outcome.state is not None:
+            successors.append(outcome.state)
+    expressions = [*(prop.expr for prop, _ in instance.asked()), *instance.view]
+    evaluations = [(e, EvaluationScope(instance, state)) for e in expressions]
+    for prop in instance.properties:
+        if prop.kind == "step":
+            evaluations += [(prop.expr, EvaluationScope(instance, state, s)) for s in successors]
+    for expr, scope in evaluations:
+        try:
+            evaluate(expr, {}, scope)
+        except EvaluationError as error:
+            yield error
+
+
+@dataclass(frozen=True)
+class BindArguments:
+    """The arguments from which an instance was bound, to bind it again with other capacities.
+
+    bind: None after unpickling.
+    """
+
+    source: Source
+    instance: str | None
+    sizes: Mapping[str, int | bool | str]
+    bind: Callable[[Capacities], Instance] | None
+    dependencies: tuple[str, ...] = ()
+    """The texts of its modules and abstract specs."""
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.source, self.instance, self.sizes, None)
+
+    @property
+    def cache_key(self) -> str:
+        sizes = sorted(self.sizes.items(), key=repr)
+        code = model_cache.describe_code(self.source) + repr(self.dependencies)
+        return f"capacities {code_version()} {self.instance!r} {sizes!r} {code}"
+
+    def encode(self, capacities: Capacities) -> str:
+        """JSON that does not change with the comments, though capacities are named by line."""
+        ranks = model_cache.rank_lines(self.source)
+        return json.dumps(move_capacities(capacities, self.source.name, ranks), sort_keys=True)
+
+    def decode(self, data: bytes) -> Capacities:
+        lines = {rank: line for line, rank in model_cache.rank_lines(self.source).items()}
+        return move_capacities(json.loads(data), self.source.name, lines)
+
+    def with_capacities(self, capacities: Capacities) -> Instance:
+        sizes = dict(self.sizes)
+        if capacities:  # under a name that no size has, to make them part of the model cache's key
+            sizes[""] = self.encode(capacities)
+        assert self.bind
+        instance = model_cache.instance_of(
+            self.source, self.instance, sizes, partial(self.bind, capacities)
+        )
+        vars(instance)["_bind_arguments"] = self
+        return instance
+
+
+def bind_with_cached_capacities(
+    source: Source,
+    instance: str | None,
+    sizes: Mapping[str, int | bool | str],
+    bind: Callable[[Capacities], Instance],
+) -> Instance:
+    """Binds an instance with the capacities cached from earlier runs."""
+    dependencies: tuple[str, ...] = ()
+    if re.search(r"\b(import|refines)\b", source.text):  # otherwise the model need not be loaded
+        dependencies = tuple(d.source.text for d in model_cache.model_of(source).dependencies)
+    arguments = BindArguments(source, instance, dict(sizes), bind, dependencies)
+    cached = cache.read(arguments.cache_key)
+    return arguments.with_capacities(arguments.decode(cached) if cached else {})
+
+
+def widen(instance: Instance, needed: Capacities, times: float = 1.5) -> Instance:
+    """The same instance with `times` the capacities that are needed."""
+    return _with_larger_capacities(
+        instance, {**instance.model.capacities, **capacities_of(instance)}, needed, times
+    )
+
+
+def _with_larger_capacities(
+    instance: Instance, capacities: Capacities, needed: Capacities, times: float = 1.5
+) -> Instance:
+    from spectrace.core.spec.lower.whole_words import round_capacities
+
+    enlarged = enlarge_capacities(capacities, needed, times)
+    types = (v.type for v in instance.vars.values())
+    return _rebind_cached(instance, round_capacities(enlarged, needed, types))
+
+
+def cache_capacities(instance: Instance) -> None:
+    """Lets later runs start with the capacities of a search. Those of walks would be too large."""
+    arguments: BindArguments | None = vars(instance).get("_bind_arguments")
+    capacities = instance.model.capacities
+    # With a view, results may depend on the capacities, so every run must start afresh.
+    if instance.view or not capacities or DEFAULT_KEY in capacities:
+        return
+    if arguments and arguments.bind and get_cache_key(instance):
+        data = arguments.encode(capacities).encode()
+        if cache.read(arguments.cache_key) != data:
+            cache.write(arguments.cache_key, data)
+
+
+def _rebind_cached(instance: Instance, capacities: Capacities) -> Instance:
+    """As `rebind`, through the cache of instances."""
+    arguments: BindArguments | None = vars(instance).get("_bind_arguments")
+    if arguments and arguments.bind and get_cache_key(instance):
+        return arguments.with_capacities(capacities)
+    return rebind(instance, capacities)
+
+
+def with_unlimited_capacities(instance: Instance) -> Instance:
+    """The same instance with ample capacities, for code that does not pack states."""
+    if instance.model.capacities == UNLIMITED_CAPACITIES:
+        return instance
+    if not _has_open_sizes(instance):
+        from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
+
+        # A scenario may call a recursive definition that nothing else calls.
+        if not find_recursive_definitions(instance.model.defs):
+            return instance
+    return _rebind_cached(instance, UNLIMITED_CAPACITIES)
+
+
+def _has_open_sizes(instance: Instance) -> bool:
+    """Does a variable, a record or an abstract spec leave out a size?"""
+    if capacities_of(instance) or any(map(has_capacities, instance.records.values())):
+        return True
+    return any(_has_open_sizes(r.abstract) for r in instance.refinements)
+
+
+def with_finite_capacities(instance: Instance, state: State | None = None) -> Instance:
+    """The same instance with small capacities that hold `state`, for code that packs states."""
+    if DEFAULT_KEY not in instance.model.capacities:
+        return instance
+    needed: dict[str, int] = {}
+    for name, v in (state or {}).items():
+        record_needs(v, instance.vars[name].type, needed)
+    return rebind(instance, enlarge_capacities({}, needed))
+
+
+def rebind(instance: Instance, capacities: Capacities) -> Instance:
+    """The same instance with these capacities."""
+    from spectrace.core.spec.instantiate.bind import bind
+
+    rebound = bind(replace(instance.model, capacities=capacities), instance.name, instance.sizes)
+    kept: dict[str, Any] = {}  # the caller may have dropped some properties
+    for part in ("properties", "temporal", "refinements"):
+        names = {x.name for x in getattr(instance, part)}
+        kept[part] = tuple(x for x in getattr(rebound, part) if x.name in names)
+    for part in ("expect", "scenarios", "unhidden"):
+        kept[part] = getattr(instance, part)
+    return replace(rebound, **kept)
+
+
+def measure_usage(
+    exploration: Exploration, result: Result
+) -> tuple[dict[str, int], dict[str, int]]:
+    """The sizes that were reached and, if a limit ended the search, those that still grow.
+
+    A size counts as growing unless it reaches its final value in the first quarter of the states.
+    """
+    from spectrace.core.engines.native.searching.search import MemorySearch
+    from spectrace.core.sizing.usage import measure_sizes
+
+    # A search from disk is too large to scan.
+    if not isinstance(exploration.search, MemorySearch) or not capacities_of(exploration.instance):
+        return {}, {}
+
+    layout = exploration.compiled.layout
+    stored = exploration.search.partition
+    sizes = measure_sizes(layout, stored, stored.count)
+    if result.verdict is not Verdict.UNKNOWN:
+        return sizes, {}
+    before = measure_sizes(layout, stored, stored.count // 4)
+    return sizes, {name: n for name, n in sizes.items() if n != before.get(name)}
+
+
+def explore_with_widening(
+    instance: Instance, limits: Limits, explore: Explore, small: bool = True
+) -> tuple[Instance, Result]:
+    """Runs `explore` until nothing overflows. Returns the final instance and the result.
+
+    The first capacities are generous, which costs a small search little. If that trial search
+    exceeds TRIAL, it restarts with the sizes needed so far plus a margin.
+
+    small: allow the trial search.
+    """
+    end = None if limits.time_limit is None else perf_counter() + limits.time_limit
+    is_trial = small and bool(capacities_of(instance)) and not instance.model.capacities
+    restarted = False
+    overflowed: tuple[Instance, Result] | None = None  # the last search that had an overflow
+    while True:
+        try:
+            result = explore(
+                instance, _cap_limits(limits, TRIAL) if is_trial else limits, restarted
+            )
+        except InitialOverflowError as overflow:
+            result = Result(
+                Verdict.SPEC_FAULT,
+                message=f"{OVERFLOW_TEXT} an initial value",
+                error_kind=ErrorKind.OVERFLOW,
+                growing=overflow.needs,
+            )
+        restarted = True
+        if end is not None:
+            limits = replace(limits, time_limit=max(end - perf_counter(), 0.0))
+        if needed := needed_capacities(instance, result):
+            unbounded = {name: size for name, size in needed.items() if _is_unbounded(name, size)}
+            if unbounded:
+                return instance, give_up(result, "size", unbounded)
+            overflowed = instance, give_up(result, "time", needed)
+            if limits.time_limit == 0:
+                return overflowed
+            if is_trial:
+                instance = widen(instance, needed, 4.0)
+            else:
+                instance = widen(instance, _nearly_full(instance, result.needed) | needed)
+        elif is_trial and _hit_trial_limit(result, limits):
+            if limits.time_limit == 0:
+                return instance, result.with_(stopped_by="time")
+            is_trial = False
+            instance = _with_larger_capacities(instance, instance.depths, _extrapolate(result))
+        else:
+            return _choose_result(instance, result, overflowed)
+
+
+def _extrapolate(trial: Result) -> dict[str, int]:
+    """The sizes that a trial has needed, plus one for those that are small or still growing.
+
+    Half of a small size is too little for a message that a step sends and then discards.
+    """
+    return {
+        name: n + (n > 0 and (n < SMALL_SIZE or name in trial.growing))
+        for name, n in trial.needed.items()
+    }
+
+
+def _is_unbounded(name: str, size: int) -> bool:
+    is_number = name.startswith((LOWER_PREFIX, UPPER_PREFIX))
+    return abs(size) > (MAX_MAGNITUDE if is_number else MAX_ELEMENTS)
+
+
+def give_up(result: Result, stopped_by: str, growing: dict[str, int]) -> Result:
+    """Turns the result of a search that overflowed into `unknown`."""
+    return result.with_(
+        verdict=Verdict.UNKNOWN,
+        exhaustive=False,
+        message="",
+        place=None,
+        trace=None,
+        stopped_by=stopped_by,
+        growing=growing,
+    )
+
+
+def _choose_result(
+    instance: Instance, result: Result, overflowed: tuple[Instance, Result] | None
+) -> tuple[Instance, Result]:
+    """The last search, or the one that overflowed if a limit kept the last from getting as far."""
+    hit_limit = result.stopped_by in ("time", "memory", "disk", "interrupt")
+    if not overflowed or result.verdict is not Verdict.UNKNOWN or not hit_limit:
+        return instance, result
+    earlier_instance, earlier = overflowed
+    # A message names the saved levels, so it must be shown.
+    if result.distinct_states < earlier.distinct_states and not result.message:
+        return earlier_instance, earlier.with_(stopped_by=result.stopped_by)
+    if not result.needed:
+        result = result.with_(growing=earlier.growing)
+    return instance, result
+
+
+def _nearly_full(instance: Instance, used: Capacities) -> dict[str, int]:
+    """The sizes that are close to their capacities.
+
+    They are widened too, or they would soon end the next search.
+    """
+    capacities = capacities_of(instance)
+    return {
+        name: used[name]
+        for name, n in enlarge_capacities({}, used).items()
+        if abs(n) > abs(capacities.get(name, n))
+    }
+
+
+def _hit_trial_limit(result: Result, limits: Limits) -> bool:
+    """Did a search end at TRIAL, before the given limits?"""
+    assert TRIAL.max_states is not None
+    # A refinement is also checked after a limit; its violation then replaces `stopped_by`.
+    stopped_by = "states" if result.distinct_states >= TRIAL.max_states else result.stopped_by
+    ends = {
+        "states": (limits.max_states, TRIAL.max_states),
+        "memory": (limits.max_memory, TRIAL.max_memory),
+    }
+    requested, trial_limit = ends.get(stopped_by or "", (0, 0))
+    return trial_limit is not None and (requested is None or requested > trial_limit)
+
+
+def _cap_limits(a: Limits, b: Limits) -> Limits:
+    """The limits `a`, with states and memory capped by `b`."""
+
+    def least(*both: int | None) -> int | None:
+        return min((x for x in both if x is not None), default=None)
+
+    return replace(
+        a,
+        max_states=least(a.max_states, b.max_states),
+        max_memory=least(a.max_memory, b.max_memory),
+    )
+
+
+def with_saved_capacities(instance: Instance, folder: Path) -> Instance:
+    """The instance with the capacities of the search that is saved in `folder`."""
+    from spectrace.core.engines.native.searching.checkpoint import read_capacities
+
+    paths = {Path(name).name: name for name in _source_names(instance.model)}
+    capacities = {}
+    for name, n in read_capacities(folder).items():
+        if type(n) is int and abs(n) <= MAX_MAGNITUDE:
+            capacities[_relocate(name, paths)] = n
+    if capacities == instance.model.capacities:
+        return instance
+    return _rebind_cached(instance, capacities)
+
+
+def _source_names(model: Model) -> Iterator[str]:
+    for refinement in model.refinements:
+        yield from _source_names(refinement.spec)
+    for source in (*model.source.imported, model.source):
+        yield source.name
+
+
+def _relocate(name: str, paths: Mapping[str, str]) -> str:
+    """Updates the path in the name of a saved capacity, since the spec may have moved."""
+    parts = re.fullmatch(rf"({LOWER_PREFIX}|{UPPER_PREFIX}|)(.+)(:\d+:\d+)", name)
+    if not parts:
+        return name
+    prefix, path, position = parts.groups()
+    return prefix + paths.get(Path(path).name, path) + position

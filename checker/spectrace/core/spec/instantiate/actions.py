@@ -1,0 +1,117 @@
+"""Binds the actions of an instance, adding the statements that depend on the acting process."""
+
+from __future__ import annotations
+
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.discard import DiscardRule
+from spectrace.core.spec.instantiate.network import limit_messages
+from spectrace.core.spec.instantiate.restart import restart_of
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.instance import Transition, Var, check_finite, sort_by_dependency
+from spectrace.core.spec.typed.model import Action, Fairness, InstanceDecl
+
+
+class ActionBinder:
+    """Makes actions from their declarations.
+
+    `variables`: those of the instance. `decl`: its declaration.
+    """
+
+    def __init__(self, binder: Binder, variables: dict[str, Var], decl: InstanceDecl) -> None:
+        self.binder = binder
+        self.model = binder.model
+        self.variables = variables
+        self.decl = decl
+
+    def action(self, action: Action) -> Transition:
+        """The action, with the conditions under which its process can take steps."""
+        params: tuple[tuple[str, types.Type], ...] = ()
+        head: list[ir.Require] = []
+        if action.process:
+            params, me = self.binder.process_identity(action.process)
+            head = self.binder.running_guards(action.process, me)
+        params += tuple((n, self.binder.type(t)) for n, t in action.params)
+        for _, t in params:
+            self.binder.check_enumerable(t, action)
+            check_finite(t, ir.Node(span=action.span))
+        env = dict(params)
+        if action.receive:
+            env |= self.binder.messages[action.receive.message].bound_types(action.receive)
+        kind = "handler" if action.receive else "action"
+        body = (*head, *self._bind_block(action.body, env))
+        return Transition(
+            action.name,
+            params,
+            body,
+            action.process,
+            action.receive,
+            kind,
+            self._fair(action),
+            action.drawn,
+            span=action.span,
+        )
+
+    def _bind_block(
+        self, body: tuple[ir.Stmt, ...], env: dict[str, types.Type]
+    ) -> tuple[ir.Stmt, ...]:
+        return limit_messages(self.binder, self.binder.block(body, env))
+
+    def _fair(self, action: Action) -> tuple[Fairness, ...]:
+        """The fairness of an action: as the instance declares it, else as the action does.
+
+        Where items conflict, the more specific one wins, whatever their order.
+        """
+        own = ("on", action.receive.message) if action.receive else ("action", action.name)
+        conditions: list[Fairness] | None = None
+        for selector in (("process", action.process), ("steps", action.steps), own):
+            items = [fair for kind, name, fair in self.decl.fair if (kind, name) == selector]
+            if items:
+                kept = [f for f in conditions or () if not any(_overrides(x, f) for x in items)]
+                conditions = [*kept, *filter(None, items)]
+        return action.fair if conditions is None else tuple(conditions)
+
+    def begin(self, process: str, me: ir.Expr) -> list[ir.Stmt]:
+        """The statements that initialize the variables of the process `me`."""
+        own = {v.name for v in self.variables.values() if v.process == process}
+        return self._initialize(own, me)
+
+    def restart(self, process: str) -> tuple[ir.Stmt, ...]:
+        """The statements that reset the volatile variables of a process and run `on restart`."""
+        params, me = self.binder.process_identity(process)
+        restart = restart_of(self.model, self.decl, process)
+        reset = {v.name for v in restart.reset}
+        return (*self._initialize(reset, me), *self._bind_block(restart.body, dict(params)))
+
+    def _initialize(self, names: set[str], me: ir.Expr) -> list[ir.Stmt]:
+        own = [v for v in self.variables.values() if v.name in names]
+        return [
+            s
+            for v in sort_by_dependency(own)
+            for s in v.begin(me if v.keyed else None, f"{v.name}#reset")
+        ]
+
+    def discards(self) -> list[DiscardRule]:
+        """The `discard` conditions. Only a message with a single handler can be discarded."""
+        rules = []
+        for handler in self.model.actions:
+            receive = handler.receive
+            if not receive or receive.discard is None or not handler.process:
+                continue
+            if len(self.model.handlers[receive.message]) != 1:
+                continue
+            message = self.binder.messages[receive.message]
+            params, me = self.binder.process_identity(handler.process)
+            names = message.bound_fields(receive)
+            if message.to and params:
+                names["self"] = message.field("to")
+            useless = self.binder.expr(receive.discard, dict(params) | message.bound_types(receive))
+            network = ir.Read(self.variables[message.var].type, message.var)
+            rules.append(DiscardRule(message.name, message.full, network, names, me, useless))
+        return rules
+
+
+def _overrides(specific: Fairness | None, general: Fairness) -> bool:
+    """Would the specific item have no effect beside the general one? None is `unfair`."""
+    if specific is None:
+        return True
+    return general.strong >= specific.strong and general.joint <= specific.joint

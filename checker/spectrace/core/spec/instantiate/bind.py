@@ -1,0 +1,337 @@
+"""Builds an Instance from a Model and sizes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.instantiate.actions import ActionBinder
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.cuts import add_cuts
+from spectrace.core.spec.instantiate.discard import DiscardRule, add_discards
+from spectrace.core.spec.instantiate.faults import FaultBuilder
+from spectrace.core.spec.instantiate.folding import estimate_work, is_all, largest_listed_set
+from spectrace.core.spec.instantiate.hiding import check_requests, hide_ghosts
+from spectrace.core.spec.instantiate.network import NetworkBuilder
+from spectrace.core.spec.instantiate.sizes import check_assumptions, find_declaration, sizes_of
+from spectrace.core.spec.semantics.initial import NoInitialValue
+from spectrace.core.spec.semantics.interpreter import EvaluationError, evaluate
+from spectrace.core.spec.semantics.refinement import without_properties
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import elem, fit
+from spectrace.core.spec.typed.capacities import CapacityExceeded, enlarge_capacities
+from spectrace.core.spec.typed.depth import BIND_DEPTH, limit_call_depth
+from spectrace.core.spec.typed.instance import (
+    BoundRefinement,
+    Instance,
+    Transition,
+    Var,
+    as_filter,
+    check_finite,
+)
+from spectrace.core.spec.typed.model import (
+    Expect,
+    InstanceDecl,
+    Model,
+    RefinementDecl,
+    Scenario,
+    Temporal,
+    VarDecl,
+    abstract_name,
+)
+from spectrace.core.spec.typed.operators.table import FALSE
+from spectrace.core.spec.typed.subtyping import TypeMismatch, max_elements, trim_capacity
+from spectrace.core.spec.typed.temporal import (
+    TemporalExpr,
+    TemporalOp,
+    TemporalQuant,
+    join_conditions,
+)
+from spectrace.core.spec.typed.traversal import free_names, reads
+from spectrace.core.spec.typed.values import Value
+
+# above this evaluation cost, a set of initial values is not built; engines enumerate it
+MAX_BUILD_COST = 1 << 12
+# larger domains of initial values are refused: they would not fit in memory
+MAX_INITIAL_DOMAIN = 1 << 32
+
+
+def bind(
+    model: Model,
+    name: str | None = None,
+    overrides: dict[str, Value] | None = None,
+    largest: int | None = None,
+) -> Instance:
+    """Builds an instance of a model. Raises BindError, AssumptionFails.
+
+    name: the instance; by default the first.
+    overrides: other sizes and parameters. The counts that the spec expects then no longer apply.
+    largest: a sort with more identities is refused.
+    """
+    decl = find_declaration(model, name)
+    whole = model.carried(decl)
+    model = hide_ghosts(whole, decl.hidden)
+    check_requests(whole, model, decl)
+    try:
+        with limit_call_depth(BIND_DEPTH):
+            sizes = sizes_of(model, decl, overrides or {})
+            for sort in model.sorts:
+                if largest is not None and sizes[sort] > largest:
+                    given = None if sort in (overrides or {}) else decl.sizes.get(sort)
+                    text = (
+                        f"the sort {sort} has {sizes[sort]:,} identities, "
+                        f"but at most {largest:,} are supported"
+                    )
+                    raise BindError(text, given.span if given else None)
+            binder = Binder(model, sizes)
+            check_assumptions(binder)
+            instance = InstanceBuilder(binder, decl, bool(overrides)).instance()
+            return instance if model is whole else replace(instance, unhidden=whole)
+    except CapacityExceeded as error:
+        larger = enlarge_capacities(model.capacities, error.needs)
+        return bind(replace(whole, capacities=larger), name, overrides, largest)
+    except TypeMismatch as error:
+        raise BindError(str(error), error.span) from None
+    except RecursionError:
+        hint = "definitions are inlined, so a long chain of calls becomes one expression"
+        raise BindError("definitions and expressions are nested too deeply", None, hint) from None
+
+
+def bind_expression(instance: Instance, e: ir.Expr, env: dict[str, types.Type]) -> ir.Expr:
+    """An expression of the model, typed for an instance of it.
+
+    `env`: the types of its free names.
+    """
+    binder = Binder(instance.model, instance.sizes)
+    binder.vars = {v.name: v.type for v in instance.vars.values()}
+    binder.messages = instance.messages
+    return binder.expr(e, env)
+
+
+class InstanceBuilder:
+    """Builds an instance from its declaration.
+
+    overridden: its sizes are not the declared ones, so its expected counts and its scenarios are
+        dropped.
+    """
+
+    abstract = False  # true for the abstract instance of a refinement
+
+    def __init__(self, binder: Binder, decl: InstanceDecl, overridden: bool) -> None:
+        self.binder = binder
+        self.decl = decl
+        self.model = binder.model
+        self.overridden = overridden
+        self.variables: dict[str, Var] = {}
+        self.actions = ActionBinder(binder, self.variables, decl)
+        self.faults = FaultBuilder(self.actions, decl.faults)
+
+    def instance(self) -> Instance:
+        """The instance. Raises BindError."""
+        model = self.model
+        binder = self.binder
+        for v in model.vars.values():
+            self._declare(v)
+        binder.messages = self.network().declare()
+        self.faults.declare()
+        binder.vars = {v.name: v.type for v in self.variables.values()}
+        for name, var in list(self.variables.items()):
+            if not var.hidden:
+                self.variables[name] = self._initial(var, model.vars[name])
+        actions = [*(self.actions.action(a) for a in model.actions), *self.more_actions()]
+        fair = any(a.fair for a in actions)
+        instance = Instance(
+            model=model,
+            name=self.decl.name,
+            sizes=binder.sizes,
+            names=self.decl.names,
+            network=model.network.kind,
+            messages=binder.messages,
+            vars=self.variables,
+            actions=tuple(add_discards(actions, self.discards())),
+            properties=tuple(replace(p, expr=binder.expr(p.expr, {})) for p in model.properties),
+            terminal=binder.expr(model.terminal, {}) if model.terminal else FALSE,
+            bound=binder.expr(self.decl.bound, {}) if self.decl.bound else None,
+            expect=self._expect(),
+            records=self._records(),
+            temporal=tuple(self._temporal(t) for t in model.temporal if self._is_checked(t.name)),
+            refinements=tuple(self.refinements(fair)),
+            scenarios=self._scenarios(),
+            view=tuple(binder.expr(e, {}) for e in self.decl.view),
+        )
+        instance = add_cuts(instance, binder, self.decl)
+        depths = {depth.name: int(depth) for depth in binder.unfolding.depths.values()}
+        return replace(instance, depths=depths)
+
+    def _scenarios(self) -> tuple[Scenario, ...]:
+        if self.overridden:
+            return ()
+        # A scenario names no instance only in a spec that declares none.
+        name = self.decl.name
+        return tuple(s for s in self.model.scenarios if not s.instances or name in s.instances)
+
+    # hooks that LocalInstanceBuilder overrides
+
+    def network(self) -> NetworkBuilder:
+        return NetworkBuilder(self.binder, self.variables)
+
+    def more_actions(self) -> list[Transition]:
+        """The actions that are not declared in the spec."""
+        return list(self.faults.transitions())
+
+    def discards(self) -> list[DiscardRule]:
+        """The messages that are removed from the network."""
+        return self.actions.discards()
+
+    def refinements(self, fair: bool) -> Iterator[BoundRefinement]:
+        """The refinements to check.
+
+        `fair`: this instance has a fair action; if not, the abstract spec's fairness is dropped.
+        """
+        for r in self.model.refinements:
+            if self._is_checked(r.name):
+                abstract = self._abstract(r)
+                if not fair:
+                    abstract = replace(
+                        abstract, actions=tuple(replace(a, fair=()) for a in abstract.actions)
+                    )
+                mapping = {}
+                for name, e in r.mapping.items():
+                    value = self.binder.expr(e, {})
+                    target = f"`{name}` of {r.name}"
+                    mapping[name] = fit(value, abstract.vars[name].type, target, e.span)
+                yield BoundRefinement(r.name, abstract, mapping, span=r.span)
+
+    def _abstract(self, r: RefinementDecl) -> Instance:
+        """The abstract spec, bound with the sorts and parameters that the refinement gives it."""
+        spec = replace(without_properties(r.spec), capacities=self.model.capacities)
+        sorts = {name: self.binder.type(t) for name, t in r.sorts.items()}
+        sizes = {name: types.card(t) for name, t in sorts.items()}
+        sizes |= {name: self.binder.evaluate_constant(e) for name, e in r.params.items()}
+        decl = InstanceDecl(self.decl.name, names=self.decl.names)
+        try:
+            binder = Binder(spec, sizes_of(spec, decl, sizes), sorts)
+            check_assumptions(binder)
+            builder = InstanceBuilder(binder, decl, True)
+            builder.abstract = True
+            abstract = builder.instance()
+        except BindError as error:
+            raise type(error)(f"{r.name}: {error.text}", r.span, error.hint) from None
+        for name in spec.params:
+            self.binder.abstract_params[abstract_name(name, r.name)] = binder.sizes[name]
+        own = {s.name: s.size for t in sorts.values() for s in types.sorts_in(t)}
+        return replace(abstract, model=replace(spec, sorts=tuple(own)), sizes=abstract.sizes | own)
+
+    def _is_checked(self, name: str) -> bool:
+        return self.model.checks(name, self.decl)
+
+    def _temporal(self, t: Temporal) -> Temporal:
+        env: dict[str, types.Type] = {}
+        binders = []
+        for name, domain in t.binders:
+            bound = self.binder.expr(domain, env)
+            env[name] = elem(bound)
+            binders.append((name, bound))
+        if t.formula is not None:
+            formula = self._formula(t.formula, env)
+            joined = join_conditions(formula, f"{t.name}#")
+            return replace(t, binders=tuple(binders), first=joined, formula=formula)
+        then = self.binder.expr(t.then, env) if t.then is not None else None
+        return replace(t, binders=tuple(binders), first=self.binder.expr(t.first, env), then=then)
+
+    def _formula(self, formula: TemporalExpr, env: dict[str, types.Type]) -> TemporalExpr:
+        if isinstance(formula, TemporalOp):
+            return replace(formula, operands=tuple(self._formula(f, env) for f in formula.operands))
+        if isinstance(formula, TemporalQuant):
+            domain = self.binder.expr(formula.domain, env)
+            body = self._formula(formula.body, {**env, formula.name: elem(domain)})
+            return replace(formula, domain=domain, body=body)
+        return self.binder.expr(formula, env)
+
+    def _records(self) -> dict[str, types.Record]:
+        declared = map(self.binder.type, self.model.types.values())
+        records = {t.name: t for t in declared if isinstance(t, types.Record)}
+        return records | {m.name: m.full for m in self.binder.messages.values()}
+
+    def _expect(self) -> Expect | None:
+        e = self.decl.expect
+        return replace(e, counts={}) if e and self.overridden else e
+
+    # variables
+
+    def _declare(self, v: VarDecl) -> None:
+        keyed = v.process is not None and self.model.processes[v.process].ident is not None
+        durable = self.decl.keeps(v)
+        t = self.binder.type(v.type)
+        check_finite(t, v)
+        self.variables[v.name] = Var(
+            v.name, t, v.init, v.choice, keyed, v.process, durable, v.ghost, span=v.span
+        )
+
+    def _initial(self, var: Var, decl: VarDecl) -> Var:
+        env = {"self": var.type.key} if var.keyed and isinstance(var.type, types.MapOf) else {}
+        cell = self.binder.type(decl.cell)
+        if decl.constant and not self.abstract:  # any identity will do; see symmetry.py
+            return replace(var, init=self.binder.identity(decl), choice=False)
+        e = self.binder.expr(decl.init, env)
+        if var.choice:
+            e = self._as_constant(_without_capacity(e.value if isinstance(e, ir.Fit) else e), decl)
+            t = trim_capacity(
+                cell, len(e.value) if isinstance(e, ir.Const) else max_elements(e.type)
+            )
+            e = e if is_all(e) and e.type == t else fit(e, t, f"`{var.name}`", decl.span)
+        else:
+            e = fit(e, cell, f"`{var.name}`", decl.span)
+        self._check_initial(e, env, decl)
+        return replace(var, init=e)
+
+    def _as_constant(self, e: ir.Expr, decl: VarDecl) -> ir.Expr:
+        """The set of initial values as a constant, if possible, so that its size is known."""
+        if isinstance(e, ir.Const) or is_all(e) or free_names(e) or self._is_too_costly_to_build(e):
+            return e
+        return ir.Const(e.type, self._value(e, None, decl), span=e.span)
+
+    def _is_too_costly_to_build(self, e: ir.Expr) -> bool:
+        """Is `e` a filtered set that engines should enumerate instead of building it?"""
+        return (
+            as_filter(e) is not None
+            and estimate_work(e) > MAX_BUILD_COST
+            and largest_listed_set(e) <= MAX_INITIAL_DOMAIN
+        )
+
+    def _check_initial(self, e: ir.Expr, env: dict[str, types.Type], decl: VarDecl) -> None:
+        """Raises BindError if an initial value fails: no state exists to report it in."""
+        if is_all(e) or isinstance(e, ir.Const) or reads(e) or self._is_too_costly_to_build(e):
+            return  # a value that reads other variables is checked when the initial states are made
+        for me in types.values(env["self"]) if env else (None,):
+            self._value(e, me, decl)
+
+    def _value(self, e: ir.Expr, me: Value, decl: VarDecl) -> Value:
+        if (n := largest_listed_set(e)) > MAX_INITIAL_DOMAIN:
+            raise BindError(
+                f"the initial value of `{decl.name}` is found among {n:,} values, "
+                "too many to enumerate",
+                decl.span,
+            )
+        try:
+            return evaluate(e, {"self": me})
+        except EvaluationError as error:
+            if error.needs:
+                raise CapacityExceeded(error.needs) from None
+            raise NoInitialValue(
+                f"`{decl.name}` has no initial value here: {error.text}", decl.span
+            ) from None
+
+
+def _without_capacity(e: ir.Expr) -> ir.Expr:
+    """`{x for x in S if P}` without the capacity that S was given, as it is never stored."""
+    if not isinstance(e, ir.SetOf):
+        return e
+    domain = e.domain
+    if not (isinstance(domain, ir.Fit) and isinstance(domain.type, types.Set)):
+        return e
+    # a small set over a huge type is stored as a list, which needs a capacity
+    size = max_elements(domain.value.type)
+    capacity = size if size is not None and size <= MAX_BUILD_COST else None
+    return replace(e, domain=replace(domain, type=trim_capacity(domain.type.elem, capacity)))

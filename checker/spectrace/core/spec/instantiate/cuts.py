@@ -1,0 +1,420 @@
+"""Adds the bound to an instance, so that engines need only one test for a cut step (bounds.py).
+
+Two kinds of step set the variable BEYOND:
+
+- A step that a bound with primes excludes, such as `bound x' >= x`.
+- A step that assigns a value which does not fit its variable, if the bound excludes that value:
+  `bound len(log) <= 2` with `var log: seq[Entry, 2]`. The variable keeps its old value, so the
+  step ends before a statement could use it. Step properties get the value from a hidden variable.
+
+Exceeding a size that the spec leaves out never cuts a step: the reachable states must not depend on
+the current capacities (capacities.py).
+"""
+
+from __future__ import annotations
+
+from functools import reduce
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.lower.check_elimination import KnownFacts
+from spectrace.core.spec.lower.total import TotalExpressions
+from spectrace.core.spec.semantics.bounds import BEYOND, OVERSIZED, UNFINISHED
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
+from spectrace.core.spec.typed.capacities import with_capacities_of
+from spectrace.core.spec.typed.instance import Instance, Transition, hidden_var
+from spectrace.core.spec.typed.model import InstanceDecl, Property
+from spectrace.core.spec.typed.operators.table import (
+    FALSE,
+    TRUE,
+    apply,
+    both,
+    fresh_name,
+    is_nonempty,
+    number,
+)
+from spectrace.core.spec.typed.subtyping import is_subtype, join
+from spectrace.core.spec.typed.traversal import (
+    Block,
+    assigned_variables,
+    conjuncts,
+    parts,
+    reads,
+    rewrite,
+    rewrite_statements,
+)
+from spectrace.core.spec.typed.uses import walk_with_definitions
+
+IS_CUT = ir.Read(types.BOOL, BEYOND)
+CUT = ir.Assign(BEYOND, (), TRUE)
+
+
+def add_cuts(instance: Instance, binder: Binder, decl: InstanceDecl) -> Instance:
+    """The instance in which all steps that `decl` bounds lead outside of `Instance.bound`."""
+    if decl.bound is None and decl.steps is None:
+        return instance
+    overflows = _Overflows(instance, binder, decl)
+    allowed = binder.expr(decl.steps, {}) if decl.steps else None
+    actions = []
+    for action in instance.actions:
+        before = _StateBefore(instance, action)
+        body = overflows.cut_body(action.body, before)
+        if allowed is not None:
+            check: ir.Stmt = ir.IfStmt(before.resolve(allowed), (), (CUT,), span=allowed.span)
+            if BEYOND in assigned_variables(body):
+                check = ir.IfStmt(IS_CUT, (), (check,))
+            body = (*body, check)
+        actions.append(before.save_in(body))
+    if allowed is None and not overflows.occur:
+        return instance
+
+    beyond = {BEYOND: hidden_var(BEYOND, types.BOOL, False, "bound")}
+    # The order of the variables decides the layout, which saved searches depend on.
+    variables = instance.vars | beyond if allowed is None else beyond | instance.vars
+    if instance.bound is None:
+        bound = apply("not", IS_CUT)
+    else:
+        bound = ir.If(types.BOOL, IS_CUT, FALSE, instance.bound, span=instance.bound.span)
+    instance = replace(instance, actions=tuple(actions), vars=variables, bound=bound)
+    return overflows.adapt_step_properties(instance)
+
+
+class _StateBefore:
+    """Saves the state before a step, so that the action can evaluate primed conditions."""
+
+    def __init__(self, instance: Instance, action: Transition) -> None:
+        self.instance = instance
+        self.action = action
+        self.saved: dict[str, ir.LetStmt] = {}
+
+    def resolve(self, condition: ir.Expr) -> ir.Expr:
+        """The condition with primed variables read from the current state, and others as saved."""
+        return rewrite(rewrite(condition, self._expand_sent), self._resolve_read)
+
+    def save_in(self, body: Block) -> Transition:
+        """The action with this body, after the statements that save the variables."""
+        first = self.action.drawn
+        return replace(self.action, body=(*body[:first], *self.saved.values(), *body[first:]))
+
+    def _expand_sent(self, e: ir.Expr) -> ir.Expr:
+        """An unprimed `sent` as a read of the network variable, which can be saved."""
+        if isinstance(e, ir.Sent) and not e.primed:
+            # Expanded operators would list all positions that a channel can have.
+            return keep_errors(TotalExpressions(self.instance, expand=False).sent(e), *parts(e))
+        return e
+
+    def _resolve_read(self, e: ir.Expr) -> ir.Expr:
+        if isinstance(e, ir.Read | ir.Sent) and e.primed:
+            return replace(e, primed=False)
+        if not isinstance(e, ir.Read):
+            return e
+        if e.var not in self.saved:
+            self.saved[e.var] = ir.LetStmt(fresh_name(e.var), self._value_before(e))
+        return ir.Local(e.type, self.saved[e.var].name, span=e.span)
+
+    def _value_before(self, variable: ir.Read) -> ir.Expr:
+        """When the body of a handler begins, a bag or channel has already lost the message."""
+        receive = self.action.receive
+        if receive is None or self.instance.network == "set":
+            return variable
+        if variable.var != self.instance.messages[receive.message].var:
+            return variable
+        message = self._received_message()
+        if isinstance(variable.type, types.BagOf):
+            element = apply("inject", message, attr=elem(variable))
+            return fit(apply("bag_add", variable, element), variable.type)
+        return _prepend_to_channel(variable, message)
+
+    def _received_message(self) -> ir.Expr:
+        """The message that the handler receives, built from the names that it binds."""
+        receive = self.action.receive
+        assert receive is not None
+        message = self.instance.messages[receive.message]
+        named_fields = zip(receive.fields, message.payload.fields, strict=True)
+        fields: list[ir.Expr] = [ir.Local(t, name) for name, (_, t) in named_fields]
+        if message.to is not None:
+            own = dict(self.action.params).get("self")
+            fields.append(ir.Local(own, "self") if own else ir.Const(message.to, message.receiver))
+        if message.sender is not None:
+            sender = receive.sender or fresh_name("from")
+            self.action = replace(self.action, receive=replace(receive, sender=sender))
+            fields.append(ir.Local(message.sender, sender))
+        return build("record", tuple(fields), message.full)
+
+
+def _prepend_to_channel(network: ir.Read, message: ir.Expr) -> ir.Expr:
+    """The fifo network with the message at the front of its channel."""
+    assert isinstance(message.type, types.Record)
+    receiver, sender = (apply("field", message, attr=name) for name, _ in message.type.fields[-2:])
+    channels = apply("index", network, sender)
+    queue = apply("index", channels, receiver)
+    first = ir.Apply(
+        types.Seq(elem(queue), 1), "seq", (apply("inject", message, attr=elem(queue)),)
+    )
+    longer = fit(apply("concat", first, queue), queue.type)
+    return _replace_at(network, (sender, receiver), longer)
+
+
+class _Overflows:
+    """Rewrites the assignments that may overflow a variable which the bound reads."""
+
+    def __init__(self, instance: Instance, binder: Binder, decl: InstanceDecl) -> None:
+        self.instance = instance
+        self.binder = binder
+        self.decl = decl
+        self.bounded = set(reads(instance.bound)) if instance.bound is not None else set()
+        if decl.steps is not None:
+            self.bounded |= _primed_reads(binder.expr(decl.steps, {}))
+        step_properties = [p for p in instance.properties if p.kind == "step"]
+        self.observed = {name for p in step_properties for name in _primed_reads(p.expr)}
+        self.has_step_properties = bool(step_properties)
+        self.occur = False  # can any assignment overflow?
+        self.end_early = False  # can a step end early while there are step properties?
+        self.wide_types: dict[str, types.Type] = {}  # of the observed variables that may overflow
+
+    def cut_body(self, body: Block, before: _StateBefore) -> Block:
+        """The body of an action, with its overflows cut."""
+        if not self.bounded & assigned_variables(body):
+            return body
+        return self._block(body, before, _Path(), KnownFacts())
+
+    def _block(self, body: Block, before: _StateBefore, path: _Path, known: KnownFacts) -> Block:
+        rewritten: list[ir.Stmt] = []
+        for i, statement in enumerate(body):
+            if path.may_be_cut and (path.may_have_ended or self._uses(statement, path.assigned)):
+                inner = _Path()
+                rest = self._block(body[i:], before, inner, known)
+                path.merge(inner)
+                path.may_have_ended = True
+                return (*rewritten, self._unless_cut(rest))
+            rewritten.append(self._statement(statement, before, path, known))
+            if isinstance(statement, ir.Require) and self.bounded & assigned_variables(body[i:]):
+                known = self._assuming(known, statement.cond, True)
+            known.forget(assigned_variables((statement,)))
+        return tuple(rewritten)
+
+    def _assuming(self, known: KnownFacts, condition: ir.Expr, truth: bool) -> KnownFacts:
+        """The facts with one more, unless it is about the network, which a `send` changes."""
+        networks = {m.var for m in self.instance.messages.values()}
+        asks_sent = any(
+            isinstance(n, ir.Sent) for n in walk_with_definitions(self.instance.model, condition)
+        )
+        more = known.copy()
+        if not asks_sent and not reads(condition) & networks:
+            more.learn(condition, truth)
+        return more
+
+    def _uses(self, statement: ir.Stmt, variables: set[str]) -> bool:
+        nodes = walk_with_definitions(self.instance.model, statement)
+        return any(isinstance(n, ir.Read | ir.Assign) and n.var in variables for n in nodes)
+
+    def _unless_cut(self, body: Block) -> ir.Stmt:
+        return ir.IfStmt(IS_CUT, self._mark_unfinished(), body)
+
+    def _mark_unfinished(self) -> Block:
+        if not self.has_step_properties:
+            return ()
+        self.end_early = True
+        return (ir.Assign(UNFINISHED, (), TRUE),)
+
+    def _statement(
+        self, statement: ir.Stmt, before: _StateBefore, path: _Path, known: KnownFacts
+    ) -> ir.Stmt:
+        match statement:
+            case ir.IfStmt():
+                other = path.copy()
+                then = self._block(
+                    statement.then, before, path, self._assuming(known, statement.cond, True)
+                )
+                orelse = self._block(
+                    statement.orelse, before, other, self._assuming(known, statement.cond, False)
+                )
+                path.merge(other)
+                return replace(statement, then=then, orelse=orelse)
+            case ir.ForAll():
+                inner = _Path()
+                body = self._block(statement.body, before, inner, KnownFacts())
+                if inner.may_be_cut:
+                    # Iterations have no order, so an overflow in any leaves the step unfinished.
+                    body = (ir.IfStmt(IS_CUT, (), body), self._unless_cut(()))
+                    inner.may_have_ended = True
+                path.merge(inner)
+                return replace(statement, body=body)
+            case ir.Assign() if statement.var in self.bounded:
+                path.assigned.add(statement.var)
+                guarded = self._assignment(statement, before, known)
+                path.may_be_cut |= guarded is not statement
+                return guarded
+        return statement
+
+    def _assignment(self, assign: ir.Assign, before: _StateBefore, known: KnownFacts) -> ir.Stmt:
+        """The assignment, which instead cuts the step if the value overflows outside the bound."""
+        if not isinstance(assign.value, ir.Fit):
+            return assign
+        value = assign.value.value
+        declared = with_capacities_of(assign.value.type, value.type)
+        if is_subtype(value.type, declared):
+            return assign
+        old = ir.Read(self.binder.vars[assign.var], assign.var)
+        if not _is_variable_or_cell(old.type, assign.path):
+            return assign
+        self.occur = True
+        if known.implies(ir.Apply(types.BOOL, "fits", (value,), declared)):
+            return assign  # BEYOND stays, since the layout of saved searches has it
+        new = ir.Local(value.type, fresh_name("new"))
+        whole = _replace_at(old, assign.path, new)
+        fits = ir.Apply(types.BOOL, "fits", (new,), declared)
+        stays = ir.If(types.BOOL, fits, TRUE, self._bound_with(assign.var, whole, before))
+        cut: Block = (CUT,)
+        if assign.var in self.observed:
+            widest = self.wide_types.get(assign.var, old.type)
+            self.wide_types[assign.var] = join(widest, whole.type)
+            oversized = apply("seq", ir.Let(whole.type, new.name, value, whole))
+            cut = (ir.Assign(OVERSIZED + assign.var, (), oversized), CUT)
+        condition = ir.Let(types.BOOL, new.name, value, stays, span=assign.span)
+        return ir.IfStmt(condition, (assign,), cut, span=assign.span)
+
+    def _bound_with(self, variable: str, value: ir.Expr, before: _StateBefore) -> ir.Expr:
+        """The bound in the current state, but with this value of the variable."""
+        local = ir.Local(value.type, fresh_name(variable))
+        conditions = []
+        if self.decl.bound is not None:
+            conditions.append(self._retype(self.decl.bound, {variable: local}, primed=False))
+        if self.decl.steps is not None:
+            # The other conjuncts may be about variables that the step has yet to assign.
+            for part in conjuncts(self.decl.steps):
+                if variable in _primed_reads(self.binder.expr(part, {})):
+                    conditions.append(
+                        before.resolve(self._retype(part, {variable: local}, primed=True))
+                    )
+        return ir.Let(types.BOOL, local.name, value, reduce(both, conditions))
+
+    def _retype(self, e: ir.Expr, values: dict[str, ir.Local], primed: bool) -> ir.Expr:
+        """Binds an expression with some primed or unprimed reads replaced by wider values."""
+        declared = self.binder.vars
+        wide = {name: join(declared[name], value.type) for name, value in values.items()}
+        binder = Binder(self.binder.model, self.binder.sizes)  # it caches the types of definitions
+        binder.vars = declared | wide
+        binder.messages = self.binder.messages
+        binder.unfolding.depths = self.binder.unfolding.depths
+
+        def replace_read(read: ir.Expr) -> ir.Expr:
+            if not isinstance(read, ir.Read) or read.var not in values:
+                return read
+            value: ir.Expr
+            if read.primed == primed:
+                value = values[read.var]
+            else:
+                value = replace(read, type=declared[read.var])
+            return fit(replace(value, span=read.span), read.type)
+
+        return rewrite(binder.expr(e, {}), replace_read)
+
+    # step properties
+
+    def adapt_step_properties(self, instance: Instance) -> Instance:
+        """The instance whose step properties are right about the steps that overflow."""
+        added = []
+        for name, t in self.wide_types.items():
+            added.append(hidden_var(OVERSIZED + name, types.Seq(t, 1), (), "bound"))
+        if self.end_early:
+            added.append(hidden_var(UNFINISHED, types.BOOL, False, "bound"))
+        if not added:
+            return instance
+        variables = instance.vars | {v.name: v for v in added}
+
+        def fit_oversized(s: ir.Stmt) -> list[ir.Stmt]:
+            if isinstance(s, ir.Assign) and s.var.startswith(OVERSIZED):
+                return [replace(s, value=fit(s.value, variables[s.var].type))]
+            return [s]
+
+        # Induction starts from any state within the bound.
+        assert instance.bound is not None
+        unset = [build("eq", (ir.Read(v.type, v.name), v.init)) for v in added]
+        bound = ir.If(
+            types.BOOL, reduce(both, unset), instance.bound, FALSE, span=instance.bound.span
+        )
+        return replace(
+            instance,
+            vars=variables,
+            bound=bound,
+            actions=tuple(
+                replace(a, body=rewrite_statements(a.body, fit_oversized)) for a in instance.actions
+            ),
+            properties=tuple(
+                self._adapt(p) if p.kind == "step" else p for p in instance.properties
+            ),
+        )
+
+    def _adapt(self, prop: Property) -> Property:
+        condition = prop.expr
+        names = sorted(_primed_reads(prop.expr) & self.wide_types.keys())
+        if names:
+            values = {
+                name: ir.Local(self.wide_types[name], fresh_name(f"{name}'")) for name in names
+            }
+            declared = next(p for p in self.instance.model.properties if p.name == prop.name)
+            wide = self._retype(declared.expr, values, primed=True)
+            # An oversized value may not fit the parameter of a definition either.
+            for check in reversed(TotalExpressions(self.instance, expand=False).checks(wide)):
+                wide = ir.If(types.BOOL, check.cond, wide, TRUE)
+            for name, local in values.items():
+                wide = ir.Let(types.BOOL, local.name, self._value_after(name), wide)
+            condition = ir.If(types.BOOL, _changes(BEYOND), wide, condition)
+        if self.end_early:
+            condition = ir.If(types.BOOL, _changes(UNFINISHED), TRUE, condition)
+        return replace(prop, expr=condition)
+
+    def _value_after(self, name: str) -> ir.Expr:
+        """The value of a variable after a step, even if it has overflowed."""
+        t = self.wide_types[name]
+        oversized = ir.Read(types.Seq(t, 1), OVERSIZED + name, True)
+        stored = ir.Read(self.binder.vars[name], name, True)
+        return ir.If(
+            t, is_nonempty(oversized), apply("index", oversized, number(0)), fit(stored, t)
+        )
+
+
+class _Path:
+    """What may have happened in a step before some statement."""
+
+    def __init__(self) -> None:
+        self.assigned: set[str] = set()  # variables of the bound
+        self.may_be_cut = False
+        self.may_have_ended = False
+
+    def merge(self, other: _Path) -> None:
+        self.assigned |= other.assigned
+        self.may_be_cut |= other.may_be_cut
+        self.may_have_ended |= other.may_have_ended
+
+    def copy(self) -> _Path:
+        path = _Path()
+        path.merge(self)
+        return path
+
+
+def _changes(variable: str) -> ir.Expr:
+    """Does the step set this flag? In this form the test vanishes for actions that cannot."""
+    return apply("ne", ir.Read(types.BOOL, variable, True), ir.Read(types.BOOL, variable))
+
+
+def _is_variable_or_cell(t: types.Type, path: tuple[ir.Expr | str, ...]) -> bool:
+    """Does the path name the whole variable, or one cell of a map?"""
+    return not path or (len(path) == 1 and isinstance(t, types.MapOf))
+
+
+def _replace_at(old: ir.Expr, path: tuple[ir.Expr | str, ...], new: ir.Expr) -> ir.Expr:
+    """`old` with a new value at the end of a path of keys, widened to hold it."""
+    if not path:
+        return new
+    key = path[0]
+    assert isinstance(key, ir.Expr)
+    return build("with_index", (old, key, _replace_at(build("index", (old, key)), path[1:], new)))
+
+
+def _primed_reads(e: ir.Expr) -> set[str]:
+    if isinstance(e, ir.Read):
+        return {e.var} if e.primed else set()
+    return {name for part in parts(e) for name in _primed_reads(part)}

@@ -1,0 +1,268 @@
+"""`enabled A(x)`: whether an action can be taken, as an expression over the state.
+
+The statements of the action are translated in order: a `require` becomes a conjunct, a `choose` an
+`exists`, and assigned values are substituted into later reads. Statements after the last condition
+are ignored.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Sequence
+from typing import Any
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import build, elem, fit, keep_errors
+from spectrace.core.spec.typed.instance import MessageType
+from spectrace.core.spec.typed.model import Action, Model
+from spectrace.core.spec.typed.operators.table import (
+    FALSE,
+    TRUE,
+    apply,
+    both,
+    either,
+    fresh_name,
+    is_nonempty,
+    number,
+)
+from spectrace.core.spec.typed.traversal import (
+    assigned_variables,
+    expressions_of,
+    parts,
+    reads,
+    rewrite,
+    statements,
+    subst,
+)
+
+State = dict[str, ir.Expr]
+
+
+def enabling_condition(binder: Any, e: ir.Enabled, args: list[ir.Expr | None]) -> ir.Expr:
+    """The condition under which the action can be taken. None matches any argument."""
+    result: ir.Expr = FALSE
+    for action in reversed(actions_named(binder.model, e)):
+        enabled = GuardBuilder(binder, e, action).condition(args)
+        result = enabled if result == FALSE else either(enabled, result)
+    # The condition may compare an argument only with messages, of which there may be none.
+    return keep_errors(result, *filter(None, args))
+
+
+def actions_named(model: Model, e: ir.Enabled) -> list[Action]:
+    """The action of this name, or the handlers of this message."""
+    return [
+        a
+        for a in model.actions
+        if a.process == e.process and e.action == (a.receive.message if a.receive else a.name)
+    ]
+
+
+class EnablingTranslator(ABC):
+    """Translates statements into their enabling condition.
+
+    Subclasses build the expressions, for an instance or a model.
+    """
+
+    def drawn(
+        self, body: tuple[ir.Stmt, ...], args: Sequence[ir.Expr | None]
+    ) -> tuple[ir.Stmt, ...]:
+        """The body with its quorum parameters fixed to those `args` that are not None."""
+        out = list(body)
+        for i, (choice, arg) in enumerate(zip(body, args, strict=False)):
+            if arg is not None and isinstance(choice, ir.Choose):
+                same = self.same(ir.Local(choice.type, choice.name), arg)
+                out[i] = replace(choice, where=both(choice.where, same))
+        return tuple(out)
+
+    def block(self, body: tuple[ir.Stmt, ...], state: State) -> ir.Expr:
+        """Can the statements be run from this state, in which some variables have new values?"""
+        if not any(isinstance(s, ir.Require | ir.Choose) for s in statements(body)):
+            return TRUE
+        s = body[0]
+        rest = body[1:]
+        match s:
+            case ir.Require():
+                return both(self.now(s.cond, state), self.block(rest, state))
+            case ir.LetStmt():
+                value = self.now(s.value, state)
+                return ir.Let(types.BOOL, s.name, value, self.block(rest, state), span=s.span)
+            case ir.Choose():
+                inner = both(self.now(s.where, state), self.block(rest, state))
+                domain = self.now(s.domain, state)
+                return ir.Quant(types.BOOL, "exists", s.name, domain, inner, span=s.span)
+            case ir.Assign():
+                old = state.get(s.var) or self.read(s.var)
+                path = tuple(p if isinstance(p, str) else self.now(p, state) for p in s.path)
+                new = self.put(old, path, self.now(s.value, state))
+                return self.block(rest, {**state, s.var: new})
+            case ir.IfStmt():
+                then = self.block((*s.then, *rest), state)
+                orelse = self.block((*s.orelse, *rest), state)
+                return ir.If(types.BOOL, self.now(s.cond, state), then, orelse, span=s.span)
+        self.unread(s, rest)
+        return self.block(rest, state)
+
+    @abstractmethod
+    def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
+        """a == b"""
+
+    @abstractmethod
+    def read(self, var: str) -> ir.Expr:
+        """A variable before the step."""
+
+    @abstractmethod
+    def put(self, old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
+        """`old` with the part at `path` replaced by `value`."""
+
+    @abstractmethod
+    def now(self, e: ir.Expr, state: State) -> ir.Expr:
+        """The expression with the values in `state` substituted for their variables."""
+
+    @abstractmethod
+    def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
+        """Raises if a condition in `rest` may depend on what the loop or `send` s changes.
+
+        Such effects are not tracked.
+        """
+
+
+class GuardBuilder(EnablingTranslator):
+    """The condition of one action of an instance."""
+
+    def __init__(self, binder: Any, e: ir.Enabled, action: Action) -> None:
+        self.binder = binder
+        self.e = e
+        self.action = action
+
+    def condition(self, args: list[ir.Expr | None]) -> ir.Expr:
+        action = self.action
+        binder = self.binder
+        params: tuple[tuple[str, types.Type], ...] = ()
+        running: list[ir.Require] = []
+        if action.process:
+            params, me = binder.process_identity(action.process)
+            running = binder.running_guards(action.process, me)
+        params += tuple((n, binder.type(t)) for n, t in action.params)
+        env = dict(params)
+        message = binder.messages[action.receive.message] if action.receive else None
+        if message:
+            env |= message.bound_types(action.receive)
+        quorums = [] if action.receive else args[len(params) :]
+        guard = self.block(self.drawn(binder.block(action.body, env), quorums), {})
+        for requirement in running:
+            guard = both(requirement.cond, guard)
+        if message:
+            guard = self.received(message, guard, args[len(params) :])
+        for (name, t), arg in reversed(list(zip(params, args, strict=False))):
+            own = ir.Local(t, fresh_name(ir.base_name(name)))
+            guard = subst(guard, {name: own})
+            if arg is None:
+                guard = self._exists(own.name, apply("all", attr=t), guard)
+            else:
+                value = fit(arg, t, ir.base_name(name))
+                guard = ir.Let(types.BOOL, own.name, value, guard, span=self.e.span)
+        return guard
+
+    def _exists(self, name: str, domain: ir.Expr, body: ir.Expr) -> ir.Expr:
+        return ir.Quant(types.BOOL, "exists", name, domain, body, span=self.e.span)
+
+    # messages
+
+    def received(self, m: MessageType, guard: ir.Expr, wanted: list[ir.Expr | None]) -> ir.Expr:
+        """Can a message with the `wanted` fields be received that satisfies the guard?"""
+        net = self.read(m.var)
+        if isinstance(net.type, types.MapOf):
+            return self._received_from_fifo(m, net, guard, wanted)
+        x = ir.Local(elem(net), fresh_name("message"))
+        return self._exists(x.name, net, self._message_guard(m, x, guard, wanted))
+
+    def _message_guard(
+        self, m: MessageType, x: ir.Expr, guard: ir.Expr, wanted: list[ir.Expr | None]
+    ) -> ir.Expr:
+        """Is x a message of type m with the `wanted` fields that satisfies the guard?"""
+        receive = self.action.receive
+        assert receive
+        record = apply("project", x, attr=m.name) if isinstance(x.type, types.Union) else x
+        fields = {
+            name: apply("field", record, attr=f) for name, f in m.bound_fields(receive).items()
+        }
+        guard = subst(guard, fields)
+        ident = self.binder.model.processes[self.action.process].ident
+        if m.to is not None and ident is not None:
+            me = ir.Local(self.binder.type(ident), "self")
+            guard = both(build("eq", (apply("field", record, attr=m.field("to")), me)), guard)
+        for value, (field, _) in reversed(list(zip(wanted, m.payload.fields, strict=False))):
+            if value is not None:
+                guard = both(build("eq", (apply("field", record, attr=field), value)), guard)
+        if isinstance(x.type, types.Union):
+            return both(apply("is", x, attr=m.name), guard)
+        return guard
+
+    def _received_from_fifo(
+        self, m: MessageType, net: ir.Expr, guard: ir.Expr, wanted: list[ir.Expr | None]
+    ) -> ir.Expr:
+        """Like `received`, for fifo channels: only the head of a queue can be received."""
+        assert isinstance(net.type, types.MapOf) and isinstance(net.type.val, types.MapOf)
+        sender = ir.Local(net.type.key, fresh_name("from"))
+        to = net.type.val.key
+        me: ir.Expr = ir.Const(to, m.receiver) if m.receiver is not None else ir.Local(to, "self")
+        queue = apply("index", apply("index", net, sender), me)
+        first = apply("index", queue, number(0))
+        inside = both(is_nonempty(queue), self._message_guard(m, first, guard, wanted))
+        return self._exists(sender.name, apply("all", attr=sender.type), inside)
+
+    # statements
+
+    def same(self, a: ir.Expr, b: ir.Expr) -> ir.Expr:
+        return build("eq", (a, b))
+
+    def read(self, var: str) -> ir.Expr:
+        return ir.Read(self.binder.vars[var], var)
+
+    def put(self, old: ir.Expr, path: tuple[ir.Expr | str, ...], value: ir.Expr) -> ir.Expr:
+        if not path:
+            return fit(value, old.type)
+        at = path[0]
+        rest = path[1:]
+        if isinstance(at, str):
+            new = self.put(build("field", (old,), at), rest, value)
+            return fit(build("with_field", (old, new), at), old.type)
+        new = self.put(build("index", (old, at)), rest, value)
+        return fit(build("with_index", (old, at, new)), old.type)
+
+    def now(self, e: ir.Expr, state: State) -> ir.Expr:
+        def substitute(part: ir.Expr) -> ir.Expr:
+            if isinstance(part, ir.Read) and not part.primed:
+                return state.get(part.var, part)
+            return part
+
+        return rewrite(e, substitute) if state else e
+
+    def unread(self, s: ir.Stmt, rest: tuple[ir.Stmt, ...]) -> None:
+        sent = {x.message for x in statements((s,)) if isinstance(x, ir.Send)}
+        written = assigned_variables((s,)) | {self.binder.messages[m].var for m in sent}
+        later = list(statements(rest))
+        while not isinstance(later[-1], ir.Require | ir.Choose):
+            later.pop()
+        for x in later:
+            if not any(reads(e) & written or _tested_messages(e) & sent for e in expressions_of(x)):
+                continue
+            if isinstance(x, ir.Assign):  # its new value is not known either
+                written.add(x.var)
+            elif not isinstance(x, ir.ForAll | ir.Send):  # `block` calls `unread` for these, too
+                what = "a `for`" if isinstance(s, ir.ForAll) else "a `send`"
+                name = ir.base_name(self.action.name)
+                message = (
+                    f"cannot determine whether `{name}` is enabled: "
+                    f"{what} in it changes what this condition reads"
+                )
+                raise BindError(message, x.span, "move the condition before that statement")
+
+
+def _tested_messages(e: ir.Expr) -> set[str]:
+    """The messages that an expression tests with `sent`."""
+    return ({e.message} if isinstance(e, ir.Sent) else set()).union(
+        *map(_tested_messages, parts(e))
+    )

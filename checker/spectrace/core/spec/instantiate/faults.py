@@ -1,0 +1,264 @@
+"""Faults as variables and actions: crashes, stops, Byzantine processes, loss, duplication."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import reduce
+from itertools import combinations
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.instantiate.actions import ActionBinder
+from spectrace.core.spec.instantiate.network import MASK_LIMIT, count_messages
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import build, elem, elem_type, fit
+from spectrace.core.spec.typed.capacities import Capacity
+from spectrace.core.spec.typed.instance import MessageType, Transition, hidden_var
+from spectrace.core.spec.typed.model import Action, FaultDecl
+from spectrace.core.spec.typed.operators.table import TRUE, apply, either, number
+from spectrace.core.spec.typed.subtyping import card_of
+
+VARIABLES = {
+    "crash": "crashes",
+    "stop": "stopped",
+    "byzantine": "byzantine",
+    "loss": "losses",
+    "duplication": "duplications",
+}
+
+
+class FaultBuilder:
+    """Makes the variables and actions of the declared faults."""
+
+    def __init__(self, actions: ActionBinder, declared: tuple[FaultDecl, ...]) -> None:
+        self.actions = actions
+        self.declared = declared
+        self.binder = actions.binder
+        self.model = actions.model
+        self.variables = actions.variables
+
+    def declare(self) -> None:
+        """Adds the variables that count faults or hold the faulty processes."""
+        for fault in self.declared:
+            name = self._variable(fault)
+            n = self._budget(fault)
+            if fault.kind in ("stop", "byzantine"):
+                assert fault.target
+                identities = self.binder.type(self.model.processes[fault.target].identities)
+                var = hidden_var(name, types.Set(identities), frozenset(), "fault")
+            else:
+                var = hidden_var(name, types.Int(0, n), 0, "fault")
+            if fault.kind == "byzantine":
+                var = replace(var, init=_subsets(var.type, n), choice=True)
+            self.variables[name] = var
+
+    def transitions(self) -> Iterator[Transition]:
+        """One or more actions for each fault."""
+        for fault in self.declared:
+            name = self._variable(fault)
+            variable = ir.Read(self.variables[name].type, name)
+            match fault.kind:
+                case "crash":
+                    yield self._crash(fault, variable)
+                case "stop":
+                    yield self._stop(fault, variable)
+                case "byzantine":
+                    yield from self._byzantine(fault, variable)
+                case _:
+                    yield from self._message_faults(fault, variable)
+
+    def _variable(self, fault: FaultDecl) -> str:
+        """The name of the variable of a fault; a spec may have its own `losses`."""
+        name = f"{VARIABLES[fault.kind]} {fault.target}" if fault.target else VARIABLES[fault.kind]
+        return f"{name} in the network" if name in self.model.vars else name
+
+    def _budget(self, fault: FaultDecl) -> int:
+        n = self.binder.evaluate_constant(fault.budget)
+        if n < 0:
+            raise BindError(f"a budget cannot be negative, but this one is {n}", fault.span)
+        return int(n)
+
+    # processes
+
+    def _budget_statements(self, fault: FaultDecl, used: ir.Read) -> tuple[ir.Stmt, ir.Stmt]:
+        """The guard that the budget allows one more such fault, and the increment."""
+        guard = ir.Require(apply("lt", used, number(self._budget(fault))))
+        return guard, ir.Assign(used.var, (), fit(apply("add", used, number(1)), used.type))
+
+    def _crash(self, fault: FaultDecl, used: ir.Read) -> Transition:
+        assert fault.target
+        params, me = self.binder.process_identity(fault.target)
+        within_budget, count = self._budget_statements(fault, used)
+        alive = self.binder.running_guards(fault.target, me)
+        body = (*alive, within_budget, count, *self.actions.restart(fault.target))
+        return _transition(fault, f"crash {fault.target}", params, body, fault.target)
+
+    def _stop(self, fault: FaultDecl, stopped: ir.Read) -> Transition:
+        assert fault.target
+        params, me = self.binder.process_identity(fault.target)
+        within_budget = _has_fewer(stopped, self._budget(fault))
+        more = fit(build("union", (stopped, apply("set", me))), stopped.type)
+        alive = self.binder.running_guards(fault.target, me)
+        body = (*alive, within_budget, ir.Assign(stopped.var, (), more))
+        return _transition(fault, f"stop {fault.target}", params, body, fault.target)
+
+    def _byzantine(self, fault: FaultDecl, faulty: ir.Read) -> Iterator[Transition]:
+        """A Byzantine process sends any message that its process type can send, with any content.
+
+        A set network keeps the message. In the others it is received in the same step, so it uses
+        none of the capacity.
+        """
+        for m in self.binder.messages.values():
+            if fault.target not in self.model.senders.get(m.name, ()):
+                continue
+            declared = self.model.messages[m.name]
+            self.binder.check_enumerable(m.payload, declared)
+            if (n := types.card(m.payload)) > MASK_LIMIT:
+                hint = "bound its fields: in every state a Byzantine process may send each of them"
+                raise BindError(f"{m.name} has {n:,} possible contents", declared.span, hint)
+            if self.model.network.kind == "set":
+                yield self._forge(fault, faulty, m)
+                continue
+            for a in self.model.actions:
+                if a.receive and a.receive.message == m.name:
+                    yield self._handle_forged(fault, faulty, m, a)
+
+    def _forge(self, fault: FaultDecl, faulty: ir.Read, m: MessageType) -> Transition:
+        """A Byzantine process sends a message that is not in the set network yet."""
+        assert fault.target
+        own, me = self.binder.process_identity(fault.target)
+        byzantine = ir.Require(apply("in_set", me, faulty))
+        fields = tuple(ir.Local(t, f"{n}#byzantine") for n, t in m.payload.fields)
+        to = ir.Local(m.to, "to#byzantine") if m.to else None
+        sender = me if m.sender else None
+        body: list[ir.Stmt] = [
+            byzantine,
+            ir.Require(apply("not", ir.Sent(types.BOOL, m.name, fields, to, sender))),
+        ]
+        if to:
+            body += self._address_guard(m, to)
+        t = self.variables[m.var].type
+        if isinstance(t, types.Set) and isinstance(t.cap, int) and t.cap < card_of(t.elem):
+            body += _capacity_guard(ir.Read(t, m.var), t.cap)
+        if (limit := self.binder.message_limit) is not None:
+            body.append(ir.Require(apply("lt", count_messages(self.binder), number(limit))))
+        body.append(ir.Send(m.name, fields, to, sender, span=fault.span))
+        free = (to, *fields) if to else fields
+        params = (*own, *((x.name, x.type) for x in free))
+        return _transition(fault, f"byzantine {fault.target} {m.name}", params, body, fault.target)
+
+    def _address_guard(self, m: MessageType, to: ir.Local) -> list[ir.Stmt]:
+        """The condition that `to` is not a number in a gap between the ranges of the handlers."""
+        handlers = (self.model.processes[p] for p in self.model.handlers.get(m.name, ()))
+        ranges = dict.fromkeys(self.binder.type(p.identities) for p in handlers)
+        if not ranges or to.type in ranges:
+            return []
+        tests: list[ir.Expr] = [ir.Apply(types.BOOL, "fits", (to,), t) for t in ranges]
+        return [ir.Require(reduce(either, tests))]
+
+    def _handle_forged(
+        self, fault: FaultDecl, faulty: ir.Read, m: MessageType, a: Action
+    ) -> Transition:
+        """A handler receives a message with any content from a Byzantine process."""
+        assert fault.target and a.receive
+        own, sender = self.binder.process_identity(fault.target)
+        handler = self.actions.action(a)
+        if own:
+            sender = ir.Local(sender.type, a.receive.sender or "from#byzantine")
+        fields = zip(a.receive.fields, (t for _, t in m.payload.fields), strict=True)
+        params = (
+            *handler.params,
+            *([(sender.name, sender.type)] if isinstance(sender, ir.Local) else []),
+            *fields,
+        )
+        byzantine = ir.Require(apply("in_set", sender, faulty))
+        body = (byzantine, *handler.body)
+        return _transition(fault, f"byzantine {fault.target} {m.name}", params, body, a.process)
+
+    # messages
+
+    def _message_faults(self, fault: FaultDecl, used: ir.Read) -> Iterator[Transition]:
+        if self.model.network.kind == "set":
+            hint = "a set network already loses and duplicates at will: leave the fault out"
+            raise BindError(f"{fault.kind} in a set network", fault.span, hint)
+        within_budget, count = self._budget_statements(fault, used)
+        kind = f"{fault.kind} of {fault.target}" if fault.target else fault.kind
+        where = {m.var for m in self.binder.messages.values() if fault.target in (None, m.name)}
+        for net in (ir.Read(v.type, v.name) for v in self.variables.values() if v.name in where):
+            if isinstance(net.type, types.BagOf):
+                body = self._bag_fault(fault, net)
+            else:
+                body = self._fifo_fault(fault, net)
+            yield _transition(fault, kind, (), (within_budget, *body, count), None)
+
+    def _is_target(self, fault: FaultDecl, m: ir.Expr) -> ir.Expr:
+        """Is the message of the type that the fault is declared for?"""
+        return apply("is", m, attr=fault.target) if fault.target else TRUE
+
+    def _bag_fault(self, fault: FaultDecl, net: ir.Read) -> list[ir.Stmt]:
+        assert isinstance(net.type, types.BagOf)
+        m = ir.Local(net.type.elem, "message#fault")
+        chosen = ir.Choose(m.name, m.type, net, self._is_target(fault, m))
+        if fault.kind == "loss":
+            return [chosen, ir.Assign(net.var, (), apply("bag_remove", net, m))]
+        return [
+            chosen,
+            *_capacity_guard(net, net.type.cap),
+            ir.Assign(net.var, (), fit(apply("bag_add", net, m), net.type)),
+        ]
+
+    def _fifo_fault(self, fault: FaultDecl, net: ir.Read) -> list[ir.Stmt]:
+        assert (
+            isinstance(net.type, types.MapOf)
+            and isinstance(net.type.val, types.MapOf)
+            and isinstance(net.type.val.val, types.Seq)
+        )
+        sender = ir.Local(net.type.key, "sender#fault")
+        receiver = ir.Local(net.type.val.key, "receiver#fault")
+        queue = apply("index", apply("index", net, sender), receiver)
+        domain = apply("indices", queue)
+        i = ir.Local(elem(domain), "at#fault")
+        choose: list[ir.Stmt] = [
+            ir.Choose(sender.name, sender.type, apply("all", attr=sender.type), TRUE),
+            ir.Choose(receiver.name, receiver.type, apply("all", attr=receiver.type), TRUE),
+            ir.Choose(i.name, i.type, domain, TRUE),
+        ]
+        if fault.target:
+            choose.append(ir.Require(self._is_target(fault, apply("index", queue, i))))
+        if fault.kind == "duplication":
+            choose += _capacity_guard(queue, net.type.val.val.cap)
+        upto = apply("add", i, number(1 if fault.kind == "duplication" else 0))
+        head = apply("slice", queue, number(0), upto)
+        after = apply("add", i, number(0 if fault.kind == "duplication" else 1))
+        tail = apply("slice", queue, after, apply("len", queue))
+        new = fit(apply("concat", head, tail), net.type.val.val)
+        return [*choose, ir.Assign(net.var, (sender, receiver), new)]
+
+
+def _transition(
+    fault: FaultDecl,
+    name: str,
+    params: tuple[tuple[str, types.Type], ...],
+    body: Iterable[ir.Stmt],
+    process: str | None,
+) -> Transition:
+    return Transition(name, params, tuple(body), process, kind=fault.kind, span=fault.span)
+
+
+def _has_fewer(content: ir.Expr, n: int) -> ir.Stmt:
+    return ir.Require(apply("lt", apply("len", content), number(n)))
+
+
+def _capacity_guard(content: ir.Expr, cap: types.Bound) -> list[ir.Stmt]:
+    """The condition that a declared capacity is not used up."""
+    if isinstance(cap, Capacity) or not isinstance(cap, int):
+        return []
+    return [_has_fewer(content, cap)]
+
+
+def _subsets(t: types.Type, n: int) -> ir.Const:
+    """All sets of type t with at most n elements."""
+    subsets = frozenset(
+        frozenset(c) for k in range(n + 1) for c in combinations(types.values(elem_type(t)), k)
+    )
+    return ir.Const(types.Set(t), subsets)

@@ -1,0 +1,71 @@
+"""Constant folding, and estimates of what it costs to evaluate an expression."""
+
+from __future__ import annotations
+
+from spectrace.core.spec.semantics.interpreter import EvaluationError, evaluate
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import elem, elem_type
+from spectrace.core.spec.typed.traversal import BINDERS, free_names, parts
+
+FOLD_LIMIT = 1 << 16  # the most steps that constant folding spends on one expression
+
+
+def fold_constant(e: ir.Expr) -> ir.Expr:
+    """Evaluates an expression without free names, if that takes few steps."""
+    inner = parts(e)
+    if type(e) is ir.Apply or not isinstance(e, BINDERS):
+        for p in inner:
+            if type(p) is not ir.Const and not is_all(p):
+                return e
+    if isinstance(e, ir.Sent) or is_all(e) or (not inner and not isinstance(e, ir.Apply)):
+        return e
+    if isinstance(e, ir.Fit) and is_all(e.value) and isinstance(e.type, types.Set):
+        capacity = e.type.cap
+        if isinstance(capacity, int) and capacity < estimate_work(e.value):
+            return e  # it would list all values, only to find that they do not fit
+    is_literal = type(e) is ir.Apply and e.op in ("set", "seq") and not any(map(is_all, inner))
+    if not is_literal and (free_names(e) or estimate_work(e) > FOLD_LIMIT):
+        return e
+    try:
+        v = evaluate(e, {})
+    except EvaluationError:
+        return e
+    t = types.Int(v, v) if isinstance(e.type, types.Int) else e.type
+    return ir.Const(t, v, span=e.span)
+
+
+def is_all(e: ir.Expr) -> bool:
+    return type(e) is ir.Apply and e.op == "all"
+
+
+def estimate_work(e: ir.Expr) -> int:
+    """The approximate number of steps to evaluate an expression without free names."""
+    match e:
+        case ir.Quant() | ir.Fold() | ir.SetOf():
+            if is_all(e.domain):
+                n = types.card(elem(e.domain))
+            elif isinstance(e.domain, ir.Const):
+                n = len(e.domain.value)
+            else:
+                n = FOLD_LIMIT
+            return n * (1 + sum(estimate_work(p) for p in parts(e)[1:]))
+        case ir.Mapping():
+            return types.card(e.type.key) * (1 + estimate_work(e.body))  # type: ignore[attr-defined]
+        case ir.Apply() if e.op == "all":
+            return types.card(e.attr)
+        case ir.Apply(op="subsets", args=(s,)):
+            size = len(s.value) if isinstance(s, ir.Const) else types.card(elem_type(s.type))
+            return 1 << min(32, size)
+        case ir.Apply(op="range" | "span", type=types.Set(types.Int(int(lo), int(hi)))):
+            return 1 + max(0, hi - lo)
+    return 1 + sum(estimate_work(p) for p in parts(e))
+
+
+def largest_listed_set(e: ir.Expr) -> int:
+    """The size of the largest `range` or type that an expression uses as a set."""
+    match e:
+        case ir.Apply(op="all"):
+            return types.card(e.attr)
+        case ir.Apply(op="range" | "span", type=types.Set(types.Int(int(lo), int(hi)))):
+            return 1 + hi - lo
+    return max((largest_listed_set(p) for p in parts(e)), default=0)

@@ -1,0 +1,327 @@
+"""Recursive definitions, unfolded at each call site.
+
+The state does not change during a call, so a nested call with the same arguments would never end.
+The depth is therefore at most the number of different arguments; a deeper call is an error. Types
+narrow with each level (`f(n - 1)` with n in 0..5 is a call with 0..4), and if a condition is
+constant, only one branch is unfolded.
+
+If that is too deep, as for `seq[T]` or `int`, the depth becomes a capacity (capacities.py). With
+UNLIMITED_CAPACITIES the definition is called instead of unfolded (functions.py).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
+from functools import lru_cache
+from typing import Any
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.fast_dataclass import Same, replace
+from spectrace.core.base.source import Span
+from spectrace.core.spec.instantiate.sharing import share_calls
+from spectrace.core.spec.semantics.functions import LazyFunction
+from spectrace.core.spec.semantics.liveness import reachable_from
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import fit
+from spectrace.core.spec.typed.capacities import (
+    DEFAULT_KEY,
+    DEPTH,
+    MAX_MAGNITUDE,
+    UNLIMITED_CAPACITIES,
+    Capacity,
+    get_capacity,
+)
+from spectrace.core.spec.typed.model import Def
+from spectrace.core.spec.typed.operators.table import apply, fresh_name, number
+from spectrace.core.spec.typed.traversal import free_names, parts, reads, rename_locals
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.spec.typed.values import Value
+
+MAX_CALLS = 1000  # the most calls that are unfolded for one outermost call
+MAX_DEPTH = 100  # the deepest nesting of unfolded calls
+
+
+def find_calls(e: ir.Expr) -> Iterator[ir.Call]:
+    """The calls in an expression, those in arguments too."""
+    if isinstance(e, ir.Call):
+        yield e
+    for part in parts(e):
+        yield from find_calls(part)
+
+
+def find_recursive_definitions(defs: dict[str, Def]) -> frozenset[str]:
+    """The definitions that call themselves, perhaps through others."""
+    return _find_recursive(Same(defs))
+
+
+@lru_cache(maxsize=16)
+def _find_recursive(defs: Same[dict[str, Def]]) -> frozenset[str]:
+    called = {name: {c.name for c in find_calls(d.body)} for name, d in defs.value.items()}
+    return frozenset(
+        name for name in called if name in reachable_from(called[name], lambda n: called.get(n, ()))
+    )
+
+
+def inline_call(
+    params: Sequence[tuple[str, types.Type]],
+    args: Sequence[ir.Expr],
+    body: ir.Expr,
+    span: Span | None = None,
+) -> ir.Expr:
+    """The body of a definition, with its parameters bound to the arguments."""
+    for a, (n, _) in reversed(list(zip(args, params, strict=True))):
+        body = ir.Let(body.type, n, a, body, span=span)
+    return body
+
+
+class TooManyCalls(Exception):
+    """More than MAX_CALLS calls would be unfolded."""
+
+
+class Unfolding:
+    """Unfolds the calls of recursive definitions for a binder. `names`: these definitions."""
+
+    def __init__(self, binder: Any, defs: dict[str, Def]) -> None:
+        self.binder = binder
+        self.names = find_recursive_definitions(defs)
+        # for each definition: its current and its greatest possible depth
+        self.active: dict[str, tuple[int, int | None]] = {}
+        self.calls = 0
+        self.in_dead_branch = False
+        # the depth limits of definitions that cannot be unfolded completely
+        self.depths: dict[str, Capacity] = {}
+        self.depth_limit: Capacity | None = None  # the depth limit of the current outermost call
+        # `LazyFunction.bodies` while one is being made, else None
+        self.bodies: dict[str, Any] | None = None
+
+    @contextmanager
+    def dead_branch(self) -> Iterator[None]:
+        """Within a branch that is never taken, only the types of calls matter."""
+        before = self.in_dead_branch
+        self.in_dead_branch = True
+        yield
+        self.in_dead_branch = before
+
+    def call(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
+        """The call, its arguments typed for the instance. Raises BindError."""
+        if self.bodies is not None:
+            return self._look_up(d, args)
+        if self.active:
+            return self._unfold(e, d, args)
+        depth = get_capacity(self.binder.model.capacities, DEPTH + ir.base_name(d.name))
+        # An earlier attempt may have shown that the call cannot be unfolded completely.
+        has_limit = d.name in self.depths or depth.name in self.binder.model.capacities
+        if not (has_limit and any(map(free_names, args))):
+            unfolded = self._try_unfolding(e, d, args, None)
+            if unfolded is not None:
+                return unfolded
+        self.depths[d.name] = depth
+        if DEFAULT_KEY in self.binder.model.capacities:
+            unfolded = self._make_lazy_function(d, args)
+        else:
+            unfolded = self._try_unfolding(e, d, args, depth)
+        if unfolded is None:
+            text = f"`{ir.base_name(d.name)}` calls itself too often here, perhaps without end"
+            hint = (
+                f"at most {MAX_CALLS:,} calls are unfolded, {MAX_DEPTH} deep; "
+                "a variable (a ghost) can keep the result instead"
+            )
+            raise BindError(text, e.span, hint)
+        return unfolded
+
+    def _try_unfolding(
+        self, e: ir.Call, d: Def, args: list[ir.Expr], depth: Capacity | None
+    ) -> ir.Expr | None:
+        """An outermost call, unfolded to `depth` (None: completely); None if too large."""
+        self.calls = 0
+        self.depth_limit = depth
+        was_in_dead_branch = self.in_dead_branch
+        with suppress(TooManyCalls, RecursionError):
+            return self._unfold(e, d, args)
+        self.active = {}
+        self.in_dead_branch = was_in_dead_branch
+        return None
+
+    def _unfold(self, e: ir.Call, d: Def, args: list[ir.Expr]) -> ir.Expr:
+        args = [
+            _narrow(a, self.binder.type(t), n) for a, (n, t) in zip(args, d.params, strict=True)
+        ]
+        before = self.active.get(d.name)
+        if before:
+            nesting, most = before
+        else:
+            nesting = 0
+            most = _argument_combinations([self.binder.type(t) for _, t in d.params])
+        result = types.default_value(self.binder.type(d.body.type))
+        t = _smallest_type(self.binder.type(d.body.type), result)
+        if self.in_dead_branch or any(_never_fits(a) for a in args):
+            body: ir.Expr = ir.Const(t, result)
+        elif nesting == most:
+            body = apply("endless", attr=t)
+        elif nesting == self.depth_limit:
+            deeper = ir.Fit(
+                types.Int(0, self.depth_limit),
+                number(nesting + 1),
+                f"the calls of `{ir.base_name(d.name)}`",
+                span=e.span,
+            )
+            body = ir.Let(t, fresh_name("depth"), deeper, apply("endless", attr=t))
+        else:
+            self.calls += 1
+            if self.calls > MAX_CALLS or nesting > MAX_DEPTH:
+                raise TooManyCalls
+            self.active[d.name] = nesting + 1, most
+            body = self._bind_body(d, args)
+            del self.active[d.name]
+            if before is not None:
+                self.active[d.name] = before
+            return body
+        names = [fresh_name(ir.base_name(name)) for name, _ in d.params]
+        return _with_lets(body, names, args, e)
+
+    def _bind_body(self, d: Def, args: list[ir.Expr]) -> ir.Expr:
+        # An argument that is a local keeps its name: process code recognizes its own variables by
+        # `self`.
+        names = [
+            a.name if isinstance(a, ir.Local) else fresh_name(ir.base_name(n))
+            for a, (n, _) in zip(args, d.params, strict=True)
+        ]
+        replacements: dict[str, str | ir.Const] = {}
+        for new, a, (n, t) in zip(names, args, d.params, strict=True):
+            value = _known_value(a)
+            replacements[n] = new if value is None else ir.Const(t, value)
+        # Binders get fresh names, because one unfolded call may be nested in another.
+        renamed = rename_locals(share_calls(d.body, self.names), replacements, fresh_name)
+        env = {new: a.type for new, a in zip(names, args, strict=True)}
+        body = self.binder.expr(renamed, env)
+        return _with_lets(body, names, args, d)
+
+    def _make_lazy_function(self, d: Def, args: list[ir.Expr]) -> ir.Expr | None:
+        """The call as a lookup in a LazyFunction; None if it reads the network."""
+        model = self.binder.model
+        variables = self.binder.vars
+        if any(
+            isinstance(x, ir.Sent | ir.Enabled | ir.InFlight)
+            for x in walk_with_definitions(model, d.body)
+        ):
+            return None
+        bodies = self.bodies = {}
+        inner = self._look_up(d, args)
+        self.bodies = None
+        me = dict(zip((n for n, _ in d.params), args, strict=True)).get("self")
+        read = sorted({v for _, body in bodies.values() for v in reads(body)})
+        own = frozenset(
+            v for v in read if me and v in model.vars and model.vars[v].process == d.process
+        )
+        cells = []
+        for name in read:
+            whole = ir.Read(variables[name], name)
+            cells.append(apply("index", whole, me) if me and name in own else whole)
+        key = apply("tuple", *parts(inner.args[1]), *cells)
+        function = ir.Const(
+            types.MapOf(key.type, inner.type), LazyFunction(d.name, bodies, tuple(read), own)
+        )
+        return replace(inner, args=(function, key))
+
+    def _look_up(self, d: Def, args: list[ir.Expr]) -> ir.Apply:
+        """A call within a LazyFunction."""
+        assert self.bodies is not None
+        params = {n: _with_unlimited_sizes(self.binder.type(t)) for n, t in d.params}
+        result = _with_unlimited_sizes(self.binder.type(d.body.type))
+        if d.name not in self.bodies:
+            self.bodies[d.name] = None
+            self.bodies[d.name] = tuple(params), fit(self.binder.expr(d.body, params), result)
+        values = [
+            fit(a, t, ir.base_name(n)) for a, (n, t) in zip(args, params.items(), strict=True)
+        ]
+        key = apply("tuple", *values)
+        return ir.Apply(result, "index", (ir.Local(types.MapOf(key.type, result), d.name), key))
+
+
+def _with_unlimited_sizes(t: types.Type) -> types.Type:
+    """The type with practically unlimited sizes where it has none."""
+    match t := types.rebuild(t, _with_unlimited_sizes):
+        case types.Int(None, None):
+            return types.Int(-MAX_MAGNITUDE, MAX_MAGNITUDE - 1)
+        case types.Seq(_, None) | types.BagOf(_, None):
+            return replace(t, cap=UNLIMITED_CAPACITIES[DEFAULT_KEY])
+    return t
+
+
+def _with_lets(body: ir.Expr, names: list[str], args: list[ir.Expr], at: ir.Node) -> ir.Expr:
+    for name, a in reversed(list(zip(names, args, strict=True))):
+        is_substituted = isinstance(a, ir.Const) and _known_value(a) is not None
+        if not is_substituted and not (isinstance(a, ir.Local) and a.name == name):
+            body = ir.Let(body.type, name, a, body, span=at.span)
+    return body
+
+
+def _narrow(a: ir.Expr, t: types.Type, name: str) -> ir.Expr:
+    """The argument converted to type t, keeping a tighter range or capacity where one is known."""
+    if isinstance(a, ir.Fit) and a.type == t and isinstance(a.value.type, types.Int):
+        a = a.value
+    match a.type, t:
+        case types.Int(int(low), int(high)), types.Int(int(lo), int(hi)):
+            if max(low, lo) <= min(high, hi):
+                return fit(a, types.Int(max(low, lo), min(high, hi)), name)
+    part = a.value if isinstance(a, ir.Fit) else a
+    if isinstance(t, types.Seq) and isinstance(part, ir.Apply) and part.op == "slice":
+        most = _max_slice_length(part)
+        if most is not None and (t.cap is None or (isinstance(t.cap, int) and most <= t.cap)):
+            return fit(part, types.Seq(t.elem, most), name)
+    return fit(a, t, name)
+
+
+def _max_slice_length(part: ir.Apply) -> int | None:
+    """How long `s[a:b]` can be, if that is known."""
+    s = part.args[0].type
+    first = part.args[1].type
+    if not isinstance(s, types.Seq) or not isinstance(s.cap, int) or isinstance(s.cap, Capacity):
+        return None  # the recursion depth must not depend on the current capacities
+    if isinstance(first, types.Int) and isinstance(first.lo, int):
+        return max(0, s.cap - max(0, first.lo))
+    return None
+
+
+def _never_fits(a: ir.Expr) -> bool:
+    """Is it a Fit of a number whose range lies entirely outside the target range?"""
+    match a:
+        case ir.Fit(
+            type=types.Int(int(lo), int(hi)), value=ir.Expr(type=types.Int(int(low), int(high)))
+        ):
+            return high < lo or hi < low
+    return False
+
+
+def _known_value(a: ir.Expr) -> Value:
+    """The value of a scalar or an empty sequence, if it is known statically; else None."""
+    if isinstance(a.type, types.Seq) and a.type.cap == 0:
+        return ()
+    if isinstance(a, ir.Const) and types.is_scalar(a.type):
+        return a.value
+    if types.is_scalar(a.type) and types.card(a.type) == 1:
+        return types.default_value(a.type)
+    return None
+
+
+def _argument_combinations(params: list[types.Type]) -> int | None:
+    """The number of combinations of arguments; None if it is infinite."""
+    try:
+        return types.card(types.Tuple(tuple(params)))
+    except types.Infinite:
+        return None
+
+
+def _smallest_type(t: types.Type, v: Value) -> types.Type:
+    """A finite type for v, the default value of t: missing sizes are as small as possible."""
+    if isinstance(t, types.Int):
+        return types.Int(v, v)
+
+    def make_finite(part: types.Type) -> types.Type:
+        if _argument_combinations([part]) is not None:
+            return part
+        return _smallest_type(part, types.default_value(part))
+
+    t = types.rebuild(t, make_finite)
+    return replace(t, cap=0) if isinstance(t, types.Seq | types.BagOf) and t.cap is None else t

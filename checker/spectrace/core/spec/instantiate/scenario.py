@@ -1,0 +1,423 @@
+"""A scenario as an instance of its own, which any engine can explore.
+
+A hidden variable counts the lines that the behaviour has followed. A step that matches the next
+line increments it; any other step is allowed only at a `...`. The scenario is possible if some
+reachable state has followed all lines.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.spec.instantiate.bind import bind_expression
+from spectrace.core.spec.semantics.interpreter import State
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import build
+from spectrace.core.spec.typed.instance import Instance, Transition, hidden_var
+from spectrace.core.spec.typed.model import Property, Scenario, ScenarioEvent
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, both, either, number
+from spectrace.core.spec.typed.renaming import identities_in
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.symmetry import with_free_parameters
+from spectrace.core.spec.typed.traversal import Block, parts, rewrite_statements, statements
+from spectrace.core.spec.typed.values import Value
+
+LINES = "lines followed"  # the hidden variable
+FOLLOWS = "follows#scenario"  # the name of the choice whether a step counts as the next line
+GOAL = "goal"
+# before a name: how many of the line's values for it a step has chosen
+MATCHED = f"{LINES} choices "
+MAX_LINES = 60  # the most lines of a scenario
+COUNTER = types.Int(0, 255)  # the type of the MATCHED variables
+
+# pairs of a case and the conditions on choices that apply in it
+Cases = list[tuple[ir.Expr, tuple[tuple[str, ir.Expr], ...]]]
+
+
+@dataclass(frozen=True)
+class ScenarioLine:
+    """A line of a scenario for one instance. loose: other steps may come before it."""
+
+    event: ScenarioEvent
+    loose: bool
+
+
+@dataclass(frozen=True)
+class Candidate:
+    """A transition that can match a line."""
+
+    action: Transition
+    conds: tuple[ir.Expr, ...]
+    """The conditions on its parameters and its message."""
+    where: tuple[tuple[str, ir.Expr], ...] = ()
+    """The conditions on its choices, each with the name of the choice."""
+    wanted: tuple[tuple[str, tuple[ir.Expr, ...]], ...] = ()
+    """For each name that a step need not choose exactly once, the values to choose, in order."""
+
+    @property
+    def counters(self) -> State:
+        """The variables that `alone` needs beside those of the instance, with their values."""
+        return {MATCHED + name: 0 for name, _ in self.wanted}
+
+    def alone(self) -> Transition:
+        """The transition restricted to the steps that match the line.
+
+        The added conditions have no source span.
+        """
+        head = [ir.Require(c) for c in self.conds]
+        body = _restrict_choices(self.action.body, [(TRUE, self.where)])
+        return replace(self.action, body=(*head, *_require_choices(body, TRUE, self)))
+
+
+def bind_lines(instance: Instance, scenario: Scenario) -> tuple[ScenarioLine, ...]:
+    """The lines without `...`, with values for this instance. Raises BindError."""
+    lines = list[ScenarioLine]()
+    loose = False
+    for event in scenario.events:
+        if event.kind == "anything":
+            loose = True
+            continue
+        lines.append(ScenarioLine(_bind_event(instance, event), loose))
+        loose = False
+    if len(lines) > MAX_LINES:
+        raise BindError(
+            f"{scenario.name} has {len(lines)} steps, but the limit is {MAX_LINES}", scenario.span
+        )
+    return tuple(lines)
+
+
+def build_scenario_instance(
+    instance: Instance, lines: tuple[ScenarioLine, ...], start: State | None = None
+) -> Instance:
+    """The instance whose invariant GOAL is false where all lines have been followed.
+
+    start: the state that it begins in; None for the initial states.
+    """
+    n = len(lines)
+    count = ir.Read(types.Int(0, n), LINES)
+    loose = [k for k, line in enumerate(lines) if line.loose]
+    candidates = [
+        (k, candidate)
+        for k, line in enumerate(lines)
+        for candidate in find_candidates(instance, line.event)
+    ]
+    actions = [
+        t
+        for i, a in enumerate(instance.actions)
+        if (t := _restrict_action(i, a, candidates, loose, count))
+    ]
+    for k, line in enumerate(lines):
+        if line.event.cond is not None:
+            body = (
+                ir.Require(apply("eq", count, number(k))),
+                ir.Require(line.event.cond),
+                _set_counter(count, number(k + 1)),
+            )
+            actions.append(Transition("expect", (), body, kind="expect"))
+    # A line may give any name to the identity of a parameter.
+    variables = dict(with_free_parameters(instance).vars)
+    if start is not None:
+        for name, v in instance.vars.items():
+            variables[name] = replace(
+                v, init=ir.Const(v.type, start[name]), choice=False, keyed=False
+            )
+    variables[LINES] = hidden_var(LINES, count.type, 0, "scenario")
+    for _, (_, candidate) in candidates:
+        variables |= {name: hidden_var(name, COUNTER, 0, "scenario") for name in candidate.counters}
+    # Canonical forms rename all sorts or none.
+    is_symmetric = start is None and not any(_names_identity(line.event) for line in lines)
+    watched = [Property("reachable", str(k), apply("eq", count, number(k))) for k in range(1, n)]
+    return replace(
+        instance,
+        model=replace(instance.model, sorts=instance.model.sorts if is_symmetric else ()),
+        vars=variables,
+        actions=tuple(actions),
+        properties=(Property("invariant", GOAL, apply("ne", count, number(n))), *watched),
+        terminal=TRUE,
+        expect=None,
+        temporal=(),
+        refinements=(),
+        scenarios=(),
+    )
+
+
+def _set_counter(count: ir.Read, value: ir.Expr) -> ir.Assign:
+    return ir.Assign(LINES, (), ir.Fit(count.type, value) if value.type != count.type else value)
+
+
+def _restrict_action(
+    index: int,
+    action: Transition,
+    candidates: list[tuple[int, tuple[int, Candidate]]],
+    loose: list[int],
+    count: ir.Read,
+) -> Transition | None:
+    """Restricts a transition to steps that match the next line or occur at a `...`, if any."""
+    own = [(k, option) for k, (i, option) in candidates if i == index]
+    if not own and not loose:
+        return None
+    here = {k: apply("eq", count, number(k)) for k in (*loose, *(k for k, _ in own))}
+    at_dots = _any(here[k] for k in loose)
+    if not own:
+        return replace(action, body=(ir.Require(at_dots), *action.body), fair=(), drawn=0)
+    follows: ir.Expr = ir.Local(types.BOOL, FOLLOWS) if loose else TRUE
+    head: list[ir.Stmt] = []
+    if loose:
+        head.append(ir.Choose(FOLLOWS, types.BOOL, apply("all", attr=types.BOOL), TRUE))
+    taken = _any(_all([here[k], *option.conds]) for k, option in own)
+    head.append(ir.Require(ir.If(types.BOOL, follows, taken, at_dots) if loose else taken))
+    body = _restrict_choices(
+        action.body, [(_all([follows, here[k]]), option.where) for k, option in own]
+    )
+    for k, candidate in own:
+        body = _require_choices(body, _all([follows, here[k]]), candidate)
+    incremented = ir.Fit(count.type, apply("add", count, number(1)))
+    end = _set_counter(
+        count, ir.If(count.type, follows, incremented, count) if loose else incremented
+    )
+    receive = max((option.action.receive for _, option in own), key=lambda r: bool(r and r.sender))
+    return replace(action, body=(*head, *body, end), receive=receive, fair=(), drawn=0)
+
+
+def _any(conds: Iterable[ir.Expr]) -> ir.Expr:
+    result: ir.Expr = FALSE
+    for cond in conds:
+        result = cond if result == FALSE else either(result, cond)
+    return result
+
+
+def _all(conds: Iterable[ir.Expr]) -> ir.Expr:
+    result: ir.Expr = TRUE
+    for cond in conds:
+        if result == TRUE:
+            result = cond
+        elif cond != TRUE:
+            result = both(result, cond)
+    return result
+
+
+def _restrict_choices(body: Block, cases: Cases) -> Block:
+    """The statements with each choice restricted by the conditions of the cases that apply."""
+    if not any(where for _, where in cases):
+        return body
+
+    def restrict(s: ir.Stmt) -> list[ir.Stmt]:
+        if not isinstance(s, ir.Choose):
+            return [s]
+        wanted = [(case, cond) for case, where in cases for name, cond in where if name == s.name]
+        more = (
+            cond if case == TRUE else ir.If(types.BOOL, case, cond, TRUE) for case, cond in wanted
+        )
+        return [replace(s, where=_all([s.where, *more]))]
+
+    return rewrite_statements(body, restrict)
+
+
+def _require_choices(body: Block, case: ir.Expr, candidate: Candidate) -> Block:
+    """The statements, which in this case yield only the steps that choose the wanted values."""
+    for name, values in candidate.wanted:
+        counter = ir.Read(COUNTER, MATCHED + name)
+        has_all = ir.If(types.BOOL, case, apply("eq", counter, number(len(values))), TRUE)
+        reset = ir.Assign(counter.var, (), ir.Const(COUNTER, 0))
+        # Other lines for this action share the counter, and are tested after this one.
+        body = (
+            *_count_choices(body, case, name, values),
+            ir.Require(has_all),
+            ir.IfStmt(case, (reset,), ()),
+        )
+    return body
+
+
+def _count_choices(body: Block, case: ir.Expr, name: str, values: tuple[ir.Expr, ...]) -> Block:
+    """The statements, where a choice of the next wanted value advances the counter of its name."""
+    counter = ir.Read(COUNTER, MATCHED + name)
+
+    def count(s: ir.Stmt) -> Iterator[ir.Stmt]:
+        yield s
+        if isinstance(s, ir.Choose) and ir.base_name(s.name) == name:
+            # backwards, so that it advances once
+            for i, value in reversed(list(enumerate(values))):
+                is_next = apply("eq", counter, number(i))
+                is_chosen = _equal(ir.Local(s.type, s.name), value)
+                advance = ir.Assign(counter.var, (), ir.Const(COUNTER, i + 1))
+                yield ir.IfStmt(_all([case, is_next, is_chosen]), (advance,), ())
+
+    return rewrite_statements(body, count)
+
+
+def _equal(a: ir.Expr, b: ir.Expr) -> ir.Expr:
+    """Are they the same value? Values of different types never are."""
+    try:
+        return build("eq", (a, b))
+    except TypeMismatch:
+        return FALSE
+
+
+# which transitions a line describes
+
+
+def find_candidates(instance: Instance, e: ScenarioEvent) -> Iterator[tuple[int, Candidate]]:
+    """The transitions that a line can mean, each with its index in `instance.actions`."""
+    for i, a in enumerate(instance.actions):
+        if e.process not in (None, a.process):
+            continue
+        candidate: Candidate | None = None
+        match e.kind:
+            case "action" if a.kind == "action" and ir.base_name(a.name) == e.name:
+                params = [ir.Local(t, n) for n, t in a.params if n != "self"]
+                given = [_equal(params[at], value) for at, value in e.given]
+                candidate = _candidate(e, a, (*_identity_conditions(e, a), *given))
+            case "handler" if (
+                not e.forged and a.kind == "handler" and a.receive and a.receive.message == e.name
+            ):
+                candidate = _handler_candidate(instance, e, a)
+            case "handler" | "byzantine" if (
+                e.forged and a.kind == "byzantine" and a.name.split()[2] == e.name
+            ):
+                candidate = _forged_candidate(instance, e, a)
+            case "crash" | "stop" if a.kind == e.kind:
+                candidate = _candidate(e, a, _identity_conditions(e, a))
+            case "loss" | "duplication" if a.kind == e.kind:
+                candidate = _network_fault(instance, e, a)
+        if candidate:
+            yield i, candidate
+
+
+def _candidate(e: ScenarioEvent, a: Transition, conds: tuple[ir.Expr, ...]) -> Candidate:
+    """The transition with these conditions, and with those that the line puts on its choices."""
+    where = []
+    wanted = []
+    for name in dict.fromkeys(name for name, _ in e.chosen):
+        values = tuple(value for other, value in e.chosen if other == name)
+        if not types.is_member(len(values), COUNTER):
+            raise BindError(
+                f"this gives {len(values)} values for `{name}`, but the limit is {COUNTER.hi}",
+                e.span,
+            )
+        choices = [
+            s
+            for s in statements(a.body)
+            if isinstance(s, ir.Choose) and ir.base_name(s.name) == name
+        ]
+        is_single = len(choices) == len(values) == 1
+        if is_single:
+            choice = choices[0]
+            where.append((choice.name, _equal(ir.Local(choice.type, choice.name), values[0])))
+        if not is_single or choices[0] not in a.body:
+            wanted.append((name, values))
+    return Candidate(a, conds, tuple(where), tuple(wanted))
+
+
+def _identity_conditions(e: ScenarioEvent, a: Transition) -> tuple[ir.Expr, ...]:
+    own = dict(a.params).get("self")
+    if e.identity is not None and own is not None:
+        return (_equal(ir.Local(own, "self"), e.identity),)
+    return ()
+
+
+def _handler_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
+    assert a.receive
+    m = instance.messages[e.name]
+    receive = a.receive
+    fields = [ir.Local(t, n) for n, (_, t) in zip(receive.fields, m.payload.fields, strict=True)]
+    conds = [*_identity_conditions(e, a), *(_equal(fields[at], v) for at, v in e.given)]
+    if e.sender is not None and m.sender is not None:
+        receive = receive if receive.sender else replace(receive, sender="from#scenario")
+        conds.append(_equal(ir.Local(m.sender, str(receive.sender)), e.sender))
+    return _candidate(e, replace(a, receive=receive), tuple(conds))
+
+
+def _forged_candidate(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate:
+    """A message of a Byzantine process.
+
+    Its fields are the last parameters (spec/instantiate/faults.py).
+    """
+    m = instance.messages[e.name]
+    params = [ir.Local(t, n) for n, t in a.params]
+    first = len(params) - len(m.payload.fields)
+    conds = [*_identity_conditions(e, a), *(_equal(params[first + at], v) for at, v in e.given)]
+    for end in (e.to, e.sender):
+        if end is not None and first > 0 and params[first - 1].name != "self":
+            conds.append(_equal(params[first - 1], end))
+    return _candidate(e, a, tuple(conds))
+
+
+def _network_fault(instance: Instance, e: ScenarioEvent, a: Transition) -> Candidate | None:
+    """A message that the network loses or duplicates."""
+    m = instance.messages[e.name]
+    chosen = {ir.base_name(s.name): s for s in statements(a.body) if isinstance(s, ir.Choose)}
+    net = next((s.var for s in a.body if isinstance(s, ir.Assign) and s.var == m.var), None)
+    if net is None:
+        return None
+    if "message" in chosen:
+        s = chosen["message"]
+        x: ir.Expr = ir.Local(s.type, s.name)
+    else:
+        s = chosen["at"]
+        x = ir.Read(instance.vars[net].type, net)
+        for name in ("sender", "receiver", "at"):
+            x = apply("index", x, ir.Local(chosen[name].type, chosen[name].name))
+    message = x if isinstance(x.type, types.Record) else apply("project", x, attr=m.name)
+    fields = [apply("field", message, attr=name) for name, _ in m.full.fields]
+    wanted = [(fields[at], v) for at, v in e.given]
+    names = [name for name, _ in m.full.fields]
+    wanted += [
+        (fields[names.index(end)], v)
+        for end, v in ((m.field("to"), e.to), (m.field("from"), e.sender))
+        if v is not None and end in names
+    ]
+    same = _all(_equal(f, v) for f, v in wanted)
+    same = both(apply("is", x, attr=m.name), same) if isinstance(x.type, types.Union) else same
+    return Candidate(a, (), ((s.name, same),))
+
+
+# values
+
+
+def _bind_event(instance: Instance, e: ScenarioEvent) -> ScenarioEvent:
+    """The line with values of this instance."""
+    if e.sender is not None and not e.forged and instance.messages[e.name].sender is None:
+        is_single = isinstance(e.sender, ir.Const) and e.sender.value in instance.model.processes
+        if not is_single:
+            raise BindError(
+                f"the network of {instance.name} does not record the sender of `{e.name}`", e.span
+            )
+
+    def value(x: ir.Expr | None) -> ir.Expr | None:
+        if x is None:
+            return None
+        bound = bind_expression(instance, x, {})
+        for identity in identities_in(tuple(c.value for c in _constants(bound))):
+            n = instance.sizes.get(identity.sort, 0)
+            if identity.index >= n:
+                text = f"there is no {identity!r} in {instance.name}, where {identity.sort} = {n}"
+                raise BindError(text, x.span or e.span)
+        return bound
+
+    def with_values(pairs: tuple[tuple[Value, ir.Expr], ...]) -> tuple[tuple[Value, ir.Expr], ...]:
+        return tuple((at, bound) for at, x in pairs if (bound := value(x)) is not None)
+
+    return replace(
+        e,
+        identity=value(e.identity),
+        given=with_values(e.given),
+        to=value(e.to),
+        sender=value(e.sender),
+        chosen=with_values(e.chosen),
+        cond=value(e.cond),
+    )
+
+
+def _constants(e: ir.Expr) -> Iterator[ir.Const]:
+    if isinstance(e, ir.Const):
+        yield e
+    for p in parts(e):
+        yield from _constants(p)
+
+
+def _names_identity(e: ScenarioEvent) -> bool:
+    """Does a line have a constant whose type contains a sort?"""
+    values = [e.identity, e.to, e.sender, e.cond, *(v for _, v in (*e.given, *e.chosen))]
+    return any(types.sorts_in(c.type) for v in filter(None, values) for c in _constants(v))

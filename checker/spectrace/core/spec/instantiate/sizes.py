@@ -1,0 +1,166 @@
+"""The sizes of an instance: a value for every sort and parameter."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.core.base.errors import AssumptionFails, BindError
+from spectrace.core.base.source import Span
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.quorums import least_quorum_size
+from spectrace.core.spec.semantics.interpreter import render
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import has_capacities
+from spectrace.core.spec.typed.model import Def, InstanceDecl, Model
+from spectrace.core.spec.typed.removed_params import removed_sizes
+from spectrace.core.spec.typed.values import Value
+
+
+def find_declaration(model: Model, name: str | None) -> InstanceDecl:
+    """The declaration of an instance; without a name the first. Raises BindError."""
+    # a spec without instances has this one
+    if name is None or (name == "default" and not model.instances):
+        return next(iter(model.instances.values()), InstanceDecl("default"))
+    if name not in model.instances:
+        import difflib  # slow to import
+
+        near = difflib.get_close_matches(name, model.instances, 1)
+        have = ", ".join(model.instances) or "none"
+        raise BindError(
+            f"no instance `{name}` in {model.source.name}",
+            hint=f"did you mean `{near[0]}`?" if near else f"it has: {have}",
+        )
+    return model.instances[name]
+
+
+def sizes_of(model: Model, decl: InstanceDecl, overrides: dict[str, Value]) -> dict[str, Value]:
+    """The value of every sort and parameter. Raises BindError."""
+    sizes: dict[str, Value] = {}
+    overrides = {name: v for name, v in overrides.items() if name not in removed_sizes(model)}
+    for name in overrides:
+        if name not in model.sorts and name not in model.params:
+            raise BindError(
+                f"`{name}` is not a sort or parameter of {model.name}",
+                hint=f"it has: {', '.join([*model.sorts, *model.params])}",
+            )
+    declared: dict[str, ir.Expr] = {
+        name: p.default for name, p in model.params.items() if p.default is not None
+    }
+    declared |= decl.sizes
+    for name in model.sorts:
+        if name not in declared and name not in overrides and name in decl.names:
+            sizes[name] = len(decl.names[name])
+    sizes |= overrides
+    pending = {name: e for name, e in declared.items() if name not in sizes}
+    while pending:  # a size may depend on other sizes
+        ready = {
+            n: e for n, e in pending.items() if used_sizes(e, dict(model.defs)) <= sizes.keys()
+        }
+        if not ready:
+            raise BindError(
+                f"the sizes {', '.join(pending)} depend on one another or on one that has no value",
+                next(iter(pending.values())).span,
+            )
+        for name, e in ready.items():
+            sizes[name] = Binder(model, sizes).evaluate_constant(e)
+            del pending[name]
+    for name in (*model.sorts, *model.params):
+        if name not in sizes:
+            raise BindError(
+                f"`{name}` has no value in instance {decl.name}",
+                decl.span,
+                hint=f"give it one: `{name} = 3`, or `-D {name}=3`",
+            )
+        _check_size(model, name, sizes[name], None if name in overrides else decl.sizes.get(name))
+    binder = Binder(model, sizes)
+    for name in model.params:
+        _check_range(binder, name, None if name in overrides else decl.sizes.get(name))
+    return sizes
+
+
+def used_sizes(e: Any, unvisited: dict[str, Def] | None = None) -> set[str]:
+    """The parameters and sorts that a closed expression depends on.
+
+    unvisited: if given, all that evaluating it needs is included: the sorts in its types, and what
+        these definitions use. Each is removed on its visit.
+    """
+    if isinstance(e, ir.Param):
+        return {e.name}
+    if isinstance(e, ir.Size):
+        return {e.sort}
+    if isinstance(e, types.Sort) and unvisited is not None:
+        return {e.name}
+    if isinstance(e, ir.Node | types.Type):
+        fields = [getattr(e, name) for name in e.__dataclass_fields__ if name != "span"]
+        if isinstance(e, ir.Call) and unvisited:
+            fields.append(unvisited.pop(e.name, None))
+        return used_sizes(tuple(fields), unvisited)
+    if isinstance(e, tuple):
+        return set().union(*(used_sizes(x, unvisited) for x in e), set())
+    return set()
+
+
+def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> None:
+    span = given.span if given else None
+    if name in model.sorts:
+        if type(v) is not int or v < 1:
+            raise BindError(f"the sort {name} needs at least 1 identity, not {render(v)}", span)
+        return
+    t = model.params[name].type
+    ok = {types.Int: type(v) is int, types.Bool: type(v) is bool}.get(type(t), isinstance(v, str))
+    if isinstance(t, types.Enum):
+        ok = v in t.members
+    if not ok:
+        raise BindError(f"{name} is of type {types.show(t)}, and {render(v)} is not", span)
+
+
+def _check_range(binder: Binder, name: str, given: ir.Expr | None) -> None:
+    """The ends of a parameter's range may depend on other sizes."""
+    declared = binder.model.params[name].type
+    if not isinstance(declared, types.Int) or declared.lo is None or has_capacities(declared):
+        return
+    t = binder.type(declared)
+    v = binder.sizes[name]
+    if isinstance(t, types.Int) and not t.lo <= v <= t.hi:
+        text = f"{name} must lie in {t.lo}..{t.hi}, and {v} does not"
+        raise BindError(text, given.span if given else None)
+
+
+def check_assumptions(binder: Binder) -> None:
+    """Raises AssumptionFails."""
+    for a in binder.model.assumes:
+        if not binder.evaluate_constant(a.expr):
+            raise AssumptionFails(f"the assumption does not hold here: {a.text}", a.span)
+    for q in binder.model.quorums.values():
+        for other in q.meets:
+            _check_meeting(binder, q.name, other, q.span)
+
+
+def _all_quorums(binder: Binder, name: str) -> list[frozenset[Value]]:
+    quorums = binder.evaluate_constant(ir.Call(binder.model.defs[name].body.type, name))
+    return sorted(quorums, key=lambda s: (len(s), sorted(s)))
+
+
+def _smallest_quorums(binder: Binder, one: str, other: str) -> list[list[frozenset[Value]]] | None:
+    """Of two counted families, one smallest quorum each that overlap as little as possible."""
+    first_size = least_quorum_size(binder, one)
+    second_size = least_quorum_size(binder, other)
+    if first_size is None or second_size is None:
+        return None
+    identities = list(types.values(binder.type(types.Sort(binder.model.quorums[one].sort))))
+    return [[frozenset(identities[:first_size])], [frozenset(identities[::-1][:second_size])]]
+
+
+def _check_meeting(binder: Binder, one: str, other: str, span: Span | None) -> None:
+    sets = _smallest_quorums(binder, one, other) or [
+        _all_quorums(binder, one),
+        _all_quorums(binder, other),
+    ]
+    for x in sets[0]:
+        for y in sets[1]:
+            if not x & y:
+                raise AssumptionFails(
+                    f"quorums are claimed to meet, but {one} {render(x)} and {other} {render(y)} "
+                    "do not",
+                    span,
+                )

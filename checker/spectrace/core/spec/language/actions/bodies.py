@@ -1,0 +1,194 @@
+"""Turns the actions, handlers and `on restart` blocks of a file into those of a Model."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from functools import cached_property, partial
+
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.actions.commute import Commute
+from spectrace.core.spec.language.actions.counters import protect_counter
+from spectrace.core.spec.language.actions.flow import Flow
+from spectrace.core.spec.language.actions.statements import Statements
+from spectrace.core.spec.language.addresses import check_gaps, ranges_of
+from spectrace.core.spec.language.infer import Infer, make_checker
+from spectrace.core.spec.language.names import Procedure, Process
+from spectrace.core.spec.language.rules.lookup import check_global
+from spectrace.core.spec.language.scope import element
+from spectrace.core.spec.language.syntax.trees import statements_in
+from spectrace.core.spec.language.typenames import TypeReader
+from spectrace.core.spec.language.wording import pluralize
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed import model as m
+from spectrace.core.spec.typed.operators.table import TRUE
+from spectrace.core.spec.typed.traversal import Block
+from spectrace.core.spec.typed.types import BOOL, Type, Unknown
+
+WITH_BLOCK = (s.ProcedureDecl, s.ActionDecl, s.Handler, s.Restart)
+
+
+class ActionReader:
+    """Reads the actions of one file into `actions` and `restarts`, after its definitions."""
+
+    def __init__(self, types: TypeReader) -> None:
+        self.types = types
+        self.names = types.names
+        self.report = types.report
+        self.actions: list[m.Action] = []
+        self.restarts: dict[str, Block] = {}  # by process
+
+    def read(self, tree: s.File) -> None:
+        procedures = [(p, self._read_procedure(p)) for p in self.names.all_procedures()]
+        for decl in tree.decls:
+            self._read_declaration(decl)
+        flow = Flow(self.names)
+        loops = Commute(self.names)
+        for procedure, body in procedures:
+            flow.check(body, procedure)
+            loops.check_loops(body)
+        for body in [*(a.body for a in self.actions), *self.restarts.values()]:
+            flow.check(body)
+        self._rewrite_bodies(loops.check_loops)
+        self.actions = [protect_counter(self.names, a) for a in self.actions]
+        if len(ranges_of(self.names.processes.values())) > 1:
+            self._rewrite_bodies(partial(check_gaps, self.names))
+
+    def _rewrite_bodies(self, change: Callable[[Block], Block]) -> None:
+        self.actions = [replace(a, body=change(a.body)) for a in self.actions]
+        self.restarts = {process: change(body) for process, body in self.restarts.items()}
+
+    def _checker(self, process: Process | None) -> Infer:
+        return make_checker(self.types, "process" if process else "action", process)
+
+    def _read_declaration(self, decl: s.Decl) -> None:
+        if isinstance(decl, s.ActionDecl):
+            self._read_action(decl, None)
+        if isinstance(decl, s.ProcessDecl) and self.names.processes[decl.name.name].decl is decl:
+            process = self.names.processes[decl.name.name]
+            for member in decl.members:
+                match member:
+                    case s.ActionDecl():
+                        self._read_action(member, process)
+                    case s.Handler():
+                        self._read_handler(member, process)
+                    case s.Restart():
+                        infer = self._checker(process)
+                        self.restarts[process.name] = Statements(infer).block(member.body)
+
+    def _read_procedure(self, b: Procedure) -> Block:
+        """Checks the body of a procedure, even if it is never called."""
+        self.report.at = b.decl.name.span
+        infer = self._checker(b.process)
+        for name, t in b.params:
+            infer.declare(name, t, "the parameter")
+        return Statements(infer, (b,)).block(b.decl.body)
+
+    def _read_action(self, d: s.ActionDecl, process: Process | None) -> None:
+        self.report.at = d.name.span
+        self.names.actions.setdefault(d.name.name, []).append(d.name.span)
+        infer = self._checker(process)
+        params: list[tuple[str, Type]] = []
+        choices: list[ir.Stmt] = []
+        for f in d.params or []:
+            # a choice among the quorums of the family
+            if isinstance(f.type, s.Named) and f.type.name in self.names.quorums:
+                domain = check_global(infer, s.Name(f.type.span, f.type.name))
+                local = infer.declare(f.name, element(domain.type), "the parameter")
+                choices.append(ir.Choose(local.name, local.type, domain, TRUE, span=f.span))
+            else:
+                local = infer.declare(f.name, self.types.enumerable(f.type), "the parameter")
+                params.append((local.name, local.type))
+        body = (*choices, *Statements(infer).block(d.body))
+        owner = process.name if process else None
+        fair = _fair(d.fair)
+        drawn = len(choices)
+        action = m.Action(
+            d.name.name, tuple(params), body, owner, None, fair, drawn, span=d.name.span
+        )
+        self.actions.append(replace(action, steps=self.names.steps.get(d.span)))
+
+    def _read_handler(self, h: s.Handler, process: Process) -> None:
+        self.report.at = h.message.span
+        infer = self._checker(process)
+        msg = self.names.messages.get(h.message.name)
+        if msg is None:
+            self.report.unknown("E207", "message", h.message, self.names.messages, "a message")
+        else:
+            msg.handlers.append((process, h))
+            self.names.uses.refer(h.message.span, msg.decl.name.span)
+        fields = self._declare_fields(h, infer)
+        sender = None
+        if h.sender:
+            sender = infer.declare(h.sender, self._sender_type(h), "the sender")
+        discard, body = self._read_handler_body(infer, h)
+        if msg:
+            before = sum(p is process for p, _ in msg.handlers[:-1])
+            name = f"on {msg.name}" + (f"#{before + 1}" if before else "")
+            receive = m.Receive(msg.name, tuple(fields), sender.name if sender else None, discard)
+            action = m.Action(
+                name, (), body, process.name, receive, _fair(h.fair), span=h.message.span
+            )
+            self.actions.append(replace(action, steps=self.names.steps.get(h.span)))
+
+    def _read_handler_body(self, infer: Infer, h: s.Handler) -> tuple[ir.Expr | None, Block]:
+        """The `discard` condition of a handler, if any, and its body.
+
+        The negated condition becomes the first guard of the body.
+        """
+        first = h.body[0]
+        if not isinstance(first, s.Discard):
+            return None, Statements(infer).block(h.body)
+        if self.names.network != "set":
+            self.report.error(
+                "E420",
+                f"`discard` in a {self.names.network} network, which forgets what is received",
+                first.span,
+            )
+        useless = infer.boolean(first.cond, "the condition of `discard`")
+        guard = ir.Require(ir.Apply(BOOL, "not", (useless,)), span=first.span)
+        return useless, (guard, *Statements(infer).block(h.body[1:]))
+
+    def _declare_fields(self, h: s.Handler, infer: Infer) -> list[str]:
+        """The local names of the fields, bound by position."""
+        msg = self.names.messages.get(h.message.name)
+        names = h.fields or []
+        types = [t for _, t in msg.fields] if msg else [Unknown()] * len(names)
+        if msg and len(names) != len(types):
+            wanted = f"on {msg.name}({', '.join(n for n, _ in msg.fields)})".removesuffix("()")
+            count = pluralize(len(types), "field")
+            self.report.error(
+                "E411",
+                f"`{msg.name}` has {count}, not {len(names)}",
+                h.span,
+                f"`{wanted}`",
+                "`_` stands for a field that is not needed" if types else None,
+            )
+            types = [Unknown()] * len(names)
+        return [
+            infer.declare(n, t, "the field").name if n.name != "_" else self.names.fresh("_")
+            for n, t in zip(names, types, strict=True)
+        ]
+
+    def _sender_type(self, h: s.Handler) -> Type:
+        """The identity type of the only process that sends this message, else Unknown.
+
+        network.py reports the errors.
+        """
+        senders = self.senders.get(h.message.name, [])
+        return senders[0].ident if len(senders) == 1 and senders[0].ident is not None else Unknown()
+
+    @cached_property
+    def senders(self) -> dict[str, list[Process]]:
+        """The processes that send each message."""
+        by_message: dict[str, list[Process]] = {}
+        for p in self.names.processes.values():
+            blocks = [member.body for member in p.decl.members if isinstance(member, WITH_BLOCK)]
+            sends = [x for block in blocks for x in statements_in(block) if isinstance(x, s.Send)]
+            for name in {send.message.name for send in sends}:
+                by_message.setdefault(name, []).append(p)
+        return by_message
+
+
+def _fair(f: s.Fairness | None) -> tuple[m.Fairness, ...]:
+    return (m.Fairness(f.strong, f.joint),) if f else ()

@@ -1,0 +1,261 @@
+"""Checks that the iterations of a `for` commute.
+
+Every order must give the same state, messages and errors.
+
+An iteration may write a location that no other iteration accesses; add to (or only remove from) a
+sum or set that the loop does not read; and send messages that no other iteration tests for. A sum
+that goes both up and down could leave its range in one order but not in another, so `sums.py`
+computes it before the loop.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.language.actions.sums import (
+    CannotHoist,
+    Sums,
+    accumulation_kind,
+    added_term,
+    is_part_at,
+    without_fit,
+)
+from spectrace.core.spec.language.names import Names
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.traversal import (
+    Block,
+    expressions_of,
+    parts,
+    statements,
+    without_assignments,
+)
+from spectrace.core.spec.typed.types import Int, MapOf, Set
+
+AccessPath = tuple[ir.Expr | str, ...]
+HINT = "the iterations of a `for` must give the same result in any order"
+
+
+class Commute:
+    """The checks of the loops of one protocol."""
+
+    def __init__(self, names: Names) -> None:
+        self.names = names
+        self.report = names.report
+        self.fifo = "fifo" in names.networks
+        self.defs = names.defs_by_key
+        self.sums = Sums(names)
+
+    def check_loops(self, body: Block) -> Block:
+        """Checks each loop in `body`, and hoists the sums that could overflow midway."""
+        out: list[ir.Stmt] = []
+        for st in body:
+            match st:
+                case ir.IfStmt():
+                    then = self.check_loops(st.then)
+                    out.append(replace(st, then=then, orelse=self.check_loops(st.orelse)))
+                case ir.ForAll():
+                    out += self._rewrite_loop(st)
+                case _:
+                    out.append(st)
+        return tuple(out)
+
+    def _rewrite_loop(self, loop: ir.ForAll) -> Iterator[ir.Stmt]:
+        """Checks a loop. Yields its hoisted sums, and then the loop without them."""
+        sums = self._check_loop(loop)
+        if self.names.reads(loop.domain) & sums.keys():
+            # The domain is evaluated once, before a sum changes what it reads.
+            domain = ir.Local(loop.domain.type, self.names.fresh("domain"))
+            yield ir.LetStmt(domain.name, loop.domain, span=loop.span)
+            loop = replace(loop, domain=domain)
+            sums = self._check_loop(loop)
+        for hoisted in sums.values():
+            yield from hoisted
+        yield replace(loop, body=self.check_loops(without_assignments(loop.body, set(sums))))
+
+    def _check_loop(self, loop: ir.ForAll) -> dict[str, list[ir.Stmt]]:
+        """Reports order dependences.
+
+        Returns, by variable, the statements that replace its updates and go before the loop.
+        """
+        inside = list(statements(loop.body))
+        name = ir.base_name(loop.name)
+        for st in inside:
+            match st:
+                case ir.Require():
+                    self._error(
+                        st,
+                        "`require` in the body of a `for`",
+                        "`require` before the `for`, with a quantifier",
+                    )
+                case ir.Choose():
+                    self._error(st, "`choose` in the body of a `for`", "`choose` outside the `for`")
+                case ir.Send() if self.fifo and not (
+                    isinstance(st.to, ir.Local) and st.to.name == loop.name
+                ):
+                    what = (
+                        "the order of these messages in the channel would depend on the order of "
+                        "the iterations"
+                    )
+                    self._error(st, what, f"`send … to {name}`")
+        self._check_messages(loop, inside)
+        writes = [st for st in inside if isinstance(st, ir.Assign)]
+        sums = {}
+        for var in dict.fromkeys(w.var for w in writes):
+            if hoisted := self._check_variable(
+                loop, var, [w for w in writes if w.var == var], inside
+            ):
+                sums[var] = hoisted
+        return sums
+
+    # messages
+
+    def _check_messages(self, loop: ir.ForAll, inside: list[ir.Stmt]) -> None:
+        """Reports iterations that test for messages which other iterations send."""
+        sends = [st for st in inside if isinstance(st, ir.Send)]
+        if not sends:
+            return
+        loop_names = frozenset((loop.name,))
+        # by message: the positions that hold the loop variable in every send
+        loop_positions: dict[str, set[int]] = {}
+        for s in sends:
+            at = _loop_variable_positions((*s.args, s.to), loop_names)
+            loop_positions[s.message] = loop_positions.get(s.message, at) & at
+        for st in inside:
+            for e in expressions_of(st):
+                for read, at in self._network_reads(e, loop_names):
+                    if isinstance(read, ir.InFlight):
+                        what = "`in_flight` is read here, and other iterations send"
+                    elif read.message in loop_positions and not loop_positions[read.message] & at:
+                        what = f"`sent {read.message}` is read here, and other iterations send it"
+                    else:
+                        continue
+                    hint = "`let` before the `for`, for what was sent before"
+                    self._error(e if e.span else st, what, hint)
+
+    def _network_reads(
+        self, e: ir.Expr, loop_names: frozenset[str], seen: frozenset[str] = frozenset()
+    ) -> Iterator[tuple[ir.Sent | ir.InFlight, set[int]]]:
+        """Yields each read of the network in `e`, with the positions of the loop variable in it.
+
+        loop_names: the names that stand for the loop variable.
+        seen: the definitions that were already visited.
+        """
+        match e:
+            case ir.InFlight():
+                yield e, set()
+            case ir.Sent():
+                yield e, _loop_variable_positions((*e.args, e.to), loop_names)
+            case ir.Call() if e.name in self.defs and self.defs[e.name].footprint.sent:
+                d = self.defs[e.name]
+                inner = frozenset(
+                    n
+                    for (n, _), a in zip(d.locals, e.args, strict=False)
+                    if _is_local(a, loop_names)
+                )
+                if d.body is not None and e.name not in seen:
+                    yield from self._network_reads(d.body, inner, seen | {e.name})
+        for c in parts(e):
+            yield from self._network_reads(c, loop_names, seen)
+
+    # variables
+
+    def _check_variable(
+        self, loop: ir.ForAll, var: str, writes: list[ir.Assign], inside: list[ir.Stmt]
+    ) -> list[ir.Stmt]:
+        """Checks one variable that the loop writes. Returns the statements to hoist, if any.
+
+        The variable must be indexed by the loop variable, or be a sum that the loop does not read.
+        """
+        name = ir.base_name(loop.name)
+        user = self.names.by_key[var].name
+        depths = {_loop_index_position(w, loop.name) for w in writes}
+        if len(depths) == 1 and None not in depths:
+            (depth,) = depths
+            assert depth is not None
+            prefix = writes[0].path[: depth + 1]
+            if all(_same(w.path[: depth + 1], prefix) for w in writes):
+                for st in inside:
+                    for e in expressions_of(st):
+                        self._report_foreign_reads(e, var, prefix, user, name)
+                return []
+        first = accumulation_kind(writes[0])
+        others = [
+            w for w in writes if accumulation_kind(w) is None or accumulation_kind(w) != first
+        ]
+        if first is None or others:
+            blamed = next(
+                (w for w in others if _loop_index_position(w, loop.name) is None), writes[0]
+            )
+            what = f"the final value of `{user}` would depend on the order of the iterations"
+            self._error(blamed, what, self._alternative(var, name))
+            return []
+        for st in inside:
+            for e in expressions_of(st):
+                is_update = isinstance(st, ir.Assign) and st.var == var and e is st.value
+                if var in self.names.reads(added_term(e) if is_update else e):
+                    what = f"`{user}` is read here, and other iterations change it"
+                    self._error(st, what, f"an expression that does not depend on `{user}`")
+                    return []
+        if first != "add" or self.sums.is_monotonic(loop, writes):
+            return []
+        try:
+            return self.sums.hoist(loop, writes)
+        except CannotHoist:
+            what = (
+                f"`{user}` may increase in some iterations and decrease in others: "
+                "whether it leaves its range would depend on their order"
+            )
+            self._error(writes[0], what, f"`{user} += sum(… for {name} in …)`, outside the `for`")
+            return []
+
+    def _alternative(self, var: str, loop: str) -> str:
+        """What a loop may write instead, for the error message."""
+        variable = self.names.by_key[var]
+        match variable.cell:
+            case MapOf():
+                return f"`{variable.name}[{loop}] := …`"
+            case Set() | Int():
+                return f"`{variable.name} += …` only"
+        return "a variable with an entry for each iteration"
+
+    def _report_foreign_reads(
+        self, e: ir.Expr, var: str, prefix: AccessPath, user: str, name: str
+    ) -> None:
+        """Reports every read of `var` outside this iteration's own location, `prefix`."""
+        if is_part_at(e, var, prefix):
+            return
+        if isinstance(e, ir.Read) and e.var == var:
+            self._error(
+                e, f"`{user}` is read here, and other iterations change it", f"`{user}[{name}]`"
+            )
+            return
+        if isinstance(e, ir.Call) and var in self.names.reads(replace(e, args=())):
+            what = f"`{ir.base_name(e.name)}` reads `{user}`, and other iterations change it"
+            self._error(e, what, f"an expression that does not depend on `{user}`")
+        for c in parts(e):
+            self._report_foreign_reads(c, var, prefix, user, name)
+
+    def _error(self, node: ir.Node, message: str, expected: str) -> None:
+        assert node.span is not None
+        self.report.error("E410", message, node.span, expected, HINT)
+
+
+def _is_local(e: ir.Expr | str | None, names: frozenset[str]) -> bool:
+    inner = without_fit(e) if e is not None else None
+    return isinstance(inner, ir.Local) and inner.name in names
+
+
+def _loop_variable_positions(
+    fields: tuple[ir.Expr | None, ...], loop_names: frozenset[str]
+) -> set[int]:
+    return {i for i, a in enumerate(fields) if _is_local(a, loop_names)}
+
+
+def _loop_index_position(w: ir.Assign, loop: str) -> int | None:
+    """The position in the assignment's path at which the loop variable is the index."""
+    return next((i for i, p in enumerate(w.path) if _is_local(p, frozenset((loop,)))), None)
+
+
+def _same(a: AccessPath, b: AccessPath) -> bool:
+    return list(map(without_fit, a)) == list(map(without_fit, b))

@@ -1,0 +1,110 @@
+"""Data flow within an action: finds variables that are assigned twice with no read in between.
+
+Works on the typed core, where all reads are explicit. A call reads what its definition reads.
+"""
+
+from __future__ import annotations
+
+from spectrace.core.base.source import Span
+from spectrace.core.spec.language.names import Names, Procedure
+from spectrace.core.spec.language.syntax.trees import statements_in
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.traversal import expressions_of
+from spectrace.core.spec.typed.types import Unknown
+
+
+def _lines(p: Procedure) -> range:
+    """The lines of a definition with a block."""
+    return range(
+        p.decl.span.line, max((x.span.end_line for x in statements_in(p.decl.body)), default=0) + 1
+    )
+
+
+class Flow:
+    """The checks of one action."""
+
+    def __init__(self, names: Names) -> None:
+        self.report = names.report
+        self.user_name = {v.key: v.name for v in names.all_vars()}
+        self.procedure_at_line = {line: p for p in names.all_procedures() for line in _lines(p)}
+        self.inside: Procedure | None = None
+        self.reads = names.reads
+
+    def check(self, body: tuple[ir.Stmt, ...], inside: Procedure | None = None) -> None:
+        """Reports values that are overwritten before they are read.
+
+        Both assignments must be in this body: it may overwrite what a called definition assigned.
+        `inside` is the definition whose body this is, or None for an action.
+        """
+        self.inside = inside
+        self._find_overwrites(body, {}, set())
+
+    # ── assigned twice ──
+
+    def _find_overwrites(
+        self, body: tuple[ir.Stmt, ...], pending: dict[str, Span], seen: set[str]
+    ) -> dict[str, Span]:
+        """Returns the assignments that are still unread after `body`.
+
+        pending: the span of each whole-variable assignment that is unread before it.
+        seen: receives the variables that `body` reads.
+        """
+        pending = dict(pending)
+        for st in body:
+            read_here = {name for e in expressions_of(st) for name in self.reads(e)}
+            seen |= read_here
+            for name in read_here:
+                pending.pop(name, None)
+            match st:
+                case ir.Assign() if (
+                    self._assigns_whole(st) and st.span and not isinstance(st.value.type, Unknown)
+                ):
+                    if st.var in pending:
+                        self._report_overwrite(st.var, pending[st.var], st.span)
+                    pending[st.var] = st.span
+                case ir.IfStmt():
+                    pending = self._after_branches(st, pending, seen)
+                case ir.ForAll():
+                    pending = {
+                        k: v
+                        for k, v in self._find_overwrites(st.body, pending, seen).items()
+                        if k in pending
+                    }
+        return pending
+
+    def _after_branches(
+        self, st: ir.IfStmt, pending: dict[str, Span], outer: set[str]
+    ) -> dict[str, Span]:
+        """What is pending on every path after an `if`.
+
+        A default that one branch overrides is fine; one that both do is not.
+        """
+        seen: set[str] = set()
+        then = self._find_overwrites(st.then, {}, seen)
+        orelse = self._find_overwrites(st.orelse, {}, seen)
+        outer |= seen
+        before = {k: v for k, v in pending.items() if k not in seen}
+        for name in before.keys() & then.keys() & orelse.keys():
+            self._report_overwrite(name, before[name], then[name])
+        left = {**before, **then}
+        right = {**before, **orelse}
+        return {k: left[k] for k in left.keys() & right.keys()}
+
+    def _report_overwrite(self, var: str, first: Span, at: Span) -> None:
+        owners = {self.procedure_at_line.get(span.line) for span in (first, at)}
+        if owners != {self.inside}:
+            return
+        self.report.error(
+            "E406",
+            f"`{self.user_name[var]}` is assigned again, but the value from line "
+            f"{first.line} was never read",
+            at,
+            "one assignment on each path",
+            f"remove the assignment in line {first.line}",
+        )
+
+    def _assigns_whole(self, st: ir.Assign) -> bool:
+        """Is the whole variable assigned (in a process: the whole entry for `self`)?"""
+        return not st.path or (
+            len(st.path) == 1 and isinstance(st.path[0], ir.Local) and st.path[0].name == "self"
+        )

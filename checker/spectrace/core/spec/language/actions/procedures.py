@@ -1,0 +1,97 @@
+"""Inlines calls of definitions with a block, giving their locals fresh names."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.hints import write_instead
+from spectrace.core.spec.language.infer import Infer
+from spectrace.core.spec.language.names import Procedure
+from spectrace.core.spec.language.resolve import BUILT_IN
+from spectrace.core.spec.language.rules.definitions import check_arity, describe_params
+from spectrace.core.spec.language.wording import through
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.traversal import Block
+
+
+def inline_procedure(
+    infer: Infer,
+    call: s.Call,
+    running: list[Procedure],
+    translate: Callable[[list[s.Stmt]], Block],
+) -> list[ir.Stmt]:
+    """The statements of the definition that is called.
+
+    running: the stack of definitions that are being inlined.
+    translate: types a block in the scope of `infer`.
+    """
+    d = _find_callee(infer, call)
+    if d is None:
+        for a in call.args:
+            infer.expr(a)
+        return []
+    d.used = True
+    infer.names.uses.refer(call.name.span, d.decl.name.span)
+    if d in running:
+        _report_recursion(infer, running[running.index(d) :])
+        return []
+    if not check_arity(infer, call, d.name, describe_params(d.params), call.args):
+        return []
+    args = [
+        infer.expr_as(a, t, f"`{n.written}` of `{d.name}`")
+        for a, (n, t) in zip(call.args, d.params, strict=True)
+    ]
+    outer = infer.scope.locals
+    infer.scope.locals = {}
+    warnings = len(infer.report.warnings)
+    out: list[ir.Stmt] = [
+        ir.LetStmt(infer.declare(name, t, "the parameter").name, value, span=call.span)
+        for (name, t), value in zip(d.params, args, strict=True)
+    ]
+    running.append(d)
+    out += translate(d.decl.body)
+    running.pop()
+    infer.scope.locals = outer
+    del infer.report.warnings[warnings:]  # reported once, at the definition
+    return out
+
+
+def _report_recursion(infer: Infer, cycle: list[Procedure]) -> None:
+    if not any(d.circular for d in cycle):
+        text = f"the definition `{cycle[0].name}` calls itself{through(d.name for d in cycle)}"
+        infer.report.error("E212", text, cycle[0].decl.name.span, "a block without recursion")
+    for d in cycle:
+        d.circular = True
+
+
+def _find_callee(infer: Infer, call: s.Call) -> Procedure | None:
+    """The definition that is called. If there is none, reports an error and returns None."""
+    names = infer.names
+    report = infer.report
+    name = call.name.name
+    own = infer.scope.process
+    visible = own.procedures if own else names.procedures
+    if name in visible:
+        return visible[name]
+    at = call.name.span
+    expected = "a definition with a block, or another statement"
+    elsewhere = next((d for d in names.all_procedures() if d.name == name), None)
+    owner = elsewhere.process if elsewhere else None
+    is_member = own is not None and (name in own.defs or name in own.vars)
+    if elsewhere and own:
+        text = f"`{name}` belongs to {owner.name}" if owner else f"`{name}` is for global actions"
+        report.error("E421", text, at, expected, f"declare it inside `process {own.name}`")
+    elif owner:
+        text = f"`{name}` belongs to {owner.name}, and this action has no process"
+        report.error("E421", text, at, expected)
+    elif call.generators or is_member or name in BUILT_IN or name in names.symbols:
+        hint = "`x := …` stores a value, `require …` needs it to be true"
+        report.error("E421", f"`{name}(…)` is a value, and it is unused", call.span, expected, hint)
+    elif name in names.messages:
+        report.error("E421", f"`{name}` is a message", at, expected, write_instead(f"send {name}"))
+    elif "." in name and not names.imports(name):
+        report.method_call(call.name)
+    else:
+        report.unknown("E203", "definition", call.name, visible, expected)
+    return None

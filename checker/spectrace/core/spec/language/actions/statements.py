@@ -1,0 +1,392 @@
+"""Translates the bodies of actions to the typed core, and checks which variables they may write.
+
+Checks across statements run on the result: double assignments in flow.py, the order of `for`
+iterations in commute.py.
+"""
+
+from __future__ import annotations
+
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.actions.procedures import inline_procedure
+from spectrace.core.spec.language.infer import Infer
+from spectrace.core.spec.language.names import Message, Procedure, SendSite, Variable
+from spectrace.core.spec.language.rules.indexing import report_not_indexable
+from spectrace.core.spec.language.rules.lookup import (
+    as_member,
+    is_process_member,
+    report_missing_field,
+)
+from spectrace.core.spec.language.rules.operators import report_bare_element, resolve_overload
+from spectrace.core.spec.language.rules.quantifiers import check_elements
+from spectrace.core.spec.language.scope import element
+from spectrace.core.spec.language.wording import a_kind, describe_fields, kind_of, pluralize
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.operators.table import TRUE
+from spectrace.core.spec.typed.types import (
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Tuple,
+    Type,
+    Unknown,
+)
+
+
+class Statements:
+    """Types the statements of one action. `infer` has the action's scope."""
+
+    def __init__(self, infer: Infer, running: tuple[Procedure, ...] = ()) -> None:
+        """`running`: the stack of definitions that are being inlined."""
+        self.running = list(running)
+        self.infer = infer
+        self.names = infer.names
+        self.report = infer.report
+        self.scope = infer.scope
+
+    def block(self, body: list[s.Stmt]) -> tuple[ir.Stmt, ...]:
+        """The statements of a block. Its local names go out of scope at the end."""
+        outer = dict(self.scope.locals)
+        out: list[ir.Stmt] = []
+        for stmt in body:
+            self._statement(stmt, out)
+        for name, local in self.scope.locals.items():
+            if outer.get(name) is not local and not local.used and not name.startswith("_"):
+                self.report.warning("W603", f"{local.what} `{name}` is never used", local.span)
+        self.scope.locals = outer
+        return tuple(out)
+
+    def _statement(self, stmt: s.Stmt, out: list[ir.Stmt]) -> None:
+        match stmt:
+            case s.Require():
+                cond = self.infer.boolean(stmt.cond, "the condition of `require`")
+                out.append(ir.Require(cond, span=stmt.span))
+            case s.Discard():
+                self.report.error(
+                    "E419",
+                    "`discard` is not the first statement of a handler",
+                    stmt.span,
+                    "`require not …`",
+                )
+            case s.Assign():
+                self._assign(stmt, out)
+            case s.Let():
+                value = self.infer.expr(stmt.value)
+                local = self.infer.declare(stmt.name, value.type, "the name")
+                out.append(ir.LetStmt(local.name, value, span=stmt.span))
+            case s.Choose():
+                self._choose(stmt, out)
+            case s.If():
+                out.append(self._branch(stmt, 0))
+            case s.For():
+                self._loop(stmt, out)
+            case s.Send():
+                self._send(stmt, out)
+            case s.Run():
+                out += inline_procedure(self.infer, stmt.call, self.running, self.block)
+
+    def _choose(self, stmt: s.Choose, out: list[ir.Stmt]) -> None:
+        for c in stmt.choices:
+            domain = check_elements(self.infer, c.domain)
+            local = self.infer.declare(c.name, element(domain.type), "the chosen value")
+            out.append(ir.Choose(local.name, local.type, domain, TRUE, span=stmt.span))
+        if stmt.where:
+            where = self.infer.boolean(stmt.where, "the condition")
+            last = out[-1]
+            assert isinstance(last, ir.Choose)
+            out[-1] = ir.Choose(last.name, last.type, last.domain, where, span=stmt.span)
+
+    def _branch(self, stmt: s.If, arm: int) -> ir.IfStmt:
+        cond, body = stmt.arms[arm]
+        test = self.infer.boolean(cond, "the condition")
+        then = self.block(body)
+        if arm + 1 < len(stmt.arms):
+            orelse: tuple[ir.Stmt, ...] = (self._branch(stmt, arm + 1),)
+        else:
+            orelse = self.block(stmt.orelse or [])
+        return ir.IfStmt(test, then, orelse, span=cond.span)
+
+    def _loop(self, stmt: s.For, out: list[ir.Stmt]) -> None:
+        domain = self.infer.domain(stmt.domain)
+        with self.infer.bind(stmt.name, element(domain.type), "the name of the `for`") as local:
+            body = self.block(stmt.body)
+        out.append(ir.ForAll(local.name, domain, body, span=stmt.span))
+
+    # ── assignment ──
+
+    def _assign(self, stmt: s.Assign, out: list[ir.Stmt]) -> None:
+        target = self._root(stmt.target)
+        if target is None:
+            self.infer.expr(stmt.value)
+            return
+        v, steps = target
+        path, t = self._path(v, steps)
+        self.names.uses.types[stmt.target.place] = t
+        v.written = True
+        before = self.scope.ghosts
+        self.scope.ghosts = v.ghost
+        value = self._value(stmt, v, path, t)
+        self.scope.ghosts = before
+        out.append(ir.Assign(v.key, tuple(path), value, span=stmt.span))
+
+    def _value(self, stmt: s.Assign, v: Variable, path: list[ir.Expr | str], t: Type) -> ir.Expr:
+        """What is stored; `x += e` is `x := x + e`."""
+        what = f"`{self.infer.text(stmt.target)}`"
+        value = self.infer.expr(stmt.value)
+        if stmt.op == ":=":
+            return self.infer.fit(value, t, what, stmt.value.span)
+        if not isinstance(t, Int | Set | Seq | Unknown) or (isinstance(t, Seq) and stmt.op == "-="):
+            self.report.error(
+                "E302",
+                f"`{stmt.op}` does not take {kind_of(t)}",
+                stmt.target.span,
+                "a number or a set (or a sequence, for `+=`)",
+            )
+            return value
+        sign = stmt.op[0]
+        old = self._old(v, path, stmt)
+        node = s.Binary(stmt.span, sign, stmt.target, stmt.value, stmt.span)
+        placeholder = report_bare_element(self.infer, node, stmt.op, old, value)
+        op = resolve_overload(sign, t, value.type)
+        combined = placeholder or self.infer.apply(
+            op, [old, value], node, [stmt.target, stmt.value], label=f"`{stmt.op}`"
+        )
+        return self.infer.fit(combined, t, what, stmt.value.span)
+
+    def _old(self, v: Variable, path: list[ir.Expr | str], stmt: s.Assign) -> ir.Expr:
+        """An expression for the target's value before the assignment."""
+        at = stmt.target.span
+        self.scope.footprint.reads.setdefault(v.key, at)
+        value: ir.Expr = ir.Read(v.type, v.key, span=at)
+        for step in path:
+            t = value.type
+            if isinstance(step, str):
+                assert isinstance(t, Record)
+                value = ir.Apply(dict(t.fields)[step], "field", (value,), step, span=at)
+            else:
+                assert isinstance(t, MapOf | Seq)
+                item = t.val if isinstance(t, MapOf) else t.elem
+                value = ir.Apply(item, "index", (value, step), span=at)
+        return value
+
+    def _root(self, e: s.Expr) -> tuple[Variable, list[s.Expr]] | None:
+        """The variable that is assigned, and the indices and fields below it, outermost first."""
+        steps: list[s.Expr] = []
+        while isinstance(e, s.Member | s.Index) and not is_process_member(self.infer, e):
+            steps.insert(0, e)
+            e = e.base
+        if member := as_member(self.infer, e):
+            root = self._root(member)
+            return root and (root[0], [*root[1], *steps])
+        v = self._variable(e)
+        if v:
+            self.names.uses.refer(
+                e.name.span if isinstance(e, s.Member) else e.place, v.decl.name.span
+            )
+        return (v, steps) if v and self._may_write(v, e) else None
+
+    def _variable(self, e: s.Expr) -> Variable | None:
+        own = self.scope.process
+        if isinstance(e, s.Member) and isinstance(e.base, s.Name):
+            p = self.names.processes[e.base.name]
+            self.names.use(p.name, e.base.place)
+            if e.name.name not in p.vars:
+                self.report.unknown(
+                    "E203", "variable", e.name, p.vars, f"a variable of {p.name}", p.name
+                )
+            elif p is own and p.vars[e.name.name].keyed:
+                self.infer.expr(e)
+                return None
+            return p.vars.get(e.name.name)
+        if not isinstance(e, s.Name):
+            hint = (
+                "`x'` stands for the value after a step, in `step` properties; assign to `x`"
+                if isinstance(e, s.Prime)
+                else None
+            )
+            self.report.error(
+                "E409",
+                "this cannot be assigned",
+                e.span,
+                "a variable, or an index or field of one",
+                hint,
+            )
+            return None
+        if e.name in self.scope.locals:
+            local = self.scope.locals[e.name]
+            local.used = True
+            self.names.uses.refer(e.place, local.span)
+            self._report_not_variable(e.name, f"{local.what} of line {local.span.line}", e)
+            return None
+        if own and e.name in own.vars:
+            return own.vars[e.name]
+        if e.name in self.names.vars:
+            self.names.use(e.name, e.place)
+            return self.names.vars[e.name]
+        return self._out_of_scope(e)
+
+    def _out_of_scope(self, e: s.Name) -> Variable | None:
+        own = self.scope.process
+        variables = self.names.process_vars(e.name)
+        if len(variables) == 1:
+            return variables[0]
+        if variables:
+            self.infer.expr(e)
+        elif e.name in self.names.symbols:
+            self._report_not_variable(e.name, a_kind(self.names.symbols[e.name].kind), e)
+        elif own and e.name in own.defs:
+            self._report_not_variable(e.name, "a definition", e)
+        else:
+            visible = [*(own.vars if own else ()), *self.names.vars]
+            candidates = visible or [v.name for v in self.names.all_vars()]
+            self.report.unknown("E203", "variable", e, candidates, "a variable")
+        return None
+
+    def _report_not_variable(self, name: str, what: str, e: s.Expr) -> None:
+        self.report.error("E409", f"`{name}` is {what}, not a variable", e.span, "a variable")
+
+    def _may_write(self, v: Variable, e: s.Expr) -> bool:
+        own = self.scope.process
+        if v.decl.kind == "param":
+            self._report_not_variable(v.name, "a parameter", e)
+            return False
+        if own is None or v.process is own or v.ghost:
+            return True
+        v.written = True
+        whose = f"a variable of {v.process.name}" if v.process else "a global variable"
+        hint = (
+            f"tell {v.process.name} in a message"
+            if v.process
+            else "declare it in the process, or as a `ghost` if only properties read it"
+        )
+        self.report.error(
+            "E402",
+            f"`{v.name}` is {whose}, and {own.name} cannot write it",
+            e.span,
+            f"variables of {own.name}, and ghosts",
+            hint,
+        )
+        return False
+
+    def _path(self, v: Variable, steps: list[s.Expr]) -> tuple[list[ir.Expr | str], Type]:
+        """The typed path, and the type of the value at its end."""
+        path: list[ir.Expr | str] = []
+        t = v.type
+        if v.keyed and v.process is self.scope.process:
+            assert v.process is not None and v.process.ident is not None
+            self.scope.footprint.uses_self = True
+            path = [ir.Local(v.process.ident, "self")]
+            t = v.cell
+        for e in steps:
+            step, t = self._step(t, e)
+            if step is not None:
+                path.append(step)
+        return path, t
+
+    def _step(self, t: Type, e: s.Expr) -> tuple[ir.Expr | str | None, Type]:
+        assert isinstance(e, s.Member | s.Index)
+        if isinstance(e, s.Member):
+            if isinstance(t, Record) and e.name.name in dict(t.fields):
+                self.names.uses.refer_to_field(e.name.span, t, e.name.name)
+                return e.name.name, dict(t.fields)[e.name.name]
+            self._no_field(t, e)
+        elif isinstance(t, MapOf):
+            what = f"the index of `{self.infer.text(e.base)}`"
+            return self.infer.expr_as(e.index, t.key, what), t.val
+        elif isinstance(t, Seq):
+            return self._sequence_index(e), t.elem
+        elif isinstance(t, Tuple):
+            self.report.error(
+                "E409",
+                "a component of a tuple cannot be assigned",
+                e.span,
+                "the whole tuple",
+                f"`{self.infer.text(e.base)} := {self.infer.text(e.base)} with [i] = …`",
+            )
+        elif not isinstance(t, Unknown):
+            report_not_indexable(self.infer, t, e.base)
+        return None, Unknown()
+
+    def _no_field(self, t: Type, e: s.Member) -> None:
+        if isinstance(t, Option) and isinstance(t.elem, Record):
+            text = self.infer.text(e.base)
+            self.report.error(
+                "E307",
+                f"`{text}` may be none, and none has no fields",
+                e.name.span,
+                "a record before the `.`",
+                f"assign the whole: `{text} := the({text}) with {e.name.name} = …`",
+            )
+        else:
+            report_missing_field(self.infer, t, e.name, self.infer.text(e.base))
+
+    def _sequence_index(self, e: s.Index) -> ir.Expr | None:
+        index = self.infer.expr(e.index)
+        if not isinstance(index.type, Int | Unknown):
+            self.report.error(
+                "E302",
+                f"an index of a sequence is a number, not {kind_of(index.type)}",
+                e.index.span,
+                "a non-negative number",
+            )
+        return index
+
+    # ── sending ──
+
+    def _send(self, stmt: s.Send, out: list[ir.Stmt]) -> None:
+        m = self.names.messages.get(stmt.message.name)
+        if m is None:
+            self.report.unknown("E207", "message", stmt.message, self.names.messages, "a message")
+        args = self._fields(stmt, m)
+        to = self._addressee(stmt.to) if stmt.to else None
+        if m is None:
+            return
+        self.names.uses.refer(stmt.message.span, m.decl.name.span)
+        own = self.scope.process
+        m.sends.append(
+            SendSite(stmt.span, own, to.type if to else None, stmt.to.span if stmt.to else None)
+        )
+        sender = ir.Local(own.ident, "self") if own and own.ident is not None else None
+        if args is not None:
+            out.append(ir.Send(m.name, args, to, sender, span=stmt.span))
+
+    def _addressee(self, e: s.Expr) -> ir.Expr:
+        single = (
+            self.names.processes.get(e.name)
+            if isinstance(e, s.Name) and e.name not in self.scope.locals
+            else None
+        )
+        if single is None or single.ident is not None:
+            return self.infer.expr(e)
+        self.names.use(single.name, e.place)
+        hint = "send to a single process without `to`"
+        self.report.error(
+            "E416",
+            f"`{single.name}` is single and has no identity",
+            e.span,
+            "the identity of a process",
+            hint,
+        )
+        return self.infer.placeholder(e.span)
+
+    def _fields(self, stmt: s.Send, m: Message | None) -> tuple[ir.Expr, ...] | None:
+        given = stmt.args or []
+        if m is None or len(given) != len(m.fields):
+            for a in given:
+                self.infer.expr(a)
+            if m is not None:
+                count = pluralize(len(m.fields), "field")
+                fields = ", ".join(describe_fields(m.fields))
+                self.report.error(
+                    "E209",
+                    f"`{m.name}` has {count}, not {len(given)}",
+                    stmt.span,
+                    f"`send {m.name}({fields})`" if m.fields else f"`send {m.name}`",
+                )
+            return None
+        return tuple(
+            self.infer.expr_as(a, t, f"the field `{n}` of `{m.name}`")
+            for a, (n, t) in zip(given, m.fields, strict=True)
+        )

@@ -1,0 +1,346 @@
+"""Desugars `steps` to ordinary actions and a program counter variable.
+
+Control flow between two steps is evaluated at the end of the first, which assigns the next value of
+the program counter.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
+from itertools import count
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.source import Span
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.names import Report
+from spectrace.core.spec.language.syntax.trees import Copy, declared_names, nodes, with_members
+
+END = "Done"
+
+
+@dataclass(frozen=True)
+class Branch:
+    """A conditional jump.
+
+    Each target is a label (a value of the program counter) or another Branch.
+    """
+
+    cond: s.Expr
+    then: Branch | str
+    orelse: Branch | str
+
+
+Target = Branch | str
+LazyTarget = Callable[[], Target]
+
+
+def desugar_awaits(tree: s.File) -> s.File:
+    """Replaces each `await` by an action: `Await`, `Await_2` and so on, in source order."""
+    inside = list(nodes(_steps_blocks(tree)))
+    if not any(isinstance(x, s.StepAwait) for x in inside):
+        return tree
+    named = (*with_members(tree.decls), *inside)
+    taken = {x.name.name for x in named if isinstance(x, s.ActionDecl | s.MessageDecl)}
+    desugared: s.File = _AwaitRewriter(taken).copy(tree)
+    return desugared
+
+
+class _AwaitRewriter(Copy):
+    def __init__(self, taken: set[str]) -> None:
+        candidates = (f"Await_{n}" if n > 1 else "Await" for n in count(1))
+        self.names = (name for name in candidates if name not in taken)
+
+    def node(self, x: s.Node) -> Any:
+        if isinstance(x, s.StepAwait):
+            name = s.Ident(empty_span_after(x.span), next(self.names))
+            return s.ActionDecl(x.span, name, None, [s.Require(x.span, x.cond)])
+        return x if isinstance(x, s.Expr | s.Stmt) else self.copy_fields(x)
+
+
+def desugar_steps(tree: s.File, report: Report) -> s.File:
+    """The tree with all `steps` desugared; the same object if there are none."""
+    if not _steps_blocks(tree):
+        return tree
+    # A generated label must not have one of these names.
+    taken = set(declared_names(with_members(tree.decls)))
+    taken.update(d.name.name for d in tree.decls if isinstance(d, s.ProcessDecl))
+    decls = list[s.Decl]()
+
+    def desugar(d: s.Decl, process: s.ProcessDecl | None) -> list[s.Decl]:
+        if isinstance(d, s.ProcessDecl):
+            return [replace(d, members=[x for member in d.members for x in desugar(member, d)])]
+        if not isinstance(d, s.StepsDecl):
+            return [d]
+        labels, *generated = Steps(d, process, taken, report).declarations()
+        decls.append(labels)  # a type is global
+        return generated
+
+    for d in tree.decls:
+        decls.extend(desugar(d, None))
+    return replace(tree, decls=decls)
+
+
+def steps_by_span(tree: s.File) -> dict[Span, str]:
+    """The name of the `steps` block that each step and program counter belongs to, by its span."""
+    names: dict[Span, str] = {}
+    for block in _steps_blocks(tree):
+        steps = [x for x in nodes(block.body) if isinstance(x, s.ActionDecl | s.Handler)]
+        names |= {x.span: block.name.name for x in (block, *steps)}
+    return names
+
+
+def _steps_blocks(tree: s.File) -> list[s.StepsDecl]:
+    return [d for d in with_members(tree.decls) if isinstance(d, s.StepsDecl)]
+
+
+def empty_span_after(span: Span) -> Span:
+    """The empty span at the end of `span`, for generated nodes."""
+    return Span(span.end_line, span.end_column, span.end_line, span.end_column)
+
+
+class Steps:
+    """Desugars one `steps` declaration."""
+
+    def __init__(
+        self, d: s.StepsDecl, process: s.ProcessDecl | None, taken: set[str], report: Report
+    ) -> None:
+        self.d = d
+        self.process = process
+        self.taken = taken
+        self.report = report
+        self.here = empty_span_after(d.name.span)
+        self.labels: dict[int, str] = {}  # by id() of a step or an `either`
+        self.members: list[s.Ident] = []
+        self.end = ""
+        self.looping: list[s.StepWhile] = []  # loops entered without reaching a step yet
+        self.generated: list[s.Decl] = []
+        self.jumps: dict[int, LazyTarget] = {}  # the target of each `break` and `continue`, by id()
+
+    def declarations(self) -> Iterator[s.Decl]:
+        """The enum of the labels, then the program counter, the actions and the handlers."""
+        d = self.d
+        self._check_conditions(d)
+        self._label(d.body)
+        steps = list(self._walk(d.body, self._end, {}))
+        first = self._enter(d.body, 0, self._end)
+        for x, follow in steps:
+            self._step(x, follow())
+        kind = self._unused_name(
+            "".join(part[:1].upper() + part[1:] for part in d.name.name.split("_")) + "Step"
+        )
+        self.taken.add(kind)
+        yield s.EnumDecl(d.span, s.Ident(self.here, kind), self.members, steps=True)
+        t: s.TypeExpr = s.Named(self.here, kind)
+        init = self._value(first)
+        for p in reversed(d.params or []):
+            name = p.type.name if isinstance(p.type, s.Named) else ""
+            if not name or self.process:
+                expected = (
+                    "no parameters: each process has its steps"
+                    if self.process
+                    else "`p: T` for the name of a type"
+                )
+                self.report.error(
+                    "E422", "steps are taken for each value of a named type", p.span, expected
+                )
+                self.report.unparsed_names |= {"", p.name.name}  # suppresses follow-up errors
+            generator = s.Generator(
+                self.here, [s.Ident(self.here, p.name.name)], s.Name(self.here, name), None
+            )
+            init = s.Mapping(self.here, s.Name(self.here, p.name.name), init, [generator])
+            t = s.MapType(self.here, p.type, t)
+        yield s.VarDecl(d.span, "durable" if d.durable else "var", d.name, t, init, False)
+        yield from self.generated
+
+    def _check_conditions(self, d: s.StepsDecl) -> None:
+        """Reports conditions between steps that use a step's local names."""
+        inside = list(nodes(d.body))
+        bound = {
+            f.name
+            for x in inside
+            if isinstance(x, s.Handler)
+            for f in (*(x.fields or []), *([x.sender] if x.sender else []))
+        }
+        bound |= {x.name.name for x in inside if isinstance(x, s.Field | s.Let | s.Choice)}
+        conditions = [c for x in inside if isinstance(x, s.StepIf) for c, _ in x.arms]
+        conditions += [x.cond for x in inside if isinstance(x, s.StepWhile)]
+        # bound in the condition, as by a quantifier
+        own = {x.name for x in nodes(conditions) if isinstance(x, s.Ident)}
+        for x in nodes(conditions):
+            if (
+                isinstance(x, s.Name)
+                and x.name in bound - self.taken - own
+                and x.name not in self.report.unparsed_names
+            ):
+                text = f"`{x.name}` is local to a step and not visible after it"
+                self.report.error(
+                    "E203", text, x.place, "a variable", f"store it in a variable: `x := {x.name}`"
+                )
+                self.report.unparsed_names |= {x.name}
+
+    # ── names ──
+
+    def _unused_name(self, name: str) -> str:
+        """`name`, with a numeric suffix if it is taken."""
+        candidate = name
+        n = 1
+        while candidate in self.taken or any(candidate == m.name for m in self.members):
+            n += 1
+            candidate = f"{name}_{n}"
+        return candidate
+
+    def _end(self) -> str:
+        """The label of the final state, created on first use."""
+        if not self.end:
+            self.end = self._unused_name(END)
+            self.members.append(s.Ident(self.here, self.end))
+        return self.end
+
+    def _label(self, stages: Iterable[s.Stage]) -> None:
+        """Assigns a label to each point at which the program counter can rest."""
+        for x in stages:
+            match x:
+                case s.ActionDecl() | s.Handler():
+                    if id(x) not in self.labels:
+                        self._add_label([x], [x])
+                case s.StepEither():
+                    if id(x) not in self.labels:
+                        self._add_label([x], list(self._first_steps(x)))
+                    for body in x.choices:
+                        self._label(body)
+                case s.StepWhile():
+                    self._label(x.body)
+                case s.StepIf():
+                    for body in [*(body for _, body in x.arms), x.orelse or []]:
+                        self._label(body)
+
+    def _add_label(self, nodes: list[s.Stage], steps: list[s.ActionDecl | s.Handler]) -> None:
+        names = [_ident(x) for x in steps]
+        label = self._unused_name("_or_".join(dict.fromkeys(n.name for n in names)) or END)
+        self.members.append(s.Ident(names[0].span if names else self.here, label))
+        self.labels |= {id(x): label for x in (*nodes, *steps)}
+
+    def _first_steps(self, x: s.StepEither) -> Iterator[s.ActionDecl | s.Handler]:
+        """The steps with which the alternatives begin."""
+        for body in x.choices:
+            first = body[0]
+            if isinstance(first, s.ActionDecl | s.Handler):
+                yield first
+            elif isinstance(first, s.StepEither):
+                self.labels[id(first)] = ""
+                yield from self._first_steps(first)
+            else:
+                text = "each alternative of `either` must begin with a step"
+                self.report.error("E422", text, first.span, "`action`, `on` or `await`")
+
+    # ── order ──
+
+    def _enter(self, stages: list[s.Stage], i: int, after: LazyTarget) -> Target:
+        """The jump target on entering stage i. `after` gives the target past the last stage."""
+        if i == len(stages):
+            return after()
+        x = stages[i]
+        match x:
+            case s.StepIf():
+                follow = partial(self._enter, stages, i + 1, after)
+                target = self._enter(x.orelse or [], 0, follow)
+                for cond, body in reversed(x.arms):
+                    target = Branch(cond, self._enter(body, 0, follow), target)
+                return target
+            case s.Pass():
+                return self._enter(stages, i + 1, after)
+            case s.StepJump():
+                return self.jumps[id(x)]()
+            case s.StepWhile():
+                return self._loop(x, stages, i, after)
+        return self.labels[id(x)]
+
+    def _loop(self, x: s.StepWhile, stages: list[s.Stage], i: int, after: LazyTarget) -> Target:
+        if any(x is y for y in self.looping):
+            text = "this `while` can loop without taking a step"
+            self.report.error("E422", text, x.span, "an `action` or `on` on every path through it")
+            return self._end()
+        self.looping.append(x)
+        inside = self._enter(x.body, 0, lambda: self._enter(stages, i, after))
+        self.looping.pop()
+        if isinstance(x.cond, s.Literal) and x.cond.word == "true":
+            return inside
+        return Branch(x.cond, inside, self._enter(stages, i + 1, after))
+
+    def _walk(
+        self, stages: list[s.Stage], after: LazyTarget, loop: dict[str, LazyTarget]
+    ) -> Iterator[tuple[s.ActionDecl | s.Handler, LazyTarget]]:
+        """The steps of a block, each with the jump target after it.
+
+        loop: where `break` and `continue` lead.
+        """
+        for i, x in enumerate(stages):
+            again, follow = (partial(self._enter, stages, at, after) for at in (i, i + 1))
+            match x:
+                case s.ActionDecl() | s.Handler():
+                    yield x, follow
+                case s.StepIf():
+                    for body in [*(body for _, body in x.arms), x.orelse or []]:
+                        yield from self._walk(body, follow, loop)
+                case s.StepWhile():
+                    yield from self._walk(x.body, again, {"break": follow, "continue": again})
+                case s.StepEither():
+                    for body in x.choices:
+                        yield from self._walk(body, follow, loop)
+                case s.StepJump():
+                    self.jumps[id(x)] = loop.get(x.word, follow)
+                    if not loop:
+                        self.report.error(
+                            "E422", f"`{x.word}` outside a loop", x.span, "a `while` around it"
+                        )
+
+    # ── generated code ──
+
+    def _step(self, x: s.ActionDecl | s.Handler, following: Target) -> None:
+        at = empty_span_after(_ident(x).span)
+        params = self.d.params or []
+        now = s.Binary(at, "==", self._counter(at), s.Name(at, self.labels[id(x)]), at)
+        if isinstance(following, str):
+            last = self._jump(following, at)
+        else:  # a separate definition keeps the step's locals out of the conditions' scope
+            name = s.Ident(at, f"after {_ident(x).name} in line {x.span.line}")
+            self.generated.append(
+                s.ProcedureDecl(at, name, params or None, [self._jump(following, at)])
+            )
+            last = s.Run(at, s.Call(at, name, [s.Name(at, p.name.name) for p in params]))
+        discards = [b for b in x.body[:1] if isinstance(b, s.Discard)]
+        body = [*discards, s.Require(at, now), *x.body[len(discards) :], last]
+        if isinstance(x, s.ActionDecl):
+            x = replace(x, params=[*params, *(x.params or [])])
+        elif self.process is None:
+            text = "a global step cannot receive a message"
+            hint = "declare the steps inside a `process`"
+            self.report.error("E417", text, x.message.span, "`action`", hint)
+        self.generated.append(replace(x, body=body, fair=x.fair or self.d.fair))
+
+    def _counter(self, at: Span) -> s.Expr:
+        """The program counter, indexed by the parameters of `steps`."""
+        counter: s.Expr = s.Name(at, self.d.name.name)
+        for p in self.d.params or []:
+            counter = s.Index(at, counter, s.Name(at, p.name.name))
+        return counter
+
+    def _jump(self, following: Target, at: Span) -> s.Stmt:
+        if isinstance(following, str):
+            return s.Assign(at, self._counter(at), ":=", s.Name(at, following))
+        then, orelse = (self._jump(x, at) for x in (following.then, following.orelse))
+        return s.If(following.cond.span, [(following.cond, [then])], [orelse])
+
+    def _value(self, following: Target) -> s.Expr:
+        """The initial value of the program counter."""
+        if isinstance(following, str):
+            return s.Name(self.here, following)
+        return s.Ternary(
+            self.here, self._value(following.then), following.cond, self._value(following.orelse)
+        )
+
+
+def _ident(x: s.ActionDecl | s.Handler) -> s.Ident:
+    return x.name if isinstance(x, s.ActionDecl) else x.message

@@ -1,0 +1,377 @@
+"""Hoists sums out of `for` loops, so that overflow does not depend on the order of iterations.
+
+If all iterations add, or all subtract, the sum is monotonic, so a final value in range was in range
+throughout. Any other sum is computed before the loop, provided that its terms are known there. It
+is a fault if any order would leave the range, just as a fault for one element is a fault of the
+whole loop.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.language.names import Names
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.operators.table import TRUE
+from spectrace.core.spec.typed.traversal import assigned_variables, parts, rename_locals, statements
+from spectrace.core.spec.typed.tree import Tree
+from spectrace.core.spec.typed.types import BOOL, INT, Int, MapOf, Set, Type
+
+Bounds = tuple[int | None, int | None]
+ACCUMULATIONS = {"add": "add", "sub": "add", "union": "union", "diff": "diff"}
+ZERO = ir.Const(INT, 0)
+NETWORK = ""  # a pseudo-variable for the sent messages
+
+
+class CannotHoist(Exception):
+    """The sum cannot be hoisted, as when a term depends on an earlier write of its iteration."""
+
+
+def without_fit(x: Any) -> Any:
+    """`x` without an enclosing Fit."""
+    return x.value if isinstance(x, ir.Fit) else x
+
+
+def accumulation_kind(w: ir.Assign) -> str | None:
+    """The operator of `x += e` or `x -= e`; None for other assignments.
+
+    It is "add" for both on numbers, and "union" or "diff" on sets.
+    """
+    value = without_fit(w.value)
+    if (
+        isinstance(value, ir.Apply)
+        and value.op in ACCUMULATIONS
+        and is_part_at(value.args[0], w.var, w.path)
+    ):
+        return ACCUMULATIONS[value.op]
+    return None
+
+
+def added_term(e: ir.Expr) -> ir.Expr:
+    """The e of `x + e`."""
+    term: ir.Expr = without_fit(e).args[1]
+    return term
+
+
+def is_part_at(e: ir.Expr, var: str, path: tuple[ir.Expr | str, ...]) -> bool:
+    """Is `e` the part of `var` at this path?"""
+    if not path:
+        return isinstance(e, ir.Read) and e.var == var
+    if not isinstance(e, ir.Apply) or e.op not in ("index", "field"):
+        return False
+    step = e.attr if e.op == "field" else e.args[1]
+    return bool(without_fit(step) == without_fit(path[-1])) and is_part_at(
+        e.args[0], var, path[:-1]
+    )
+
+
+class Sums:
+    """Hoists sums out of the loops of one protocol."""
+
+    def __init__(self, names: Names) -> None:
+        self.names = names
+        self.network_defs = {d.key for d in names.all_defs() if d.footprint.sent}
+
+    def is_monotonic(self, loop: ir.ForAll, writes: list[ir.Assign]) -> bool:
+        """Do all of `writes` add, or all subtract?"""
+        changes = [self._change(w, loop) for w in writes]
+        return all(lo is not None and lo >= 0 for lo, _ in changes) or all(
+            hi is not None and hi <= 0 for _, hi in changes
+        )
+
+    def _change(self, w: ir.Assign, loop: ir.ForAll) -> Bounds:
+        value = without_fit(w.value)
+        term = bounds(value.args[1], _local_bounds(loop))
+        return term if value.op == "add" else _minus(term)
+
+    def hoist(self, loop: ir.ForAll, writes: list[ir.Assign]) -> list[ir.Stmt]:
+        """The statements to put before the loop. Raises CannotHoist.
+
+        These are range checks for the intermediate values, then `x += sum(…)`. If the iterations
+        add at different keys, the assignment is `m := {k: m[k] + sum(… terms for k) …}`.
+        """
+        w = writes[0]
+        inner = [
+            x
+            for st in statements(loop.body)
+            if isinstance(st, ir.ForAll)
+            for x in statements(st.body)
+        ]
+        if any(x is v for x in inner for v in writes) or any(
+            len(v.path) != len(w.path) for v in writes
+        ):
+            raise CannotHoist
+        bound = {loop.name} | {getattr(st, "name", "") for st in statements(loop.body)}
+        fixed = next(
+            (i for i, step in enumerate(w.path) if self._varies(i, step, writes, bound)),
+            len(w.path),
+        )
+        old: ir.Expr = without_fit(w.value).args[0]
+        if fixed == len(w.path):
+            total = self._total(loop, self._net_change(loop, writes, None))
+            return [
+                *self._range_checks(loop, writes, old, None),
+                replace(w, value=_refit(w.value, old, total)),
+            ]
+        if (
+            fixed < len(w.path) - 1
+            or not isinstance(old, ir.Apply)
+            or not isinstance(old.args[0].type, MapOf)
+        ):
+            raise CannotHoist
+        table = old.args[0]
+        assert isinstance(table.type, MapOf)
+        at, key = (ir.Local(table.type.key, self.names.fresh("k")) for _ in range(2))
+        everywhere = ir.Apply(Set(at.type), "all", (), at.type)
+        checks = ir.ForAll(
+            at.name,
+            everywhere,
+            tuple(self._range_checks(loop, writes, replace(old, args=(table, at)), at)),
+            span=loop.span,
+        )
+        body = _refit(
+            w.value,
+            replace(old, args=(table, key)),
+            self._total(loop, self._net_change(loop, writes, key)),
+        )
+        return [
+            checks,
+            replace(w, path=w.path[:-1], value=ir.Mapping(table.type, key.name, body, span=w.span)),
+        ]
+
+    def _varies(
+        self, i: int, step: ir.Expr | str, writes: list[ir.Assign], bound: set[str]
+    ) -> bool:
+        """Does this step of the path differ between iterations or between assignments?"""
+        return any(without_fit(v.path[i]) != without_fit(step) for v in writes) or (
+            isinstance(step, ir.Expr) and bool(_locals(step) & bound)
+        )
+
+    def _range_checks(
+        self, loop: ir.ForAll, writes: list[ir.Assign], old: ir.Expr, key: ir.Local | None
+    ) -> list[ir.Stmt]:
+        """Range checks that cover every order of the iterations.
+
+        In the worst order all decreasing (or increasing) iterations come first, followed by a
+        prefix of one more iteration.
+        """
+        fitted = writes[0].value
+        out = list[ir.Stmt]()
+        for op in ("min2", "max2"):
+
+            def part(x: ir.Expr, op: str = op) -> ir.Expr:
+                return ir.Apply(INT, op, (x, ZERO))
+
+            extreme = self._total(loop, part(self._net_change(loop, writes, key)))
+            if len(writes) == 1:
+                out.append(
+                    ir.LetStmt(
+                        self.names.fresh("_"), _refit(fitted, old, extreme), span=writes[0].span
+                    )
+                )
+                continue
+            worst = ir.Local(INT, self.names.fresh("worst"))
+            run = self.names.fresh(ir.base_name(loop.name))
+            net = self._net_change(loop, writes, key)
+            rest = ir.Apply(INT, "sub", (worst, part(net)))
+            steps = [
+                ir.Apply(
+                    INT, "add", (rest, self._net_change(loop, writes[: i + 1], key)), span=w.span
+                )
+                for i, w in enumerate(writes)
+            ]
+            lets = [
+                ir.LetStmt(
+                    self.names.fresh("_"),
+                    self._rename_binders(_refit(w.value, old, x), {loop.name: run}),
+                    span=w.span,
+                )
+                for w, x in zip(writes, steps, strict=True)
+            ]
+            out += [
+                ir.LetStmt(worst.name, extreme, span=loop.span),
+                ir.ForAll(run, loop.domain, tuple(lets), span=loop.span),
+            ]
+        return out
+
+    def _net_change(
+        self, loop: ir.ForAll, writes: list[ir.Assign], key: ir.Local | None
+    ) -> ir.Expr:
+        """The net amount that one iteration adds by `writes`. Raises CannotHoist."""
+        return self._sum(loop.body, writes, key, frozenset()) or ZERO
+
+    def _total(self, loop: ir.ForAll, each: ir.Expr) -> ir.Expr:
+        return self._rename_binders(ir.Fold(INT, "sum", loop.name, loop.domain, TRUE, each), {})
+
+    def _sum(
+        self,
+        body: tuple[ir.Stmt, ...],
+        writes: list[ir.Assign],
+        key: ir.Local | None,
+        changed: frozenset[str],
+    ) -> ir.Expr | None:
+        """The total that `body` adds by `writes`, or None.
+
+        `changed`: the variables that the iteration has already written.
+        """
+        if not body:
+            return None
+        st = body[0]
+        term = None
+        after = changed | assigned_variables((st,))
+        if any(isinstance(x, ir.Send) for x in statements((st,))):
+            after |= {NETWORK}
+        rest = self._sum(body[1:], writes, key, after)
+        match st:
+            case ir.LetStmt() if rest is not None and st.name in _locals(rest):
+                return ir.Let(
+                    INT, st.name, self._before_loop(st.value, changed), rest, span=st.span
+                )
+            case ir.Assign() if any(st is w for w in writes):
+                value = without_fit(st.value)
+                term = self._before_loop(value.args[1], changed)
+                term = term if value.op == "add" else ir.Apply(INT, "neg", (term,), span=st.span)
+                if key is not None:
+                    at = self._before_loop(without_fit(st.path[-1]), changed)
+                    term = ir.If(
+                        INT,
+                        ir.Apply(BOOL, "eq", (at, key), span=st.span),
+                        term,
+                        ZERO,
+                        span=st.span,
+                    )
+            case ir.IfStmt():
+                then, orelse = (self._sum(b, writes, key, changed) for b in (st.then, st.orelse))
+                if then is not None or orelse is not None:
+                    term = ir.If(
+                        INT,
+                        self._before_loop(st.cond, changed),
+                        then or ZERO,
+                        orelse or ZERO,
+                        span=st.span,
+                    )
+        if term is None or rest is None:
+            return term or rest
+        return ir.Apply(INT, "add", (term, rest), span=st.span)
+
+    def _before_loop(self, e: ir.Expr, changed: frozenset[str]) -> ir.Expr:
+        """`e`, if it has the same value before the loop. Otherwise raises CannotHoist."""
+        if self.names.reads(e) & changed or (NETWORK in changed and self._reads_network(e)):
+            raise CannotHoist
+        return e
+
+    def _reads_network(self, e: ir.Expr) -> bool:
+        return (
+            isinstance(e, ir.Sent | ir.InFlight)
+            or (isinstance(e, ir.Call) and e.name in self.network_defs)
+            or any(map(self._reads_network, parts(e)))
+        )
+
+    def _rename_binders(self, e: ir.Expr, names: dict[str, str | ir.Const]) -> ir.Expr:
+        """A copy with fresh bound names, because the original stays in the same action."""
+        return rename_locals(e, names, self.names.fresh)
+
+
+def _refit(value: ir.Expr, old: ir.Expr, total: ir.Expr) -> ir.Expr:
+    """`old + total`, with the same Fit (range check) as `value`."""
+    new = ir.Apply(INT, "add", (old, total), span=value.span)
+    return replace(value, value=new) if isinstance(value, ir.Fit) else new
+
+
+def _locals(e: ir.Expr) -> set[str]:
+    """The local names in an expression, including those it binds."""
+    return {e.name} if isinstance(e, ir.Local) else {n for c in parts(e) for n in _locals(c)}
+
+
+# ── interval analysis, before sizes are bound ──
+
+
+def _local_bounds(loop: ir.ForAll) -> dict[str, Bounds]:
+    """The bounds of the names in a loop."""
+    by_name: dict[str, Bounds] = {}
+    for st in (loop, *statements(loop.body)):
+        if isinstance(st, ir.LetStmt):
+            by_name[st.name] = bounds(st.value, by_name)
+        elif isinstance(st, ir.ForAll):
+            by_name[st.name] = _elements(st.domain, by_name)
+    return by_name
+
+
+def _elements(domain: ir.Expr, local_bounds: dict[str, Bounds]) -> Bounds:
+    match domain:
+        case ir.Apply(op="range", args=(a, b)):
+            hi = bounds(b, local_bounds)[1]
+            return bounds(a, local_bounds)[0], None if hi is None else hi - 1
+        case ir.Apply(op="span", args=(a, b)):
+            return bounds(a, local_bounds)[0], bounds(b, local_bounds)[1]
+        case ir.Apply(op="indices"):
+            return 0, None
+    return of_type(getattr(domain.type, "elem", INT))
+
+
+def of_type(t: Type) -> Bounds:
+    """The bounds of a declared type, as far as they are known without sizes."""
+    if not isinstance(t, Int):
+        return None, None
+    lo = t.lo if isinstance(t.lo, int) or t.lo is None else bounds(t.lo, {})[0]
+    hi = t.hi if isinstance(t.hi, int) or t.hi is None else bounds(t.hi, {})[1]
+    return lo, hi
+
+
+def bounds(e: Tree, local_bounds: dict[str, Bounds]) -> Bounds:
+    """The lower and upper bound of an expression; None where unknown."""
+    match e:
+        case ir.Const(value=int(v)):
+            return v, v
+        case ir.Local() if e.name in local_bounds:
+            return local_bounds[e.name]
+        case ir.Size():
+            return 1, None
+        case ir.Fit():
+            return _intersection(bounds(e.value, local_bounds), of_type(e.type))
+        case ir.If():
+            return _hull(bounds(e.then, local_bounds), bounds(e.orelse, local_bounds))
+        case ir.Fold(kind="sum"):
+            lo, hi = bounds(e.body, local_bounds)
+            return (
+                0 if lo is not None and lo >= 0 else None,
+                0 if hi is not None and hi <= 0 else None,
+            )
+        case ir.Let():
+            return bounds(e.body, {**local_bounds, e.name: bounds(e.value, local_bounds)})
+        case ir.Apply(op="len" | "count"):
+            return 0, None
+        case ir.Apply(op="neg", args=(a,)):
+            return _minus(bounds(a, local_bounds))
+        case ir.Apply(op="add", args=(a, b)):
+            return _plus(bounds(a, local_bounds), bounds(b, local_bounds))
+        case ir.Apply(op="sub", args=(a, b)):
+            return _plus(bounds(a, local_bounds), _minus(bounds(b, local_bounds)))
+        case ir.Apply(op="mul", args=(a, b)):
+            (p, _) = bounds(a, local_bounds)
+            (q, _) = bounds(b, local_bounds)
+            return (
+                (0, None) if p is not None and q is not None and p >= 0 and q >= 0 else (None, None)
+            )
+    return of_type(e.type) if isinstance(e, ir.Expr) else (None, None)
+
+
+def _minus(a: Bounds) -> Bounds:
+    return None if a[1] is None else -a[1], None if a[0] is None else -a[0]
+
+
+def _plus(a: Bounds, b: Bounds) -> Bounds:
+    lo = None if a[0] is None or b[0] is None else a[0] + b[0]
+    hi = None if a[1] is None or b[1] is None else a[1] + b[1]
+    return lo, hi
+
+
+def _hull(a: Bounds, b: Bounds) -> Bounds:
+    lo = None if a[0] is None or b[0] is None else min(a[0], b[0])
+    return lo, None if a[1] is None or b[1] is None else max(a[1], b[1])
+
+
+def _intersection(a: Bounds, b: Bounds) -> Bounds:
+    los, his = ([x for x in pair if x is not None] for pair in zip(a, b, strict=True))
+    return max(los, default=None), min(his, default=None)

@@ -1,0 +1,294 @@
+"""The rules of grammar/expressions.lark.
+
+Operators arrive as a flat list and are put in order by PRECEDENCE here.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.core.base.source import Span
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.building.children import (
+    Children,
+    Note,
+    Problem,
+    after,
+    end_of,
+    nodes,
+    span_of,
+    span_over,
+    start_of,
+)
+from spectrace.core.spec.language.building.temporal import build_leads_to, build_modal
+from spectrace.core.spec.language.syntax.tokens import Token
+from spectrace.core.spec.language.wording import no_method
+
+MAX_DIGITS = 4000  # maximum length of a number literal; Python's int() accepts 4,300 digits
+
+
+def reserved_word_hint(word: str) -> str | None:
+    """The hint for a reserved word that is used as a value."""
+    if word == "if":
+        return "a conditional value is `a if c else b`"
+    if word in ("map", "set", "seq", "bag"):
+        return f"a type's values are the set of its name: `type T = {word} …`, and here `T`"
+    return None
+
+
+class ExpressionRules(Children):
+    """Types and expressions."""
+
+    # ── types ──
+
+    def named(self, c: list[Any]) -> s.TypeExpr:
+        return s.Named(span_of(c[-1]), "".join(c))
+
+    def either(self, c: list[Any]) -> s.TypeExpr:
+        return s.Either(span_over(c), nodes(c))
+
+    def range_type(self, c: list[Any]) -> s.TypeExpr:
+        return s.Range(span_over(c), c[0], c[2])
+
+    def tuple_type(self, c: list[Any]) -> s.TypeExpr:
+        if len(c) > 3:
+            return s.TupleType(span_over(c), nodes(c))
+        inner: s.TypeExpr = c[1]
+        inner.span = span_over(c)
+        return inner
+
+    def collection(self, c: list[Any]) -> s.TypeExpr:
+        return s.Collection(span_over(c), str(c[0]), c[2], c[4] if len(c) > 4 else None)
+
+    def option_type(self, c: list[Any]) -> s.TypeExpr:
+        return s.OptionType(span_over(c), c[0])
+
+    def map_type(self, c: list[Any]) -> s.TypeExpr:
+        return s.MapType(span_over(c), c[1], c[3])
+
+    # ── expressions ──
+
+    def ternary(self, c: list[Any]) -> s.Expr:
+        return s.Ternary(span_over(c), c[0], c[2], c[4])
+
+    def flat(self, c: list[Any]) -> s.Expr:
+        if len(c) == 1 and isinstance(c[0], s.Expr):
+            return c[0]
+        self.notes += precedence_warnings(c)
+        return _PrecedenceClimber(self, c).expression(0)
+
+    low = high = flat
+
+    def quantified(self, c: list[Any]) -> s.Expr:
+        return s.Quantified(
+            span_over(c), str(c[0]), [x for x in c if isinstance(x, s.Binder)], c[-1]
+        )
+
+    def modal(self, c: list[Any]) -> s.Expr:
+        return build_modal(str(c[0]), span_over(c), c[1], self.notes)
+
+    def leads_to(self, c: list[Any]) -> s.Expr:
+        return build_leads_to(c[0], c[2], self.notes)
+
+    def binder(self, c: list[Any]) -> s.Binder:
+        kind = isinstance(c[-1], s.TypeExpr)
+        return s.Binder(
+            span_over(c), self.idents(c[:-1]), c[-1] if kind else None, None if kind else c[-1]
+        )
+
+    def with_(self, c: list[Any]) -> s.Expr:
+        return s.With(span_over(c), c[0], [x for x in c if isinstance(x, s.Update)])
+
+    def update(self, c: list[Any]) -> s.Update:
+        key = c[1] if c[0] == "[" else self.ident(c[0])
+        return s.Update(span_over(c), key, c[-1])
+
+    def member(self, c: list[Any]) -> s.Expr:
+        return s.Member(span_over(c), c[0], self.ident(c[2]))
+
+    def index(self, c: list[Any]) -> s.Expr:
+        return s.Index(span_over(c), c[0], c[2])
+
+    def slice_(self, c: list[Any]) -> s.Expr:
+        low, high = (x if isinstance(x, s.Expr) else None for x in (c[2], c[-2]))
+        return s.Slice(span_over(c), c[0], low, high)
+
+    def prime(self, c: list[Any]) -> s.Expr:
+        return s.Prime(span_over(c), c[0], _has_bracketed_index(c[0]))
+
+    def name(self, c: list[Any]) -> s.Expr:
+        t = c[0]
+        if t in s.RESERVED and t not in ("bool", "int"):
+            self.reject(
+                f"`{t}` is not allowed here", span_of(t), "an expression", reserved_word_hint(t)
+            )
+        return s.Name(span_of(t), str(t))
+
+    def number(self, c: list[Any]) -> s.Expr:
+        if len(c[0]) > MAX_DIGITS:
+            at = span_of(c[0])
+            self.reject(f"a number of {len(c[0]):,} digits", at, f"at most {MAX_DIGITS:,} digits")
+            return s.Number(at, 0)
+        return s.Number(span_of(c[0]), int(c[0]))
+
+    def literal(self, c: list[Any]) -> s.Expr:
+        return s.Literal(span_of(c[0]), str(c[0]))
+
+    def call(self, c: list[Any]) -> s.Expr:
+        args, generators, end = c[1]
+        return s.Call(
+            Span(*start_of(c[0]), *end_of(end)), self.ident_of_any_word(c[0]), args, generators
+        )
+
+    def invoked(self, c: list[Any]) -> s.Expr:
+        member, (args, generators, end) = c
+        name = ".".join(s.chain(member))
+        if not name:
+            name = member.name.name
+            self.reject("collections have no methods", member.name.span, None, no_method(name))
+        return s.Call(
+            Span(*start_of(member), *end_of(end)), s.Ident(member.name.span, name), args, generators
+        )
+
+    def arguments(self, c: list[Any]) -> tuple[list[s.Expr], s.Listed[s.Generator] | None, Token]:
+        if isinstance(c[-2], s.Generator):
+            return [c[1]], s.Listed(span_over(c[2:-1]), c[2:-1]), c[-1]
+        return s.Listed(span_over(c), nodes(c)), None, c[-1]
+
+    def generator(self, c: list[Any]) -> s.Generator:
+        at = next(i for i, x in enumerate(c) if isinstance(x, Token) and x == "in")
+        return s.Generator(
+            span_over(c), self.idents(c[1:at]), c[at + 1], c[at + 3] if len(c) > at + 2 else None
+        )
+
+    def keyword(self, c: list[Any]) -> s.Expr:
+        name = self.ident(c[0]) if len(c) == 3 else s.Ident(span_of(c[-3]), "".join(c[:-2]))
+        return s.Keyword(span_over(c), name, c[-1])
+
+    def paren(self, c: list[Any]) -> s.Expr:
+        if len(c) > 3:
+            return s.TupleOf(span_over(c), nodes(c))
+        inner: s.Expr = c[1]
+        inner.inside = inner.inside or inner.span
+        inner.span = span_over(c)
+        return inner
+
+    group = paren
+
+    def set_of(self, c: list[Any]) -> s.Expr:
+        if isinstance(c[-2], s.Generator):
+            return s.Comprehension(span_over(c), c[1], c[2:-1])
+        return s.SetOf(span_over(c), nodes(c))
+
+    def list_of(self, c: list[Any]) -> s.Expr:
+        if isinstance(c[-2], s.Generator):
+            return s.Selection(span_over(c), c[1], c[2:-1])
+        return s.ListOf(span_over(c), nodes(c))
+
+    def mapping(self, c: list[Any]) -> s.Expr:
+        if isinstance(c[-2], s.Generator):
+            return s.Mapping(span_over(c), c[1], c[3], c[4:-1])
+        keys_and_values = nodes(c)  # only in scenarios
+        return s.Listing(
+            span_over(c), list(zip(keys_and_values[::2], keys_and_values[1::2], strict=True))
+        )
+
+    def enabled(self, c: list[Any]) -> s.Expr:
+        action: Any = self.call(c[1:]) if len(c) > 2 else self.name(c[1:])
+        return s.Enabled(span_over([c[0], action]), action)
+
+    def sent(self, c: list[Any]) -> s.Expr:
+        args = self.message_fields(c)
+        span = Span(*start_of(c[0]), *end_of(c[-1]))
+        return s.Sent(span, self.ident(c[1]), args, after(c, "to"), after(c, "from"))
+
+
+def _has_bracketed_index(e: s.Expr) -> bool:
+    """Do brackets enclose an index of a chain such as `x[i].f[j]`?"""
+    in_brackets = False
+    while isinstance(e, s.Index | s.Member):
+        in_brackets |= e.inside is not None
+        if in_brackets and isinstance(e, s.Index):
+            return True
+        e = e.base
+    return False
+
+
+def precedence_warnings(items: list[Any]) -> list[Note]:
+    """A warning for the first pair of set operators that Python would group differently, if any.
+
+    In Python, `-` and `+` bind tighter than `&`, and `|` binds loosest.
+    """
+    conflicts = []
+    seen: dict[str, Token] = {}  # operators since the last one of lower precedence
+    for i, x in enumerate(items):
+        if not isinstance(x, Token) or i == 0 or isinstance(items[i - 1], Token):
+            continue  # an operand, or a sign before one
+        if x not in ("|", "&", "+", "-", "*", "//", "%"):
+            seen = {}
+        elif x == "-" and "|" in seen:
+            conflicts.append((seen["|"], x, "(a | b) - c", "a | (b - c)"))
+        elif x == "+" and "&" in seen:
+            conflicts.append((seen["&"], x, "(a & b) + c", "a & (b + c)"))
+        elif x == "&" and (before := seen.get("-") or seen.get("+")):
+            conflicts.append((before, x, f"a {before} (b & c)", f"(a {before} b) & c"))
+        seen = {"|": x} if x == "|" else {**seen, str(x): x}
+    return [
+        (
+            f"`{a}` and `{b}` without brackets: this is `{here}`, and in Python `{there}`",
+            span_over([a, b]),
+            "add brackets, as `spectrace fmt` does",
+        )
+        for a, b, here, there in conflicts[:1]
+    ]
+
+
+class _PrecedenceClimber:
+    """Precedence climbing over a flat list of operands and operator tokens."""
+
+    def __init__(self, builder: ExpressionRules, items: list[Any]) -> None:
+        self.builder = builder
+        self.items = items
+        self.at = 0
+
+    def operator(self) -> tuple[str, int]:
+        """The operator here and how many tokens it takes; "" at the end."""
+        if self.at >= len(self.items):
+            return "", 0
+        t = self.items[self.at]
+        return ("not in", 2) if t == "not" else (str(t), 1)
+
+    def operand(self, min_precedence: int) -> s.Expr:
+        x = self.items[self.at]
+        self.at += 1
+        if not isinstance(x, Token):
+            return x  # type: ignore[no-any-return]
+        if x == "not" and min_precedence > s.PRECEDENCE["not"]:
+            text = "`not` has lower precedence than the operator before it"
+            self.builder.reject(text, span_of(x), "an operand", "put `not …` in brackets")
+        inner = self.expression(s.PRECEDENCE["not" if x == "not" else "unary -"])
+        return s.Unary(Span(*start_of(x), *end_of(inner)), str(x), inner)
+
+    def expression(self, min_precedence: int) -> s.Expr:
+        """Parses the longest expression whose operators have at least `min_precedence`."""
+        left = self.operand(min_precedence)
+        compared = None
+        while (op := self.operator())[0] and (level := s.PRECEDENCE[op[0]]) >= min_precedence:
+            at = span_over(self.items[self.at : self.at + op[1]])
+            self.at += op[1]
+            right = self.expression(level if op[0] == "implies" else level + 1)
+            span = Span(*start_of(left), *end_of(right))
+            if chained := op[0] in s.COMPARISONS and compared is not None:
+                self.report_chain(at)
+            one = s.Binary(span, op[0], compared if chained and compared else left, right, at)
+            left = s.Binary(span, "and", left, one, at) if chained else one
+            compared = right if op[0] in s.COMPARISONS else None
+        return left
+
+    def report_chain(self, at: Span) -> None:
+        """`a < b < c` is an error; for the rest of the checks it is `a < b and b < c`."""
+        problems = self.builder.problems
+        if not any(p.code == "E108" and p.span.line == at.line for p in problems):
+            expected = "`and`, `or`, or the end of the expression"
+            hint = "write `a < b and b < c`"
+            problems.append(Problem("E108", "comparisons do not chain", at, expected, hint))

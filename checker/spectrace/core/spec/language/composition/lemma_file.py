@@ -1,0 +1,249 @@
+"""Merges a lemma file into the syntax tree of its spec.
+
+Invariant: the merged spec has the behaviours of the spec, with more ghosts and more lemmas. So the
+file may not guard or choose, assign anything but its own ghosts, or change what a name of the spec
+means. Its `assume` excludes instances, and a proof for any size reports that.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.source import Span
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.composition.channel_ghosts import (
+    ANY_MESSAGE,
+    add_channel_ghosts,
+    find_obstacle,
+)
+from spectrace.core.spec.language.composition.imports import Imports
+from spectrace.core.spec.language.names import Report
+from spectrace.core.spec.language.syntax.trees import Copy, declared_names, nodes, with_members
+from spectrace.core.spec.typed.model import CHANNEL_HEAD, CHANNEL_LOG
+
+AFTER_STEP = "after_step"  # the block that runs after every action and handler beside it
+CODE = "E706"
+DEFINITIONS = (s.TypeDecl, s.EnumDecl, s.RecordDecl, s.DefDecl, s.ProcedureDecl)
+DECLARE_TYPES = (s.TypeDecl, s.RecordDecl, s.VarDecl, s.MessageDecl)
+
+Step = s.ActionDecl | s.Handler | s.Restart
+
+
+def add_lemmas(spec: s.File, imports: Imports, report: Report) -> tuple[s.File, bool]:
+    """The spec, whose imports are expanded, with the declarations of its lemma file.
+
+    Also returns whether it has the channel ghosts.
+    """
+    lemmas = imports.read_lemmas()
+    if lemmas is None:
+        return spec, False
+    errors = len(report.errors)
+    restrictions = _Restrictions(spec, lemmas, report)
+    restrictions.check()
+    if len(report.errors) > errors:
+        return spec, False
+    decls = _merge(spec.decls, lemmas.decls, report)
+    if restrictions.channel_ghost is None:
+        return replace(spec, decls=decls), False
+    return replace(spec, decls=add_channel_ghosts(decls, restrictions.channel_ghost.span)), True
+
+
+class _Restrictions:
+    """Reports whatever could make the merged spec mean something else."""
+
+    def __init__(self, spec: s.File, lemmas: s.File, report: Report) -> None:
+        self.spec = spec
+        self.lemmas = lemmas
+        self.report = report
+        self.decls = list(with_members(lemmas.decls))
+        self.ghosts = {d.name.name for d in self.decls if isinstance(d, s.VarDecl)}
+        self.blocks = {d.name.name for d in self.decls if isinstance(d, s.ProcedureDecl)}
+        self.spec_names = _used_names(spec)
+        self.channel_ghost = self._find_channel_ghost()
+
+    def _find_channel_ghost(self) -> s.Name | None:
+        """The first use of a channel ghost, unless its name stands for something else."""
+        free = {CHANNEL_LOG, CHANNEL_HEAD} - self.spec_names - set(declared_names(self.decls))
+        uses = (x for x in nodes(self.lemmas) if isinstance(x, s.Name) and x.name in free)
+        return next(uses, None)
+
+    def check(self) -> None:
+        for decl in self.decls:
+            self._check_declaration(decl)
+        for node in nodes(self.lemmas):
+            if isinstance(node, s.Stmt):
+                self._check_statement(node)
+        self._check_names()
+        self._check_sizes()
+        self._check_senders()
+        self._check_channel_ghosts()
+
+    def _refuse(self, what: str, at: Span, expected: str) -> None:
+        self.report.error(CODE, f"a lemma file cannot {what}", at, expected)
+
+    def _check_declaration(self, decl: s.Decl) -> None:
+        match decl:
+            case s.VarDecl(kind="ghost", choice=True):
+                self._refuse("choose an initial value", decl.span, "`ghost x: T = …`")
+            case s.ActionDecl() | s.Handler() | s.Restart():
+                if decl.fair:
+                    self._refuse("add fairness", decl.fair.span, "the step without it")
+            case s.VarDecl(kind="ghost") | s.PropertyDecl(kind="lemma") | s.ProcessDecl():
+                pass
+            case _ if not isinstance(decl, (*DEFINITIONS, s.AssumeDecl)):
+                expected = "`lemma`, `def`, `ghost`, `assume`, a type, or a step of the spec"
+                self._refuse("have this declaration", decl.span, expected)
+
+    def _check_statement(self, statement: s.Stmt) -> None:
+        match statement:
+            case s.Assign():
+                names = [x.name for x in nodes(statement.target) if isinstance(x, s.Name)]
+                if not names or names[0] not in self.ghosts:
+                    what = f"assign `{names[0]}`" if names else "assign this"
+                    self._refuse(what, statement.target.span, "a ghost of this file")
+            case s.Run():
+                called = statement.call.name
+                if called.name not in self.blocks:
+                    self._refuse(f"run `{called.name}`", called.span, "a block of this file")
+            case s.Let() | s.If() | s.For() | s.Pass():
+                pass
+            case _:
+                expected = "`let`, `if`, `for`, or an assignment to a ghost"
+                self._refuse("change what a step does", statement.span, expected)
+
+    def _check_names(self) -> None:
+        """A new declaration must not capture a name in the spec."""
+        for decl in self.decls:
+            for name in self.spec_names.intersection(declared_names([decl])):
+                self._refuse(f"declare `{name}`, which the spec uses", decl.span, "another name")
+
+    def _check_channel_ghosts(self) -> None:
+        use = self.channel_ghost
+        if use is None:
+            return
+        if obstacle := find_obstacle(self.spec):
+            self._refuse(f"use `{use.name}` with this spec", use.span, f"a spec with {obstacle}")
+        declared = self.spec_names.union(declared_names(self.decls))
+        messages = [d.name.name for d in self.spec.decls if isinstance(d, s.MessageDecl)]
+        for name in (CHANNEL_LOG, CHANNEL_HEAD, ANY_MESSAGE, *messages):
+            if name in declared:
+                what = f"use `{use.name}`, which needs the name `{name}`"
+                self._refuse(what, use.span, f"another name for the other `{name}`")
+
+    def _check_sizes(self) -> None:
+        """A declared range is never empty, so a new one would exclude values of parameters."""
+        known = list(_sized_types(with_members(self.spec.decls)))
+        for written in _sized_types(self.decls):
+            if written not in known:
+                expected = "a type of the spec, or one without a size, such as `int` or `seq[T]`"
+                self._refuse("declare a size that depends on a parameter", written.span, expected)
+
+    def _check_senders(self) -> None:
+        """A message stores its sender once something asks for it, and `in_flight` counts more."""
+        if "in_flight" not in self.report.source.whole:
+            return
+        stored = {x.message.name for x in _asking_for_senders(self.spec)}
+        for node in _asking_for_senders(self.lemmas):
+            if node.message.name not in stored:
+                what = f"ask who sent `{node.message.name}`, as the spec counts messages"
+                self._refuse(what, node.span, "no `from`")
+
+
+def _used_names(spec: s.File) -> set[str]:
+    used = {x.name for x in nodes(spec) if isinstance(x, s.Name | s.Named)}
+    used.update(x.name.name for x in nodes(spec) if isinstance(x, s.Call))
+    return used.union(declared_names(with_members(spec.decls)))
+
+
+def _sized_types(decls: Iterable[s.Decl]) -> Iterator[s.TypeExpr]:
+    """The declared ranges and capacities that mention a name."""
+    for decl in decls:
+        if not isinstance(decl, DECLARE_TYPES):
+            continue
+        for node in nodes(decl.type if isinstance(decl, s.VarDecl) else decl):
+            sizes: list[s.Expr | None] = []
+            if isinstance(node, s.Range):
+                sizes = [node.low, node.high]
+            elif isinstance(node, s.Collection):
+                sizes = [node.cap]
+            if any(isinstance(x, s.Name | s.Call) for x in nodes(sizes)):
+                assert isinstance(node, s.TypeExpr)
+                yield node
+
+
+def _asking_for_senders(tree: s.File) -> Iterator[s.Handler | s.Sent]:
+    return (x for x in nodes(tree) if isinstance(x, s.Handler | s.Sent) and x.sender)
+
+
+def _merge(own: list[s.Decl], added: list[s.Decl], report: Report) -> list[s.Decl]:
+    """The declarations of the file or of one process, with those of the lemma file."""
+    extender = _Extender(added, report)
+    merged: list[s.Decl] = []
+    for decl in own:
+        if isinstance(decl, s.ProcessDecl):
+            members = [m for p in _processes(added) if p.name == decl.name for m in p.members]
+            merged.append(replace(decl, members=_merge(decl.members, members, report)))
+        else:
+            merged.append(extender.copy(decl))
+    names = [process.name.name for process in _processes(own)]
+    for process in _processes(added):
+        if process.name.name not in names:
+            report.unknown(CODE, "process", process.name, names, "a process of the spec")
+    for step in extender.unused:
+        if isinstance(step, s.Restart):
+            merged.append(step)
+        else:
+            expected = "an action or handler that the spec has in the same place"
+            report.error(CODE, f"the spec has no `{_head(step)}` here", step.span, expected)
+    return merged + [d for d in added if not isinstance(d, Step | s.ProcessDecl)]
+
+
+def _processes(decls: list[s.Decl]) -> list[s.ProcessDecl]:
+    return [decl for decl in decls if isinstance(decl, s.ProcessDecl)]
+
+
+def _head(step: Step) -> str:
+    if isinstance(step, s.ActionDecl):
+        return f"action {step.name.name}"
+    return f"on {step.message.name}" if isinstance(step, s.Handler) else "on restart"
+
+
+def _parameters(step: Step) -> list[str]:
+    """The names that the head of a step binds."""
+    if isinstance(step, s.ActionDecl):
+        return [param.name.name for param in step.params or []]
+    if isinstance(step, s.Handler):
+        return [name.name for name in (*(step.fields or []), step.sender) if name]
+    return []
+
+
+class _Extender(Copy):
+    """Appends the statements of the lemma file to the steps with the same head."""
+
+    def __init__(self, added: list[s.Decl], report: Report) -> None:
+        self.report = report
+        self.extensions = [decl for decl in added if isinstance(decl, Step)]
+        self.unused = list(self.extensions)
+        self.after_step = [
+            s.Run(d.name.span, s.Call(d.name.span, d.name, []))
+            for d in added
+            if isinstance(d, s.ProcedureDecl) and d.name.name == AFTER_STEP
+        ]
+
+    def node(self, x: s.Node) -> Any:
+        if not isinstance(x, Step):
+            return self.copy_fields(x)
+        body = list(x.body)
+        for extension in self.extensions:
+            if _head(extension) != _head(x):
+                continue
+            if _parameters(extension) not in ([], _parameters(x)):
+                expected = f"`{_head(x)}` alone, or with {', '.join(_parameters(x)) or 'nothing'}"
+                self.report.error(CODE, "the spec has other names here", extension.span, expected)
+            body += extension.body
+        self.unused = [step for step in self.unused if _head(step) != _head(x)]
+        if not isinstance(x, s.Restart):
+            body += self.after_step
+        return replace(x, body=body)

@@ -1,0 +1,48 @@
+"""Hints that carry an automatic fix, so that fixes do not depend on the wording of a hint."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from spectrace.core.base.errors import Diagnostic
+
+
+class FixHint(str):
+    """The text of a hint, together with the code that should replace the diagnostic's span."""
+
+    replacement: str
+
+
+@dataclass(frozen=True)
+class FixableDiagnostic(Diagnostic):
+    """A diagnostic that takes over the replacement of its hint, if that has one."""
+
+    replacement: str | None = None
+
+    def __post_init__(self) -> None:
+        if isinstance(self.hint, FixHint):
+            object.__setattr__(self, "replacement", self.hint.replacement)
+            # The JSON encoder rejects subclasses of str.
+            object.__setattr__(self, "hint", str(self.hint))
+
+
+def with_fix(text: str, replacement: str) -> FixHint:
+    """A hint that proposes `replacement` for the span. An empty one deletes the span."""
+    hint = FixHint(text)
+    hint.replacement = replacement
+    return hint
+
+
+def did_you_mean(name: str) -> FixHint:
+    """The hint for a misspelt name."""
+    return with_fix(f"did you mean `{name}`?", name)
+
+
+def write_instead(code: str, explanation: str = "") -> FixHint:
+    """The hint to write `code`. The explanation is appended as it is."""
+    return with_fix(f"write `{code}`{explanation}", code)
+
+
+def unwrap_hint(option: str) -> FixHint:
+    """The hint for an optional expression that is used where its value is needed."""
+    return with_fix(f"it may be none; `the({option})` is its value", f"the({option})")

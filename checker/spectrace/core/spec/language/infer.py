@@ -1,0 +1,80 @@
+"""Type-checks expressions and translates them from the syntax tree to the IR.
+
+Each kind of node has one rule, a function in rules/. After an error a node has the type Unknown,
+which is compatible with everything, so one error gives one message.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.names import Process
+from spectrace.core.spec.language.rules import (
+    arguments,
+    calls,
+    comprehensions,
+    indexing,
+    literals,
+    lookup,
+    operators,
+    primes,
+    quantifiers,
+    queries,
+    temporal,
+)
+from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.operators import COMPARE, resolve_overload
+from spectrace.core.spec.language.scope import Scope
+from spectrace.core.spec.language.typenames import TypeReader
+from spectrace.core.spec.typed import ir
+
+RULES: dict[type[s.Expr], Callable[[TypeChecker, Any], ir.Expr]] = {
+    s.Name: lookup.check_name,
+    s.Argument: arguments.check_argument,
+    s.Number: literals.check_number,
+    s.Literal: literals.check_literal,
+    s.Unary: operators.check_unary,
+    s.Binary: operators.check_binary,
+    s.Ternary: operators.check_ternary,
+    s.Quantified: quantifiers.check_quantifier,
+    s.Modal: temporal.reject_temporal,
+    s.LeadsTo: temporal.reject_temporal,
+    s.With: indexing.check_with,
+    s.Member: lookup.check_member,
+    s.Index: indexing.check_index,
+    s.Slice: indexing.check_slice,
+    s.Prime: primes.check_prime,
+    s.Keyword: calls.check_keyword,
+    s.Call: calls.check_call,
+    s.TupleOf: literals.check_tuple,
+    s.SetOf: literals.check_set,
+    s.ListOf: literals.check_list,
+    s.Comprehension: comprehensions.check_set_comprehension,
+    s.Selection: comprehensions.check_list_comprehension,
+    s.Mapping: comprehensions.check_map_comprehension,
+    s.Listing: literals.check_listing,
+    s.Sent: queries.check_sent,
+    s.Enabled: lambda checker, e: queries.check_enabled(checker, e, e.action),
+}
+
+
+class Infer(TypeChecker):
+    """Type-checks the expressions of one scope."""
+
+    def expr(self, e: s.Expr) -> ir.Expr:
+        typed = RULES[type(e)](self, e)
+        self.names.uses.types[e.place] = typed.type
+        return typed
+
+
+def make_checker(
+    types: TypeReader, where: str, process: Process | None = None, what: str = ""
+) -> Infer:
+    """A type checker for a new scope. See `Scope` for the arguments."""
+    self_type = process.ident if process else None
+    return Infer(types.names, types, Scope(where, process, self_type=self_type, what=what))
+
+
+__all__ = ["COMPARE", "Infer", "make_checker", "resolve_overload"]

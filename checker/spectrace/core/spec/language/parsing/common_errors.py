@@ -1,0 +1,302 @@
+"""Tables of common syntax errors, mostly habits from other languages, with their hints."""
+
+from __future__ import annotations
+
+from spectrace.core.spec.language.hints import did_you_mean, with_fix, write_instead
+
+# Hints for keywords of other languages at the start of a line.
+SYNONYMS = {
+    **dict.fromkeys(["when", "guard", "await", "assert", "precondition"], did_you_mean("require")),
+    **dict.fromkeys(["const", "constant", "constants", "parameter"], did_you_mean("param")),
+    **dict.fromkeys(["variable", "variables", "vars", "state"], did_you_mean("var")),
+    **dict.fromkeys(["struct", "class", "datatype"], did_you_mean("record")),
+    **dict.fromkeys(["property", "safety", "always", "theorem"], did_you_mean("invariant")),
+    **dict.fromkeys(["broadcast", "emit"], did_you_mean("send")),
+    **dict.fromkeys(["func", "function", "fn", "let", "pred", "predicate"], did_you_mean("def")),
+    **dict.fromkeys(
+        ["while", "loop"],
+        "`for x in S` runs once for every element; `steps` repeat actions by `while`",
+    ),
+    **dict.fromkeys(
+        ["VARIABLE", "VARIABLES"], "`var x: T = …` declares a variable with its initial value"
+    ),
+    **dict.fromkeys(
+        ["CONSTANT", "CONSTANTS"],
+        "`param n: int` is a number that instances set, `sort Node` a set of identities",
+    ),
+    **dict.fromkeys(
+        ["Init", "init", "initially"],
+        "a variable has its initial value where it is declared: `var x: T = …`",
+    ),
+    **dict.fromkeys(
+        ["Next", "Spec"], "each `action` is a step of the protocol; no formula combines them"
+    ),
+    **dict.fromkeys(
+        ["EXTENDS", "LOCAL"], "the built-ins need no import; `spectrace guide` lists it"
+    ),
+    **dict.fromkeys(["UNCHANGED", "unchanged", "frame"], "what is not assigned stays as it is"),
+    **dict.fromkeys(
+        ["temporal", "ltl", "eventually", "fairness"],
+        "`liveness NAME: always eventually P`, and `fair action`",
+    ),
+    **dict.fromkeys(["val", "pure"], "`def f(a: T) = …` names a value"),
+    **dict.fromkeys(
+        ["macro", "inline", "procedure", "call"],
+        "`def f(a: T)` with a block defines a procedure, and the statement `f(x)` calls it",
+    ),
+    **dict.fromkeys(
+        ["nondet", "any", "pick", "oneof", "with"], "`choose x in S` chooses any element"
+    ),
+    **dict.fromkeys(
+        ["proctype", "active", "machine", "actor", "role", "fair_process"],
+        "`process NAME` has a process for each identity of the sort NAME",
+    ),
+    **dict.fromkeys(
+        ["from", "use", "include", "INSTANCE"],
+        "`import queue` defines the names `queue.put` and so on",
+    ),
+    **dict.fromkeys(["module", "MODULE", "spec"], "`protocol NAME` begins a spec"),
+    **dict.fromkeys(
+        ["break", "continue", "goto"],
+        "an action is one step; `break` and `continue` belong inside `steps`",
+    ),
+    **dict.fromkeys(
+        ["view", "VIEW"], "`view x, y` in an instance: only these values distinguish its states"
+    ),
+    **dict.fromkeys(
+        ["constraint", "CONSTRAINT", "ACTION_CONSTRAINT"],
+        "`bound EXPR` in an instance; with primes it constrains steps",
+    ),
+    "return": "an action returns nothing; send the result in a message",
+}
+
+IN_STEPS = {  # hints for a wrong first word directly inside `steps`
+    **dict.fromkeys(
+        ["require", "when", "wait", "receive"],
+        "`await EXPR` waits for a condition, `on M` for a message",
+    ),
+    **dict.fromkeys(["goto", "return"], "`if`, `while` and `break` say which step is next"),
+    **dict.fromkeys(["loop", "repeat", "forever"], write_instead("while true")),
+    **dict.fromkeys(["step", "atomic", "label"], write_instead("action")),
+    "for": "`while` repeats steps",
+}
+
+DELETE_COLON = with_fix("end the line here; the block is indented", "")
+
+# Regex for the text before the error (its group is underlined too), regex for the text at the
+# error, message, hint.
+COMMON_ERRORS: list[tuple[str, str, str, str]] = [
+    (
+        r"\b([WS]F_)[^#]*$",
+        r"",
+        "fairness is not written as a formula",
+        "`fair action A`, or `strongly fair action A`",
+    ),
+    (r"(&)$", r"&", "`&&` is not an operator", write_instead("and")),
+    (r"(\|)$", r"\|", "`||` is not an operator", write_instead("or")),
+    (r"", r"!(?!=)", "`!` is not an operator", write_instead("not")),
+    (r"", r"~", "`~` is not an operator", write_instead("not")),
+    (
+        r"",
+        r"<?->",
+        "`->` is only allowed in a map type",
+        "write `implies`, or `==` for equivalence",
+    ),
+    (r"", r"=>", "`=>` is not an operator", write_instead("implies")),
+    (r"(<=)$", r">", "`<=>` is not an operator", write_instead("==")),
+    (
+        r"",
+        r"<<",
+        "`<<…>>` is TLA+ syntax for a tuple",
+        "`(a, b)` is a tuple, and `[a, b]` a sequence",
+    ),
+    (r"(<)$", r">", "`<>` is not an operator", write_instead("!=")),
+    (r"", r"/\\", r"`/\` is not an operator", write_instead("and")),
+    (r"", r"\\/", r"`\/` is not an operator", write_instead("or")),
+    (
+        r"",
+        r"\\(in|notin|cup|cap|union|intersect|subseteq|setminus"
+        r"|E|A|exists|forall|land|lor|lnot|neg|o|X|times)\b",
+        "names with `\\` are TLA+ syntax",
+        "here: `in`, `not in`, `|`, `&`, `subset`, `-`, `exists`, `forall`, `and`, `or`",
+    ),
+    (
+        r"\b(CHOOSE)\s+$",
+        r"\w",
+        "`CHOOSE` is not an operator",
+        "`choose x in S where P` is a statement; `min(S)` is a value",
+    ),
+    (
+        r"\b(?:invariant|liveness|step|reachable)\b.*(?:^|[\s(])$",
+        r"<>|\[\]\s*[(<\[]",
+        "temporal operators are written as words",
+        "`liveness NAME: always eventually P`",
+    ),
+    (
+        r"\b(invariant|step|reachable)\b.*:\s*(?:eventually|always)\s*$",
+        r".",
+        "an invariant is about one state",
+        "`liveness NAME: eventually P`",
+    ),
+    (r"\b(ENABLED)\s+$", r"\w", "`ENABLED` is not an operator", write_instead("enabled")),
+    (
+        r"\b(lambda)\s*$",
+        r"[\w:]",
+        "functions are not values",
+        "`[f(x) for x in q if c]` maps and filters a sequence",
+    ),
+    (
+        r"\[[^\]]*:[^\]]*$",
+        r":\s*-?\w+\]",
+        "a slice has no step",
+        "`reversed(q)`, or `[q[i] for i in indices(q) if c]`",
+    ),
+    (
+        r"\b(?:forall|exists|choose)\s+$",
+        r"\(",
+        "only a comprehension can unpack tuples",
+        "of a tuple `p`: `p[0]`, `p[1]`",
+    ),
+    (
+        r"^\s*record\s+\w+$",
+        r"\s*(#.*)?$",
+        "the fields are missing",
+        "a record without fields is `Stop()`, and so is its value",
+    ),
+    (
+        r"(?:^|[:,])\s*view\s+\w.*,\s*"
+        r"(?:(?:fault|bound|hide|volatile|durable|network|(?:un)?fair|states|orbits)\s+|\w+\s*)$",
+        r"=(?!=)|\w+",
+        "a view takes the rest of its line",
+        "write the next item on its own line",
+    ),
+    (r"", r"/", "`/` is not an operator", write_instead("//", " for integer division")),
+    (r"(\*)$", r"\*", "`**` is not an operator", "there are no powers"),
+    (
+        r"(?:^\s*choose|\bfor)\s+\w+\s*$",
+        r":",
+        "the elements come from a set",
+        write_instead("in", ": a type name is the set of its values"),
+    ),
+    (r"", r"(\+\+|--)", "`++` and `--` are not operators", write_instead("x += 1")),
+    (
+        r"^\s*(?:if|elif|for|while|action|on|steps|process|single|refines|import|scenario|impossible)\b.*$",
+        r":\s*(#.*)?$",
+        "no `:` is written before a block",
+        DELETE_COLON,
+    ),
+    (r"^\s*def\b[^=]*\)\s*$", r":\s*(#.*)?$", "no `:` is written before a block", DELETE_COLON),
+    (r"^\s*(?:else|either|or)$", r":\s*(#.*)?$", "no `:` is written before a block", DELETE_COLON),
+    (r"^\s*else\s+$", r"if\b", "`else if` is one word", write_instead("elif")),
+    (r"^\s*(?:elseif|elsif|elsewhen)\b.*$", r".*", "`else if` is one word", write_instead("elif")),
+    (r"^\s*let\s+\w+\s*$", r":=", "`let` binds a name and does not assign", write_instead("=")),
+    (
+        r"^\s*(?:param|type|enum|var|durable|ghost|def)\b.*$",
+        r":=",
+        "`:=` is for assignments in actions",
+        write_instead("="),
+    ),
+    (r"^\s*(?:var|durable|ghost|param)\s+\w+\s*$", r"=", "the type is missing", "`x: T = …`"),
+    (r"^\s*(?:var|durable|ghost)\s+\w+\s*$", r"in\b", "the type is missing", "`x: T in S`"),
+    (
+        r"^\s*(?:var|durable|ghost)\s+\w+\s*:[^=]*$",
+        r"where\b",
+        "`where` chooses among values",
+        "`x: T in S where …`",
+    ),
+    (
+        r"^\s*import\s.*$",
+        r"\(",
+        "each argument of an import goes on its own line",
+        "`Item = Job`, indented below `import queue`",
+    ),
+    (r"^\s*sort\s+\w+\s*$", r"=", "an instance gives a sort its size", "`instance small: X = 3`"),
+    (r"^\s*(skip|noop|nothing)$", r"\s*(#.*)?$", "unknown statement", "`pass` does nothing"),
+    (
+        r"\b([Oo]ption(?:al)?|[Mm]aybe)$",
+        r"\[",
+        "wrong syntax for an optional type",
+        "`T?` is a T or none",
+    ),
+    (
+        r"^\s*(?:require|if|elif|invariant|lemma|step|reachable|terminal|assume)\b.*$",
+        r"=(?![=>])",
+        "`=` does not compare",
+        write_instead("=="),
+    ),
+    (r"^\s*def\b[^=]*=.*$", r"=(?![=>])", "`=` does not compare", write_instead("==")),
+    (
+        r"^\s*[\w.\[\]']+\s*$",
+        r"==",
+        "the result of this comparison is unused",
+        "write `:=` to assign, or `require` before it",
+    ),
+    (r"^\s*[\w.]+(?:\[.*\])?'?\s*$", r"=(?![=>])", "`=` does not assign", write_instead(":=")),
+    (r":=.*$", r"=(?![=>])", "`=` does not compare", write_instead("==")),
+    (
+        r"\b(?:forall|exists)\b[^.]*$",
+        r":|\s*(#.*)?$",
+        "the body of a quantifier follows a `.`",
+        "`forall x: T. …`",
+    ),
+    (
+        r"\b(?:forall|exists)\s+[\w, ]+$",
+        r"\.",
+        "the bound names need a type or a set",
+        "`forall x: T. …` for a type, `forall x in S. …` for a set",
+    ),
+    (
+        r"\b(?:forall|exists)\s+[^.]*:\s*\w+\s*(?:,\s*\w+\s*)?$",
+        r"([(\[=<>!+\-*%&|]|and\b|or\b|implies\b)=?",
+        "the body of a quantifier follows a `.`",
+        "`forall x: T. …`",
+    ),
+    (
+        r"\bif\b.*$",
+        r"then\b",
+        "there is no `then`",
+        "`a if c else b` is a value; a statement is `if c` with an indented block",
+    ),
+    (r"^\s*instance\b.*(=)$", r"=", "`==` compares", write_instead("=")),
+    (
+        r"^\s*(?:var|durable|ghost|record|message|param|def|type)\b.*:\s*\w+\s*$",
+        r"\|",
+        "types are not joined by `|`",
+        "`A or B` is one of two records, `T?` a T or none",
+    ),
+    (
+        r"",
+        r"is\b",
+        "`is` is not an operator",
+        "`x in Req` asks whether x is a Req, and `x == none` whether there is a value",
+    ),
+    (
+        r"^\s*(?:match|case|switch)\b.*$",
+        r".*",
+        "there is no `match`",
+        "`if x in Req` … `elif x in Ack` … distinguishes records",
+    ),
+    (
+        r"^\s*on\s+\w+\s*\([\w, ]*$",
+        r":",
+        "the field types come from the message's declaration",
+        "only names here: `on M(a, b)`",
+    ),
+    (r"", r"'", "there are no strings here", "name the values in an `enum`"),
+    (r"", r"\"[^\"]*$", "unterminated string", 'close it with `"` on the same line'),
+    (r"", r"\"", "there are no strings here", "name the values in an `enum`"),
+    (
+        r"",
+        r";",
+        "`;` is not a separator",
+        "write one statement per line, and separate the items of an instance by `,`",
+    ),
+    (
+        r"\b(?:set|seq|bag)$",
+        r"[(<]",
+        "the element type goes in `[…]`",
+        "`set[T]`, `seq[T, n]`, `bag[T, n]`",
+    ),
+    (r"\bmap\s*$", r"\[", "wrong syntax for a map type", "`map K -> V`"),
+    (r"\bmap\s+\w+\s*$", r"(to\b|:|=>|,)", "wrong syntax for a map type", "`map K -> V`"),
+]

@@ -1,0 +1,356 @@
+"""Turns a parser error into a Diagnostic in the user's terms.
+
+An error that is not in the table COMMON_ERRORS is explained by listing the tokens that were
+expected.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from difflib import get_close_matches
+from typing import Any
+
+from lark import Token
+from lark.exceptions import UnexpectedCharacters, UnexpectedInput, UnexpectedToken
+
+from spectrace.core.base.errors import Diagnostic, SpecErrors
+from spectrace.core.base.source import Source, Span
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.building.children import Problem, span_of
+from spectrace.core.spec.language.building.expressions import reserved_word_hint
+from spectrace.core.spec.language.hints import FixableDiagnostic, did_you_mean
+from spectrace.core.spec.language.parsing.common_errors import COMMON_ERRORS, IN_STEPS, SYNONYMS
+from spectrace.core.spec.language.parsing.lalr import parser, run
+from spectrace.core.spec.language.parsing.layout import BadIndent
+from spectrace.core.spec.language.parsing.pasted import describe_character
+from spectrace.core.spec.language.parsing.raw_lines import open_before
+from spectrace.core.spec.language.syntax import DECLARATIONS, MEMBERS, STATEMENTS
+
+OPERANDS = s.words("NAME NUMBER NOT LPAR FORALL EXISTS SELF SENT TRUE FALSE NONE")
+CONTINUE_HINT = "to continue on the next line, use brackets or indent it further"
+
+
+def parse_or_explain(source: Source, start: str) -> s.File | s.Expr:
+    """The tree of a text for a start symbol. Raises SpecErrors for the first error."""
+    try:
+        return run(source.text, start)[0]
+    except (UnexpectedInput, BadIndent) as error:
+        raise SpecErrors([explain(source, error)]) from None
+
+
+def explain(source: Source, error: UnexpectedInput | BadIndent) -> Diagnostic:
+    """The diagnostic for one failure of the parser."""
+    if isinstance(error, BadIndent):
+        columns = ", ".join(map(str, error.wanted[:-1])) + f" or {error.wanted[-1]}"
+        text = "this indentation matches no enclosing block"
+        problem = Problem("E104", text, error.span, f"{columns} spaces before the first word")
+    elif isinstance(error, UnexpectedCharacters):
+        problem = _explain_character(source, error)
+    else:
+        assert isinstance(error, UnexpectedToken)
+        problem = _explain_token(source, error)
+    code, message, span, expected, hint = problem
+    return FixableDiagnostic(code, message, span, source, expected, hint)
+
+
+def expected_terminals(e: UnexpectedInput) -> frozenset[str]:
+    """The terminals that the parser expected."""
+    parser: Any = e.interactive_parser
+    return frozenset(parser.accepts()) - {"ALWAYS", "EVENTUALLY"}  # they are also names
+
+
+def _match_common_error(source: Source, line: int, column: int) -> Problem | None:
+    """The first entry of COMMON_ERRORS that matches here."""
+    text = source.line(line)
+    before = text[: column - 1]
+    here = text[column - 1 :]
+    for left, right, message, hint in COMMON_ERRORS:
+        at_error = re.match(right, here)
+        if at_error and (before_error := re.search(left, before)):
+            start = before_error.start(1) + 1 if before_error.lastindex else column
+            width = len(re.sub(r"\s*(#.*)?$", "", at_error.group(0))) or 1
+            return Problem("E103", message, Span(line, start, line, column + width), None, hint)
+    return None
+
+
+def _explain_character(source: Source, e: UnexpectedCharacters) -> Problem:
+    if common := _match_common_error(source, e.line, e.column):
+        return common
+    at = Span(e.line, e.column, e.line, e.column + 1)
+    char, hint = describe_character(source.snippet(at))
+    expected = describe_terminals(expected_terminals(e))
+    return Problem("E102", f"{char} is not a valid character here", at, expected, hint)
+
+
+def _explain_token(source: Source, e: UnexpectedToken) -> Problem:
+    token: Token = e.token
+    accepts = expected_terminals(e)
+    line = token.line or 1
+    column = token.column or 1
+    is_first = not source.line(line)[: column - 1].strip()
+    if accepts == {"_INDENT"}:
+        return _explain_missing_block(
+            source, _code_line_above(source, line if is_first else line + 1) or 1
+        )
+    if is_first and token.type not in ("_NL", "$END") and not open_before(source, line):
+        at = Span(line, column, line, token.end_column or column + 1)
+        misplaced = _explain_layout(source, token, at, accepts)
+        return misplaced or _explain_first_word(token, at, accepts)
+    start = _line_end(source, line).column if token.type == "_NL" else column
+    if common := _match_common_error(source, line, start):
+        return common
+    before = (e.token_history or [None])[-1]
+    if before is not None and before.type == "NAME" and before in s.RESERVED and "PLUS" in accepts:
+        # The parser notices only at the next token that a reserved word is used as a name.
+        text = f"`{before}` is not allowed here"
+        return Problem("E103", text, span_of(before), "an expression", reserved_word_hint(before))
+    if token.type in ("_NL", "$END"):
+        return _explain_early_end(source, line, accepts)
+    at = Span(line, column, token.end_line or line, token.end_column or column + 1)
+    return _explain_other(source, token, at, accepts)
+
+
+def _code(source: Source, line: int) -> str:
+    """A line without its comment."""
+    return source.line(line).split("#")[0].rstrip()
+
+
+def _code_line_above(source: Source, line: int) -> int:
+    """The number of the last line with code before this one; 0 if there is none."""
+    return next((n for n in range(line - 1, 0, -1) if _code(source, n)), 0)
+
+
+def _line_span(source: Source, line: int) -> Span:
+    """The span from the first word of a line to its last."""
+    text = _code(source, line)
+    return Span(line, len(text) - len(text.lstrip()) + 1, line, len(text) + 1)
+
+
+def _line_end(source: Source, line: int) -> Span:
+    """The column after the last word of a line."""
+    end = _line_span(source, line).end_column
+    return Span(line, end, line, end + 1)
+
+
+def _explain_missing_block(source: Source, header_line: int) -> Problem:
+    words = _code(source, header_line).split()[:2]
+    hint: str | None
+    if "scenario" in words:
+        content, hint = "steps", "`...` stands for any steps"
+    elif words[:1] == ["process"] or words == ["single", "process"]:
+        content, hint = "variables, actions and `on …`", None
+    else:
+        content, hint = "statements", "`pass` does nothing"
+    at = _line_span(source, header_line)
+    return Problem("E105", "the block is missing", at, f"indented {content} below it", hint)
+
+
+def _explain_layout(
+    source: Source, token: Token, at: Span, accepts: frozenset[str]
+) -> Problem | None:
+    """The error at the first word of a line, if its cause is the indentation or the line above."""
+    above = _code_line_above(source, at.line)
+    indent = _line_span(source, above).column - 1 if above else 0
+    top_level = "no spaces before a declaration"
+    if at.column - 1 > indent and "_NL" in accepts:
+        text = f"this line is indented deeper than line {above}, so it continues it"
+        expected = f"{indent} spaces before a new line of the block" if indent else top_level
+        return Problem("E104", text, at, f"{expected}, or the rest of line {above}")
+    if token.type == "_INDENT" or (at.column > 1 and accepts & {"SORT", "PROTOCOL"}):
+        text = "this line is indented, but no line above opens a block"
+        return Problem("E104", text, at, top_level)
+    if not above:
+        return None
+    word = _code(source, above).strip()
+    if word in ("either", "or") and "WHILE" not in accepts:
+        hint = "`choose` takes any element; `either` belongs inside `steps`"
+        return _cannot_begin(word, _line_span(source, above), None, hint)
+    if not accepts & {"_NL", "_DEDENT", "SORT", "REQUIRE", "ON"}:
+        text = f"line {above} is not finished"
+        return Problem(
+            "E103", text, _line_end(source, above), describe_terminals(accepts), CONTINUE_HINT
+        )
+    return None
+
+
+def _explain_first_word(token: Token, at: Span, accepts: frozenset[str]) -> Problem:
+    """The error for a line that starts with an unexpected word."""
+    if {"WHILE", "EITHER"} <= accepts:
+        hint: str | None = IN_STEPS.get(token) or "statements belong inside an `action` or `on`"
+    else:
+        words = DECLARATIONS if at.column == 1 else (*MEMBERS, *STATEMENTS)
+        keywords = [word for word in words if word.upper() in accepts]
+        hint = _keyword_hint(re.sub(r"^[WS]F_.*", "fairness", token), keywords or DECLARATIONS)
+    return _cannot_begin(token, at, describe_terminals(accepts), hint)
+
+
+def _cannot_begin(word: str, at: Span, expected: str | None, hint: str | None) -> Problem:
+    return Problem("E103", f"a line cannot begin with `{word}` here", at, expected, hint)
+
+
+def _keyword_hint(token: str, keywords: Sequence[str]) -> str | None:
+    """A hint at the keyword that was meant, or at where a misplaced one belongs."""
+    if token in SYNONYMS:
+        return SYNONYMS[token]
+    if near := get_close_matches(token, keywords, 1, 0.7):
+        return did_you_mean(near[0])
+    if token == "var":
+        return "`let` names a value; variables are declared outside actions"
+    if token in ("on", "durable"):
+        return f"`{token}` belongs inside a `process`"
+    if token in STATEMENTS:
+        return f"`{token}` belongs inside an `action` or `on`"
+    if token in DECLARATIONS:
+        return f"`{token}` is a declaration: write it without spaces before it"
+    return None
+
+
+def _explain_early_end(source: Source, line: int, accepts: frozenset[str]) -> Problem:
+    hint = None
+    if accepts == {"ELSE"}:
+        hint = "`a if c else b` needs its `else`"
+    elif "FORALL" in accepts and "EQUAL" not in accepts:
+        hint = CONTINUE_HINT
+    may_assign = any(terminal_text(t) == ":=" for t in accepts if t.startswith("__"))
+    word = _code(source, line).strip()
+    if (may_assign or "COLONEQUAL" in accepts) and word.isidentifier():
+        hint = SYNONYMS.get(word) or f"`{word}()` runs the block of a definition"
+    at = _line_end(source, line)
+    return Problem("E103", "the line ends too early", at, describe_terminals(accepts), hint)
+
+
+def _explain_other(source: Source, token: Token, at: Span, accepts: frozenset[str]) -> Problem:
+    first = re.match(r"\s*(\w+)\s+$", source.line(at.line)[: at.column - 1])
+    if first and first[1].upper() not in accepts and "FIELD" in accepts and token.type in OPERANDS:
+        # A misspelt keyword, as in `requre x > 3`, is parsed as a variable.
+        word = Span(at.line, first.start(1) + 1, at.line, first.end(1) + 1)
+        expected = "require, discard, let, choose, if, for, send, pass, an assignment, or a call"
+        return _cannot_begin(first[1], word, expected, _keyword_hint(first[1], STATEMENTS))
+    if token.type in ("_INDENT", "_DEDENT"):
+        return Problem("E104", "the indentation changes here", at, describe_terminals(accepts))
+    hint = None
+    if {"COMMA", "PLUS", "RPAR"} <= accepts:
+        hint = "two values need something between them: `,` or an operator"
+    elif token in s.RESERVED and "NAME" in accepts:
+        hint = f"`{token}` is a reserved word"
+    return Problem("E103", f"`{token}` is not allowed here", at, describe_terminals(accepts), hint)
+
+
+# ── expected tokens ──
+
+PUNCTUATION = {
+    "EQUAL": "=",
+    "COLON": ":",
+    "LPAR": "(",
+    "RPAR": ")",
+    "COMMA": ",",
+    "QMARK": "?",
+    "LSQB": "[",
+    "RSQB": "]",
+    "MINUS": "-",
+    "PLUS": "+",
+    "STAR": "*",
+    "PERCENT": "%",
+    "LESSTHAN": "<",
+    "MORETHAN": ">",
+    "VBAR": "|",
+    "AMPERSAND": "&",
+    "DOT": ".",
+    "QUOTE": "'",
+    "LBRACE": "{",
+    "RBRACE": "}",
+    "FIELD": ".",
+}
+
+# Name of a group; the terminals that identify it; the terminals that it covers, which are not
+# listed separately.
+GROUPS: list[tuple[str, str, str]] = [
+    (
+        "a declaration",
+        "SORT PARAM INVARIANT",
+        "IMPORT STEPS PROTOCOL SORT PARAM TYPE ENUM RECORD QUORUM NETWORK MESSAGE ASSUME VAR GHOST "
+        "DURABLE DEF ACTION PROCESS SINGLE"
+        " INVARIANT LEMMA STEP REACHABLE RECOVERABLE LIVENESS REFINES TERMINAL INSTANCE SCENARIO "
+        "IMPOSSIBLE JOINTLY STRONGLY FAIR"
+        " $END",
+    ),
+    (
+        "a variable, definition, action or `on …`",
+        "ON DURABLE",
+        "IMPORT STEPS VAR GHOST DURABLE DEF ACTION ON JOINTLY STRONGLY FAIR _DEDENT",
+    ),
+    (
+        "a step, `if`, `while` or `either`",
+        "WHILE EITHER",
+        (
+            "WHILE EITHER AWAIT BREAK CONTINUE IF PASS ACTION ON JOINTLY STRONGLY FAIR _DEDENT "
+            "ELIF ELSE OR"
+        ),
+    ),
+    (
+        "a statement",
+        "REQUIRE SEND",
+        (
+            "REQUIRE LET CHOOSE IF FOR PASS SEND NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB "
+            "LBRACE _DEDENT ELIF ELSE"
+        ),
+    ),
+    (
+        "an expression",
+        "NAME FORALL",
+        "NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB LBRACE NOT MINUS FORALL EXISTS ENABLED",
+    ),
+    ("a value", "NAME SELF", "NAME NUMBER TRUE FALSE NONE SELF SENT LPAR LSQB LBRACE"),
+    ("a type", "MAP SEQ", "NAME NUMBER MAP SET SEQ BAG LPAR MINUS"),
+    (
+        "an operator",
+        "AND PLUS",
+        "AND OR IMPLIES NOT IN SUBSET PLUS MINUS STAR PERCENT VBAR AMPERSAND LESSTHAN MORETHAN IF "
+        "WITH FIELD LSQB QUOTE"
+        " __== __!= __<= __>= __// __..",
+    ),
+    ("an operator", "PLUS STAR", "PLUS MINUS STAR PERCENT __//"),
+    ("an item", "FAULT BOUND", "FAULT BOUND VIEW HIDE VOLATILE DURABLE SLOW EXPECT NAME"),
+    ("a step as it is printed, `...` or `expect`", "GAP EXPECT", "GAP EXPECT NAME THE BYZANTINE"),
+    ("a part of a variable", "FIELD QUOTE", "FIELD QUOTE LSQB"),
+]
+
+
+def describe_terminals(accepts: frozenset[str]) -> str:
+    """The expected terminals as a readable list."""
+    remaining = {f"__{terminal_text(t)}" if t.startswith("__") else t for t in accepts} - {
+        "_DEDENT"
+    }
+    descriptions: list[str] = []
+    for name, markers, members in GROUPS:
+        if set(markers.split()) <= remaining:
+            remaining -= set(members.split())
+            descriptions.append(name)
+    descriptions += sorted(_describe_terminal(t) for t in remaining)
+    if not descriptions:
+        return "nothing more"
+    *others, last = descriptions
+    return f"{', '.join(others)} or {last}" if others else last
+
+
+def _describe_terminal(terminal: str) -> str:
+    special = {
+        "NAME": "a name",
+        "NUMBER": "a number",
+        "STRING": "a quoted string",
+        "_NL": "the end of the line",
+        "_INDENT": "an indented block",
+        "$END": "the end",
+    }
+    if terminal in special:
+        return special[terminal]
+    text = (
+        terminal[2:] if terminal.startswith("__") else PUNCTUATION.get(terminal, terminal.lower())
+    )
+    return f"`{text}`"
+
+
+def terminal_text(name: str) -> str:
+    """The text of an anonymous terminal, such as `==`."""
+    return next(t.pattern.value for t in parser().terminals if t.name == name)

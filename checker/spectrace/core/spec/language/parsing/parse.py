@@ -1,0 +1,97 @@
+"""Text to syntax tree.
+
+A valid text is parsed in one go; any other goes to recover.py, which finds all errors.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from functools import lru_cache
+
+from spectrace.core.base.errors import Diagnostic, SpecErrors
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.source import Source, Span
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.building import Builder
+from spectrace.core.spec.language.building.children import Note
+from spectrace.core.spec.language.parsing.pasted import normalize, without_tabs
+from spectrace.core.spec.language.parsing.tables import CleanParse, parse_cleanly, try_parse
+from spectrace.core.spec.typed.depth import READ_DEPTH, limit_call_depth
+
+
+def parse(source: Source) -> s.File:
+    """The syntax tree of a text. Raises SpecErrors."""
+    with not_too_deep(source):
+        parsed = parse_all(source)
+    if parsed.problems:
+        raise SpecErrors(parsed.problems)
+    return parsed.tree
+
+
+@contextmanager
+def not_too_deep(source: Source, place: Callable[[], Span | None] = lambda: None) -> Iterator[None]:
+    """Turns RecursionError into SpecErrors, at the span from `place` or else the longest line."""
+    try:
+        with limit_call_depth(READ_DEPTH):
+            yield
+    except RecursionError:
+        number = max(range(len(source.lines)), key=lambda i: len(source.lines[i])) + 1
+        at = place() or Span(number, 1, number, len(source.line(number)) + 1)
+        hint = "move parts of it into definitions"
+        raise SpecErrors(
+            [Diagnostic("E109", "this is nested too deeply", at, source, hint=hint)]
+        ) from None
+
+
+@dataclass(frozen=True)
+class Parsed:
+    """The result of parsing with error recovery."""
+
+    tree: s.File
+    problems: list[Diagnostic]
+    unparsed_names: frozenset[str]  # the names in the parts that did not parse
+    source: Source  # the text as it was parsed: normalized, and with tabs expanded
+    warnings: tuple[Diagnostic, ...] = ()
+
+
+def make_warnings(notes: list[Note], source: Source) -> tuple[Diagnostic, ...]:
+    return tuple(Diagnostic("W606", text, at, source, None, hint) for text, at, hint in notes)
+
+
+def parse_all(
+    source: Source, attempt: Callable[[str], CleanParse | None] = parse_cleanly
+) -> Parsed:
+    """Reads a text, or as much of it as can be read."""
+    cleaned, tab_errors = without_tabs(normalize(source))
+    if clean := attempt(cleaned.text):
+        tree, notes = clean
+        return Parsed(tree, tab_errors, frozenset(), cleaned, make_warnings(notes, cleaned))
+    from spectrace.core.spec.language.parsing.recover import recover  # only broken texts need it
+
+    tree, problems, unparsed_names = recover(cleaned, broken=True)
+    return Parsed(tree, tab_errors + problems, unparsed_names, cleaned)
+
+
+_cached_parse = lru_cache(maxsize=128)(parse_cleanly)
+
+
+def read_once(source: Source) -> Parsed:
+    """Like `parse_all`, but cached by text, so the tree must not be changed.
+
+    The same text is often read again: for the expressions of a binding, as a module or an abstract
+    spec, and under another file name in each record.
+    """
+    return parse_all(source, _cached_parse)
+
+
+def parse_expression(source: Source) -> s.Expr:
+    """One expression on its own. Raises SpecErrors."""
+    source = normalize(source)
+    tree = try_parse(source.text, "expr", Builder())
+    if tree is None:
+        from spectrace.core.spec.language.parsing.explain import parse_or_explain
+
+        tree = parse_or_explain(source, "expr")
+    assert isinstance(tree, s.Expr)
+    return tree

@@ -1,0 +1,98 @@
+"""Normalizes characters that web pages, PDFs, chats and word processors put into pasted text.
+
+All line ends become newlines. Outside of strings and comments, look-alikes (Unicode spaces, curly
+quotes, long dashes) become their ASCII forms, and invisible characters are dropped. A tab is an
+error, as its width is ambiguous.
+"""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+
+from spectrace.core.base.errors import Diagnostic
+from spectrace.core.base.source import Source, Span
+from spectrace.core.spec.language.hints import write_instead
+
+BLANKS = "\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000"
+INVISIBLE = "\u00ad\u180e\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufe00-\ufe0f\ufeff"
+DASHES = "\u2010-\u2015\u2212\ufe58\ufe63\uff0d"
+# the look-alikes are intentional
+DOUBLE_QUOTES = "“”„‟«»″＂"
+SINGLE_QUOTES = "‘’‚‛′´＇"
+# These take long to compile, and few texts need them.
+LINE_ENDS = "\r\n?|[\x0b\x0c\x85\u2028\u2029]"
+PASTED = (
+    f'(?P<kept>"[^"\n]*"|#[^\n]*)'
+    f'|[{DOUBLE_QUOTES}](?P<text>[^"{DOUBLE_QUOTES}\n]*)[{DOUBLE_QUOTES}]'
+    f"|(?P<blank>[{BLANKS}])|(?P<unseen>[{INVISIBLE}])"
+    f"|(?P<dash>[{DASHES}])|(?P<prime>[{SINGLE_QUOTES}])"
+)
+SIGNS = {
+    "≤": "<=",
+    "≥": ">=",
+    "≠": "!=",
+    "∧": "and",
+    "∨": "or",
+    "¬": "not",
+    "∈": "in",
+    "∉": "not in",
+    "∀": "forall",
+    "∃": "exists",
+    "⊆": "subset",
+    "∪": "|",
+    "∩": "&",
+    "∅": "{}",
+    "⇒": "implies",
+    "→": "->",
+    "×": "*",
+    "÷": "//",
+    "…": "..",
+    "≔": ":=",
+}
+
+
+def normalize(source: Source) -> Source:
+    """The normalized text; the same object if nothing changes."""
+    text = source.text
+    if text.isascii() and "\r" not in text and "\x0b" not in text and "\x0c" not in text:
+        return source
+    text = re.sub(PASTED, replacement, re.sub(LINE_ENDS, "\n", text))
+    return source if text == source.text else Source(source.name, text)
+
+
+def replacement(found: re.Match[str]) -> str:
+    """The replacement for a match of PASTED."""
+    match found.lastgroup:
+        case "kept":
+            return found.group(0)
+        case "text":
+            return f'"{found.group("text")}"'
+    return {"blank": " ", "unseen": "", "dash": "-", "prime": "'"}[found.lastgroup or ""]
+
+
+def describe_character(char: str) -> tuple[str, str | None]:
+    """Describes a character that the language does not use, and suggests a replacement."""
+    if char.isascii() and char.isprintable():
+        return f"`{char}`", None
+    name = unicodedata.name(char, f"U+{ord(char):04X}").lower()
+    plain = unicodedata.normalize("NFKC", char)
+    sign = SIGNS.get(char) or (plain if plain != char and plain.isascii() else None)
+    return (
+        f"`{char}` ({name})" if char.isprintable() else f"U+{ord(char):04X}",
+        write_instead(sign) if sign else None,
+    )
+
+
+def without_tabs(source: Source) -> tuple[Source, list[Diagnostic]]:
+    """The text with blanks for tabs, and an error at the first of them."""
+    if "\t" not in source.text:
+        return source, []
+    number, line = next((n, x) for n, x in enumerate(source.lines, 1) if "\t" in x)
+    column = line.index("\t") + 1
+    more = sum("\t" in x for x in source.lines) - 1
+    message = "a tab" + (f" (and in {more} more line{'s' * (more > 1)})" if more else "")
+    at = Span(number, column, number, column + 1)
+    return Source(source.name, source.text.expandtabs(4)), [
+        Diagnostic("E101", message, at, source, "spaces", "set the editor to indent with 4 spaces")
+    ]

@@ -1,0 +1,265 @@
+"""Typing rules for calls of definitions, record constructors and built-in operators."""
+
+from __future__ import annotations
+
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.names import Variable
+from spectrace.core.spec.language.resolve import BUILT_IN, RESERVED
+from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.comprehensions import (
+    as_set,
+    check_sum,
+    collect_set,
+    fold_generators,
+)
+from spectrace.core.spec.language.rules.definitions import call_definition, check_arity
+from spectrace.core.spec.language.rules.lookup import report_message_as_value, report_missing_field
+from spectrace.core.spec.language.rules.queries import check_byzantine, check_enabled
+from spectrace.core.spec.language.wording import a_kind, describe_fields
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.operators import CALLS
+
+FOLDS = ("sum", "min", "max")
+SET_FUNCTIONS = ("only", "union", "intersection")  # `f(e for x in S)` is `f({e for x in S})`
+PYTHON_HINTS = {
+    **dict.fromkeys(
+        ["set", "frozenset"],
+        "`{}` is the empty set, and `elems(q)` the set of the elements of a sequence",
+    ),
+    **dict.fromkeys(
+        ["list", "tuple"],
+        "`sorted(S)` makes a sequence of a set; `reversed`, `zip` and `enumerate` give sequences",
+    ),
+    **dict.fromkeys(["map", "filter"], "`[f(x) for x in q if c]` maps and filters a sequence"),
+    "dict": "a map is `{k: v for k in K}`",
+    "all": "`forall x in S. c`",
+    "any": "`exists x in S. c`",
+}
+
+
+def check_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
+    name = e.name.name
+    if name in checker.scope.locals:
+        return _report_not_callable(checker, e, checker.scope.locals[name].what)
+    if e.generators and name not in (*FOLDS, *SET_FUNCTIONS):
+        body = checker.text(e.args[0])
+        g = e.generators[0]
+        over = f"{g.names[0].name} in {checker.text(g.domain)}"
+        hint = {
+            "any": f"`exists {over}. {body}`",
+            "all": f"`forall {over}. {body}`",
+            "sorted": f"`sorted({{{body} for …}})`",
+            "list": f"a sequence is `[{body} for …]`",
+            "tuple": f"a sequence is `[{body} for …]`",
+        }.get(name, f"a set is `{{{body} for …}}`")
+        expected = "`sum`, `min`, `max`, `only`, `union` or `intersection` before it"
+        return checker.reject("E302", f"`{name}` does not take a generator", e.span, expected, hint)
+    if e.built_in:
+        return _check_builtin(checker, e)
+    own = checker.scope.process
+    if own and name in own.defs:
+        return call_definition(checker, own.defs[name], e.args, e)
+    if name in checker.names.defs:
+        checker.names.use(name, e.name.span)
+        return call_definition(checker, checker.names.defs[name], e.args, e)
+    if name in RESERVED or (name in CALLS and not checker.names.declares(name)):
+        return _check_builtin(checker, e)
+    if name == "enabled" and not checker.names.declares(name):
+        if not check_arity(checker, e, name, ["A(x)"], e.args):
+            return checker.placeholder(e.span)
+        return check_enabled(checker, e, e.args[0])
+    if name in checker.names.symbols and checker.names.symbols[name].kind == "record":
+        return check_record(checker, e)
+    return _call_out_of_scope(checker, e)
+
+
+def _call_out_of_scope(checker: TypeChecker, e: s.Call) -> ir.Expr:
+    name = e.name.name
+    in_processes = [p.defs[name] for p in checker.names.processes.values() if name in p.defs]
+    if in_processes and checker.scope.process is None:
+        if len(in_processes) > 1:
+            owners = " and ".join(d.process.name for d in in_processes if d.process)
+            message = f"`{name}` is a definition of {owners}"
+            checker.report.error("E205", message, e.name.span, "a name that is used once")
+            return _recover_from_call(checker, e)
+        return call_definition(checker, in_processes[0], e.args, e)
+    if name in checker.names.messages:
+        report_message_as_value(checker, name, e.name.span)
+        return _recover_from_call(checker, e)
+    if "." in name and not checker.names.imports(name):
+        checker.report.method_call(e.name)
+        return _recover_from_call(checker, e)
+    if symbol := checker.names.symbols.get(name):
+        if symbol.kind == "procedure":
+            return _report_procedure_as_value(checker, e)
+        return _report_not_callable(checker, e, a_kind(symbol.kind))
+    if in_processes:
+        return _report_not_callable(checker, e, "a definition of another process")
+    own = checker.scope.process
+    if checker.names.process_vars(name) or (own and name in own.vars):
+        return _report_not_callable(checker, e, "a variable")
+    if own and name in own.procedures:
+        return _report_procedure_as_value(checker, e)
+    return _report_unknown_callee(checker, e)
+
+
+def _report_unknown_callee(checker: TypeChecker, e: s.Call) -> ir.Expr:
+    """Reports a call of an unknown name, with a hint for habits from Python and TLA+."""
+    name = e.name.name
+    if name == "isinstance" and len(e.args) == 2:
+        hint = f"`{checker.text(e.args[0])} in {checker.text(e.args[1])}` asks which record it is"
+        checker.report.error(
+            "E203",
+            "unknown definition `isinstance`",
+            e.name.span,
+            "`x in T` for a type T",
+            hint,
+        )
+        return _recover_from_call(checker, e)
+    if name.startswith(("WF_", "SF_")):
+        return checker.reject(
+            "E203",
+            "fairness is not written as a formula",
+            e.name.span,
+            None,
+            "`fair action A`, or `strongly fair action A`",
+        )
+    if name in PYTHON_HINTS:
+        checker.report.error(
+            "E203", f"unknown definition `{name}`", e.name.span, None, PYTHON_HINTS[name]
+        )
+        return _recover_from_call(checker, e)
+    candidates = [
+        *checker.names.defs,
+        *(checker.scope.process.defs if checker.scope.process else ()),
+        *BUILT_IN,
+        *(n for n, t in checker.names.types.items() if isinstance(t, types.Record)),
+    ]
+    checker.report.unknown(
+        "E203", "definition", e.name, candidates, "a definition, a record, or a built-in"
+    )
+    return _recover_from_call(checker, e)
+
+
+def _report_procedure_as_value(checker: TypeChecker, e: s.Call) -> ir.Expr:
+    message = f"`{e.name.name}` is a definition with a block and has no value"
+    hint = "a line of its own, `f(…)`, runs its statements; a value is `def f(…) = …`"
+    checker.report.error("E210", message, e.name.span, "a value", hint)
+    return _recover_from_call(checker, e)
+
+
+def _report_not_callable(checker: TypeChecker, e: s.Call, what: str) -> ir.Expr:
+    name = e.name.name
+    variable = _find_variable(checker, name)
+    hint = None
+    if variable:
+        variable.read = True
+        t = variable.cell if variable.process is checker.scope.process else variable.type
+        if len(e.args) == 1 and isinstance(t, types.MapOf | types.Seq):
+            hint = f"an index goes in `[…]`: `{name}[{checker.text(e.args[0])}]`"
+    expected = "a definition, a record, or a built-in"
+    checker.report.error(
+        "E210", f"`{name}` is {what} and cannot be called", e.name.span, expected, hint
+    )
+    return _recover_from_call(checker, e)
+
+
+def _find_variable(checker: TypeChecker, name: str) -> Variable | None:
+    """The variable of this name, for the error when a variable is called like a function."""
+    own = checker.scope.process.vars.get(name) if checker.scope.process else None
+    return own or checker.names.vars.get(name) or next(iter(checker.names.process_vars(name)), None)
+
+
+def _recover_from_call(checker: TypeChecker, e: s.Call) -> ir.Expr:
+    """Checks the arguments of a call that already has an error, and returns a placeholder."""
+    if not e.generators:
+        for a in e.args:
+            checker.expr(a)
+    return checker.placeholder(e.span)
+
+
+def check_record(checker: TypeChecker, e: s.Call, t: types.Type | None = None) -> ir.Expr:
+    """`R(a, b)` or `R(f = a, g = b)`"""
+    checker.names.use(e.name.name, e.name.span)
+    t = t or checker.names.types.get(e.name.name)
+    if not isinstance(t, types.Record):
+        return _recover_from_call(checker, e)
+    has_keywords = any(isinstance(a, s.Keyword) for a in e.args)
+    args = _order_keyword_args(checker, e, t) if has_keywords else e.args
+    if args is None or not check_arity(checker, e, t.name, describe_fields(t.fields), args):
+        return checker.placeholder(e.span)
+    values = [
+        checker.expr_as(a, f, f"the field `{n}` of `{t.name}`")
+        for a, (n, f) in zip(args, t.fields, strict=True)
+    ]
+    return ir.Apply(t, "record", tuple(values), t, span=e.span)
+
+
+def _order_keyword_args(checker: TypeChecker, e: s.Call, t: types.Record) -> list[s.Expr] | None:
+    given = {a.name.name: a.value for a in e.args if isinstance(a, s.Keyword)}
+    for a in e.args:
+        if isinstance(a, s.Keyword) and a.name.name not in dict(t.fields):
+            report_missing_field(checker, t, a.name, t.name)
+            return None
+        if isinstance(a, s.Keyword):
+            checker.names.uses.refer_to_field(a.name.span, t, a.name.name)
+    missing = [n for n, _ in t.fields if n not in given]
+    if missing or len(given) != len(e.args):
+        checker.report.error(
+            "E209",
+            f"`{t.name}` needs each field once, by name",
+            e.span,
+            ", ".join(f"`{n} = …`" for n, _ in t.fields),
+        )
+        return None
+    return [given[n] for n, _ in t.fields]
+
+
+def _check_builtin(checker: TypeChecker, e: s.Call) -> ir.Expr:
+    name = e.name.name
+    if e.generators:
+        return _check_fold(checker, e)
+    if name == "sum":
+        if not check_arity(checker, e, name, ["numbers"], e.args):
+            return checker.placeholder(e.span)
+        return check_sum(checker, e.args[0], e.span)
+    if name == "range" and len(e.args) == 1:
+        e = s.Call(e.span, e.name, [s.Number(e.name.span, 0), *e.args])
+    if name == "byzantine":
+        return check_byzantine(checker, e)
+    operator = next((r for r in CALLS[name] if len(r.params) == len(e.args)), CALLS[name][0])
+    if not check_arity(checker, e, name, operator.params, e.args):
+        return checker.placeholder(e.span)
+    if name == "len" and isinstance(e.args[0], s.Name) and _is_sort(checker, e.args[0].name):
+        checker.names.use(e.args[0].name, e.args[0].place)
+        return checker.types.size(e.args[0].name, e.span)
+    args = list(map(checker.expr, e.args))
+    if name in FOLDS and len(args) == 1:
+        args = [as_set(args[0])]
+    return checker.apply(operator.name, args, e, e.args, label=f"`{name}`")
+
+
+def _is_sort(checker: TypeChecker, name: str) -> bool:
+    return name not in checker.scope.locals and isinstance(
+        checker.names.types.get(name), types.Sort
+    )
+
+
+def _check_fold(checker: TypeChecker, e: s.Call) -> ir.Expr:
+    kind = e.name.name
+    assert e.generators is not None
+    body = e.args[0]
+    if kind in SET_FUNCTIONS:
+        values = collect_set(checker, e.generators, body, e.span)
+        return checker.apply(CALLS[kind][0].name, [values], e, [e], label=f"`{kind}`")
+    return fold_generators(checker, kind, e.generators, body, e.span)
+
+
+def check_keyword(checker: TypeChecker, e: s.Keyword) -> ir.Expr:
+    return checker.reject(
+        "E209",
+        "a named argument",
+        e.span,
+        f"`{checker.text(e.value)}`",
+        "only the fields of a record can be named",
+    )

@@ -1,0 +1,258 @@
+"""What all typing rules share: declared types, bound names, operators and error recovery."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from spectrace.core.base.source import LINES_PER_MODULE, Span
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.hints import unwrap_hint, with_fix
+from spectrace.core.spec.language.names import Names
+from spectrace.core.spec.language.rules.coercion import retype, retype_empty
+from spectrace.core.spec.language.scope import LocalName, Scope
+from spectrace.core.spec.language.typenames import TypeReader
+from spectrace.core.spec.language.uses import NOWHERE, Bound
+from spectrace.core.spec.language.wording import KIND, describe, fits, has_int, value_of_type
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.operators import TABLE
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.types import (
+    BOOL,
+    BagOf,
+    Bool,
+    Int,
+    MapOf,
+    Option,
+    Seq,
+    Set,
+    Type,
+    Unknown,
+)
+
+BAG_OPERATORS = ("count", "bag_add", "bag_remove")  # their second argument is an element
+
+
+class TypeChecker(ABC):
+    """The state and the helpers that every typing rule receives.
+
+    Rules check their subexpressions through `expr`, which `Infer` implements.
+    """
+
+    def __init__(self, names: Names, types: TypeReader, scope: Scope) -> None:
+        self.names = names
+        self.types = types
+        self.scope = scope
+        self.report = names.report
+        self.updates: dict[int, s.With] = {}  # id of an update's value → its `with` expression
+
+    @abstractmethod
+    def expr(self, e: s.Expr) -> ir.Expr:
+        """Type-checks an expression and returns its IR."""
+
+    def boolean(self, e: s.Expr, what: str) -> ir.Expr:
+        """An expression that must be a bool."""
+        return self.truth(self.expr(e), e, what)
+
+    def truth(self, value: ir.Expr, e: s.Expr, what: str) -> ir.Expr:
+        """Returns `value`, the IR of `e`, if it is a bool. Otherwise reports an error."""
+        if not isinstance(value.type, Bool | Unknown):
+            hint = None
+            if isinstance(value.type, Option):
+                comparison = f"{self.text(e)} != none"
+                hint = with_fix(f"compare it: `{comparison}`", comparison)
+            return self.reject(
+                "E305", f"{what} is {value_of_type(value.type)}", e.span, "a bool", hint
+            )
+        if isinstance(value.type, Unknown) and isinstance(value, ir.Apply):  # as in `last([])`
+            return ir.Fit(BOOL, value, span=value.span)
+        return value
+
+    def expr_as(self, e: s.Expr, t: Type, what: str) -> ir.Expr:
+        """Types an expression and converts it to the declared type t."""
+        return self.fit(self.expr(e), t, what, e.span)
+
+    def fit(self, value: ir.Expr, t: Type, what: str, span: Span) -> ir.Expr:
+        """The value converted to type t. Reports an error if the types are incompatible."""
+        value = retype(value, t)
+        if not fits(value.type, t):
+            return self.reject(
+                "E301",
+                f"{what} is of type `{describe(t)}`, but this is of type `{describe(value.type)}`",
+                span,
+                f"`{describe(t)}`",
+                self._fit_hint(value.type, t, span),
+            )
+        if isinstance(t, Unknown) or is_placeholder(value) or (value.type == t and not has_int(t)):
+            return value
+        return ir.Fit(t, value, what, span=span)
+
+    def _fit_hint(self, actual: Type, t: Type, span: Span) -> str | None:
+        text = self.report.source.snippet(span)
+        if isinstance(actual, Set | Option) and isinstance(actual.elem, Unknown):
+            if isinstance(t, MapOf) and isinstance(actual, Set):
+                return f"`{{k: … for k in {describe(t.key)}}}`"
+            return None
+        if isinstance(actual, Option) and fits(actual.elem, t):
+            return unwrap_hint(text)
+        if isinstance(actual, Set) and fits(actual.elem, t):
+            return f"`{text}` is a set of them; `choose` one, or quantify over all"
+        if isinstance(t, Set) and fits(actual, t.elem):
+            return with_fix(f"a set of it is `{{{text}}}`", f"{{{text}}}")
+        if isinstance(t, Seq) and fits(actual, t.elem):
+            return with_fix(f"a sequence of it is `[{text}]`", f"[{text}]")
+        return None
+
+    def placeholder(self, span: Span) -> ir.Expr:
+        """A placeholder for an erroneous expression.
+
+        If no error is reported at all, load.py reports the placeholder itself.
+        """
+        self.report.placeholders.append(span)
+        return ir.Const(Unknown(), None, span=span)
+
+    def reject(
+        self, code: str, message: str, span: Span, expected: str | None, hint: str | None = None
+    ) -> ir.Expr:
+        """Reports an error, and returns a placeholder for the expression that has it."""
+        self.report.error(code, message, span, expected, hint)
+        return self.placeholder(span)
+
+    def report_unordered(self, t: Type, at: Span, hint: str | None = None) -> None:
+        expected = "numbers, members of an enum, or tuples, records and options of these"
+        self.report.error(
+            "E304", f"values of type `{describe(t)}` have no order", at, expected, hint
+        )
+
+    def text(self, e: s.Expr) -> str:
+        return self.report.source.snippet(e.span)
+
+    # ── bound names ──
+
+    @contextmanager
+    def bind(self, name: s.Ident, t: Type, what: str) -> Iterator[ir.Local]:
+        """Binds a name for the duration of a `with` block."""
+        outer = dict(self.scope.locals)
+        yield self.declare(name, t, what)
+        self.scope.locals = outer
+
+    def declare(self, name: s.Ident, t: Type, what: str) -> ir.Local:
+        """Declares a bound name. Shadowing a visible name is an error."""
+        local = ir.Local(t, self.names.fresh(name.name), span=name.span)
+        self.names.uses.binders[local.name] = name.span
+        self.stands_for(name, local, what)
+        return local
+
+    def stands_for(self, name: s.Ident, value: ir.Expr, what: str) -> None:
+        """Binds a name to an expression, which replaces each use of the name.
+
+        Where primes are allowed, the expression must read no variable: a prime would reach it.
+        """
+        self._check_shadowing(name, what)
+        self.names.uses.bound[name.span] = Bound(what, value.type)
+        if name.name != "_":
+            self.scope.locals[name.name] = LocalName(value, what, name.span)
+
+    def _check_shadowing(self, name: s.Ident, what: str) -> None:
+        # A lemma file may shadow the spec, but a `let` at the end of a step must not capture the
+        # label that `steps` assigns after it.
+        is_label = what == "the name" and name.name in self.names.members
+        if self.report.source.lemma_file_of(name.span.line) and not is_label:
+            return
+        hidden = None
+        if outer := self.scope.locals.get(name.name):
+            hidden = f"{outer.what} `{name.written}` of line {outer.span.line % LINES_PER_MODULE}"
+        elif self.scope.process and name.name in self.scope.process.vars:
+            hidden = f"a variable of {self.scope.process.name}"
+        elif (symbol := self.names.symbols.get(name.name)) and symbol.span is not NOWHERE:
+            hidden = f"the {KIND[symbol.kind]} `{name.written}`"
+        if hidden:
+            self.report.error("E202", f"`{name.written}` hides {hidden}", name.span, "another name")
+
+    # ── sets to range over ──
+
+    def domain(self, e: s.Expr) -> ir.Expr:
+        """An expression that must be a set."""
+        return self.set_domain(self.expr(e), e)
+
+    def set_domain(self, value: ir.Expr, e: s.Expr) -> ir.Expr:
+        """Returns `value`, the IR of `e`, if it is a set. Otherwise reports an error."""
+        if isinstance(value.type, Set | Unknown):
+            return value
+        text = self.text(e)
+        hints: dict[type, str] = {
+            Seq: f"its elements are `elems({text})`, its indices `indices({text})`",
+            Int: with_fix(f"the numbers below it are `range(0, {text})`", f"range(0, {text})"),
+            MapOf: with_fix(f"its keys are `keys({text})`", f"keys({text})"),
+        }
+        return self.reject(
+            "E306",
+            f"`{self.text(e)}` is {value_of_type(value.type)}",
+            e.span,
+            "a set, or the name of a type",
+            hints.get(type(value.type)),
+        )
+
+    # ── operators of the table ──
+
+    def apply(
+        self,
+        op: str,
+        args: list[ir.Expr],
+        e: s.Expr,
+        parts: list[s.Expr],
+        attr: Any = None,
+        label: str = "",
+    ) -> ir.Expr:
+        """Applies an operator of the table, or reports a type error.
+
+        parts: the syntax of `args`, to locate the error.
+        label: the operator as the message names it.
+        """
+        if len(args) == 2:
+            left, right = args
+            right_type = left.type
+            if op in BAG_OPERATORS and isinstance(left.type, BagOf):
+                right_type = left.type.elem
+            args = [retype_empty(left, right.type), retype_empty(right, right_type)]
+        if any(map(is_placeholder, args)):
+            return self.placeholder(e.span)
+        arg_types = tuple(a.type for a in args)
+        if self.report.errors and any(isinstance(t, Unknown) for t in arg_types):
+            return self.placeholder(e.span)
+        try:
+            t = TABLE[op].type(arg_types, attr)
+        except TypeMismatch as mismatch:
+            at = e
+            actual = mismatch.actual
+            hint = None
+            if mismatch.position is not None:
+                position = min(mismatch.position, len(parts) - 1)
+                at = parts[position]
+                actual = value_of_type(arg_types[position])
+                if _accepts_unwrapped(op, attr, arg_types, position):
+                    hint = unwrap_hint(self.text(at))
+            if actual:
+                message = f"{label or op} does not take {actual}"
+            else:
+                message = f"{label or op}: {mismatch.expected}"
+            return self.reject("E302", message, at.span, mismatch.expected, hint)
+        return ir.Apply(t, op, tuple(args), attr, span=e.span)
+
+
+def _accepts_unwrapped(op: str, attr: Any, arg_types: tuple[Type, ...], position: int) -> bool:
+    """Would writing `the(x)` for the argument at `position` fix a type error?"""
+    t = arg_types[position]
+    if not isinstance(t, Option):
+        return False
+    try:
+        TABLE[op].type((*arg_types[:position], t.elem, *arg_types[position + 1 :]), attr)
+    except TypeMismatch:
+        return False
+    return True
+
+
+def is_placeholder(e: ir.Expr) -> bool:
+    return isinstance(e, ir.Const) and isinstance(e.type, Unknown)

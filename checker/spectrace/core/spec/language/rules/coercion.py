@@ -1,0 +1,157 @@
+"""Adapts literals such as `{}`, `none` and enum members to the type that is expected."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import reduce
+from operator import is_
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.wording import fits
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.subtyping import TypeMismatch, join
+from spectrace.core.spec.typed.types import (
+    BagOf,
+    Bool,
+    Enum,
+    Int,
+    MapOf,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Tuple,
+    Type,
+    Unknown,
+    rebuild,
+)
+from spectrace.core.spec.typed.values import Bag
+
+
+def retype_empty(e: ir.Expr, t: Type) -> ir.Expr:
+    """Adapts the literals in `e` to the expected type `t`.
+
+    `{}` may become the empty bag, and enum members are converted by `as_member`. The other parts
+    keep their types, which may be wider than t.
+    """
+    try:
+        return _retype_parts(e, t)
+    except TypeMismatch:  # the parts no longer have a common type, so `e` is not of type t
+        return e
+
+
+def _retype_parts(e: ir.Expr, t: Type) -> ir.Expr:
+    if isinstance(t, Option) and not isinstance(e.type, Option):
+        t = t.elem
+    if isinstance(t, (Bool, Int, Sort)):  # most expressions; no literal is adapted to these
+        return e
+    match e, t:
+        case ir.Const(type=Set(), value=frozenset()), BagOf() if not e.value:
+            return replace(e, type=t, value=Bag())
+        case ir.Expr(type=Enum()), Enum():
+            return as_member(e, t) or e
+        case ir.If(), _:
+            then = retype_empty(e.then, t)
+            orelse = retype_empty(e.orelse, t)
+            if then is not e.then or orelse is not e.orelse:
+                return replace(e, type=join(then.type, orelse.type), then=then, orelse=orelse)
+        case ir.Mapping(type=MapOf(key, _)), MapOf(_, val):
+            body = retype_empty(e.body, val)
+            return e if body is e.body else replace(e, type=MapOf(key, body.type), body=body)
+        case ir.SetOf(), Set(inner, _):
+            body = retype_empty(e.body, inner)
+            return e if body is e.body else replace(e, type=Set(body.type), body=body)
+        case ir.Apply(op="tuple"), Tuple(inners) if len(inners) == len(e.args):
+            args = tuple(map(retype_empty, e.args, inners))
+            if not all(map(is_, args, e.args)):
+                return replace(e, type=Tuple(tuple(a.type for a in args)), args=args)
+        case ir.Apply(op="set" | "seq"), Set(inner, _) | Seq(inner, _):
+            args = tuple(retype_empty(a, inner) for a in e.args)
+            if not all(map(is_, args, e.args)):
+                elem = reduce(join, (a.type for a in args))
+                return replace(e, type=rebuild(e.type, lambda _: elem), args=args)
+    return e
+
+
+def as_member(e: ir.Expr, t: Enum) -> ir.Expr | None:
+    """An enum member as the member of t with the same name, or None.
+
+    The enums generated for `steps` can share member names.
+    """
+    if e.type == t:
+        return e
+    match e:
+        case ir.Const():
+            return replace(e, type=t) if e.value in t.members else None
+        case ir.If():
+            then = as_member(e.then, t)
+            orelse = as_member(e.orelse, t)
+            return replace(e, type=t, then=then, orelse=orelse) if then and orelse else None
+    return None
+
+
+def as_members(args: list[ir.Expr]) -> list[ir.Expr]:
+    """The enum members converted to one of their enums, if one contains them all."""
+    for t in {a.type: None for a in args if isinstance(a.type, Enum)}:
+        members = [as_member(a, t) for a in args]
+        if all(members):
+            return members  # type: ignore[return-value]
+    return args
+
+
+def retype(e: ir.Expr, t: Type) -> ir.Expr:
+    """Like `retype_empty`, and also gives an untyped literal (none, {}, []) the type t."""
+    e = retype_empty(e, t)
+    if (
+        isinstance(e, ir.Const)
+        and not isinstance(e.type, Unknown)
+        and _has_unknown_elements(e.type)
+        and fits(e.type, t)
+    ):
+        return replace(e, type=t)
+    return e
+
+
+def _has_unknown_elements(t: Type) -> bool:
+    return isinstance(t, Option | Set | Seq | BagOf) and isinstance(t.elem, Unknown)
+
+
+def expected_types(e: s.Expr, t: Type) -> Iterator[tuple[int, Type]]:
+    """Pushes the expected type t into `e`.
+
+    Yields id(node) and type for each record constructor and map literal, and for each innermost
+    expression that forms part of the value.
+    """
+    match e, t:
+        case _, Option(inner):
+            yield from expected_types(e, inner)
+        case s.Call(), Record(name, fields) if e.name.name == name:
+            yield id(e), t
+            for i, a in enumerate(e.args):
+                field_type: Type = Unknown()
+                if isinstance(a, s.Keyword):
+                    field_type = dict(fields).get(a.name.name, field_type)
+                elif i < len(fields):
+                    field_type = fields[i][1]
+                yield from expected_types(a.value if isinstance(a, s.Keyword) else a, field_type)
+        case s.Ternary(), _:
+            yield from expected_types(e.then, t)
+            yield from expected_types(e.orelse, t)
+        case s.Mapping(), MapOf(_, inner):
+            yield from expected_types(e.value, inner)
+        case s.Listing(), MapOf(_, inner):
+            yield id(e), t
+            for _, value in e.pairs:
+                yield from expected_types(value, inner)
+        case s.Comprehension(), Set(inner):
+            yield from expected_types(e.body, inner)
+        case s.SetOf() | s.ListOf(), Set(inner) | Seq(inner):
+            for x in e.items:
+                yield from expected_types(x, inner)
+        case s.TupleOf(), Tuple(inners):
+            for x, inner in zip(e.items, inners, strict=False):
+                yield from expected_types(x, inner)
+        case _:
+            yield id(e), t

@@ -1,0 +1,305 @@
+"""Typing rules for comprehensions, and for `sum`, `min` and `max` over a generator.
+
+A `for` ranges over a set or a sequence. Over a sequence it ranges over the indices, so duplicates
+count.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.source import Span
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.lookup import all_values
+from spectrace.core.spec.language.scope import element
+from spectrace.core.spec.language.typenames import as_expr
+from spectrace.core.spec.language.wording import kind_of, value_of_type
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.operators import TABLE
+from spectrace.core.spec.typed.operators.table import TRUE, is_simple
+from spectrace.core.spec.typed.subtyping import is_ordered
+
+BOUND_NAME = "the bound name"
+# operators whose sets of numbers are iterated in ascending order
+RANGES = ("range", "span", "indices")
+
+
+@dataclass
+class ComprehensionLoop:
+    """A typed `for` of a comprehension."""
+
+    name: str  # the bound name
+    domain: ir.Expr
+    ordered: bool  # is the iteration order defined?
+    sequence_name: str = ""  # the name by which `domain` refers to the sequence, if it needs one
+    sequence: ir.Expr | None = None  # the sequence, in a loop over one
+
+    def wrap(self, e: ir.Expr) -> ir.Expr:
+        """Wraps `e` in the `let` that binds the sequence, if one is needed."""
+        if self.sequence_name and self.sequence:
+            return ir.Let(e.type, self.sequence_name, self.sequence, e, span=e.span)
+        return e
+
+    def fold(self, t: types.Type, kind: str, where: ir.Expr, body: ir.Expr, at: Span) -> ir.Expr:
+        return self.wrap(ir.Fold(t, kind, self.name, self.domain, where, body, span=at))
+
+
+def as_set(e: ir.Expr) -> ir.Expr:
+    """For a sequence, the set of its elements. Any other expression is returned unchanged."""
+    if isinstance(e.type, types.Seq):
+        return ir.Apply(types.Set(e.type.elem), "elems", (e,), span=e.span)
+    return e
+
+
+def check_set_comprehension(checker: TypeChecker, e: s.Comprehension) -> ir.Expr:
+    return collect_set(checker, e.generators, e.body, e.span)
+
+
+def check_list_comprehension(checker: TypeChecker, e: s.Selection) -> ir.Expr:
+    return _collect_sequence(checker, e.generators, e.body, e.span)
+
+
+def collect_set(
+    checker: TypeChecker, generators: list[s.Generator], body: s.Expr, at: Span
+) -> ir.Expr:
+    """`{body for …}`"""
+    g, *rest = generators
+    with _generator_scope(checker, g) as loop:
+        where = _check_filter(checker, g)
+        if rest:
+            inner = collect_set(checker, rest, body, at)
+            return loop.fold(inner.type, "union", where, inner, at)
+        value = checker.expr(body)
+        return loop.wrap(
+            ir.SetOf(types.Set(value.type), loop.name, loop.domain, where, value, span=at)
+        )
+
+
+def _collect_sequence(
+    checker: TypeChecker, generators: list[s.Generator], body: s.Expr, at: Span
+) -> ir.Expr:
+    """`[body for …]`"""
+    g, *rest = generators
+    with _generator_scope(checker, g) as loop:
+        if not loop.ordered:
+            hint = "a set is `{… for …}`"
+            if is_ordered(element(loop.domain.type)):
+                hint = f"in ascending order it is `sorted({checker.text(g.domain)})`"
+            checker.report.error(
+                "E306",
+                "a set has no order",
+                g.domain.span,
+                "a sequence, or a range of numbers",
+                hint,
+            )
+        where = _check_filter(checker, g)
+        if rest:
+            inner = _collect_sequence(checker, rest, body, at)
+        else:
+            item = checker.expr(body)
+            inner = ir.Apply(types.Seq(item.type), "seq", (item,), span=body.span)
+        return loop.fold(inner.type, "concat", where, inner, at)
+
+
+def fold_generators(
+    checker: TypeChecker, kind: str, generators: list[s.Generator], body: s.Expr, at: Span
+) -> ir.Expr:
+    """`sum(body for …)`, and likewise `min` and `max`."""
+    g, *rest = generators
+    if rest and kind != "sum":
+        values = collect_set(checker, generators, body, at)
+        _check_operand(checker, kind, ir.Local(element(values.type), "_"), body)
+        return ir.Apply(element(values.type), f"{kind}set", (values,), span=at)
+    with _generator_scope(checker, g) as loop:
+        where = _check_filter(checker, g)
+        if rest:
+            term = fold_generators(checker, kind, rest, body, at)
+        else:
+            term = _check_operand(checker, kind, checker.expr(body), body)
+        t = types.INT if isinstance(term.type, types.Int) or kind == "sum" else term.type
+        return loop.fold(t, kind, where, term, at)
+
+
+def check_sum(checker: TypeChecker, items: s.Expr, at: Span) -> ir.Expr:
+    """`sum(items)`"""
+    loop, x = _make_loop(checker, items, s.Ident(items.span, "x"))
+    term = _check_operand(checker, "sum", x, items)
+    return loop.fold(types.INT, "sum", TRUE, term, at)
+
+
+def _check_operand(checker: TypeChecker, kind: str, operand: ir.Expr, body: s.Expr) -> ir.Expr:
+    """Checks the operand: `sum` needs a number, `min` and `max` an ordered type."""
+    t = operand.type
+    if kind == "sum" and not isinstance(t, types.Int | types.Unknown):
+        checker.report.error("E302", f"`sum` does not take {kind_of(t)}", body.span, "a number")
+    if kind != "sum" and not is_ordered(t):
+        checker.report_unordered(t, body.span)
+    return operand
+
+
+def _check_filter(checker: TypeChecker, g: s.Generator) -> ir.Expr:
+    return checker.boolean(g.where, "the condition") if g.where else TRUE
+
+
+@contextmanager
+def _generator_scope(checker: TypeChecker, g: s.Generator) -> Iterator[ComprehensionLoop]:
+    """Binds the names of a `for` within the `with` block."""
+    loop, x = _make_loop(checker, g.domain, g.names[0])
+    outer = dict(checker.scope.locals)
+    _bind_names(checker, g, x)
+    yield loop
+    checker.scope.locals = outer
+
+
+def _make_loop(
+    checker: TypeChecker, items: s.Expr, first: s.Ident
+) -> tuple[ComprehensionLoop, ir.Expr]:
+    """A loop over a set or sequence, and its element."""
+    collection = checker.expr(items)
+    if isinstance(collection.type, types.Seq):
+        sequence = collection
+        name = ""
+        # A prime in the body must not reach the sequence through the name of its element.
+        if not is_simple(collection) or checker.scope.where == "step":
+            name = checker.names.fresh("s")
+            sequence = ir.Local(collection.type, name, span=collection.span)
+        indices = ir.Apply(types.Set(types.INT), "indices", (sequence,), span=collection.span)
+        i = ir.Local(types.INT, checker.names.fresh("i"), span=first.span)
+        item = ir.Apply(collection.type.elem, "index", (sequence, i), span=first.span)
+        return ComprehensionLoop(i.name, indices, True, name, collection), item
+    domain = checker.set_domain(collection, items)
+    ordered = isinstance(domain, ir.Apply) and (
+        domain.op in RANGES or (domain.op == "all" and isinstance(domain.attr, types.Int))
+    )
+    x = ir.Local(element(domain.type), checker.names.fresh(first.name), span=first.span)
+    ordered = ordered or isinstance(domain.type, types.Unknown)
+    return ComprehensionLoop(x.name, domain, ordered), x
+
+
+def _bind_names(checker: TypeChecker, g: s.Generator, value: ir.Expr) -> None:
+    """Binds one name to the element, or several names to the components of a tuple."""
+    if len(g.names) == 1:
+        checker.stands_for(g.names[0], value, BOUND_NAME)
+        return
+    for i, (name, t) in enumerate(
+        zip(g.names, _component_types(checker, g, value.type), strict=True)
+    ):
+        if isinstance(t, types.Unknown):
+            component = checker.placeholder(name.span)
+        else:
+            component = ir.Apply(t, "item", (value,), i, span=name.span)
+        checker.stands_for(name, component, BOUND_NAME)
+
+
+def _component_types(checker: TypeChecker, g: s.Generator, t: types.Type) -> tuple[types.Type, ...]:
+    """The types of the names that unpack an element of type t."""
+    names = [n.name for n in g.names]
+    if isinstance(t, types.Tuple) and len(t.elems) == len(names):
+        return t.elems
+    if not isinstance(t, types.Unknown):
+        domain = checker.text(g.domain)
+        checker.report.error(
+            "E306",
+            f"`{', '.join(names)}` unpacks tuples of {len(names)} components, "
+            f"and an element of `{domain}` is {value_of_type(t)}",
+            g.names[0].span.to(g.names[-1].span),
+            "one name for each component",
+            f"for several elements write `{' '.join(f'for {n} in {domain}' for n in names)}`",
+        )
+    return (types.Unknown(),) * len(names)
+
+
+def check_map_comprehension(checker: TypeChecker, e: s.Mapping) -> ir.Expr:
+    """`{k: body for k in K}`, or `{(a, b): body for a in A for b in B}`"""
+    parts = list[types.Type]()
+    total = True
+    names = [n for g in e.generators for n in g.names]
+    for g in e.generators:
+        domain = _check_keys(checker, g.domain)
+        whole = isinstance(domain, ir.Apply) and domain.op == "all"
+        if not whole and not isinstance(domain.type, types.Unknown):
+            _report_not_total(checker, g.domain, "the name of a type, or a range between constants")
+        if g.where:
+            _report_not_total(checker, g.where, "no `if`")
+        total = total and whole
+        t = element(domain.type)
+        parts += [t] if len(g.names) == 1 else _component_types(checker, g, t)
+    total = total and not any(isinstance(t, types.Unknown) for t in parts)
+    key = parts[0] if len(parts) == 1 else types.Tuple(tuple(parts))
+    local = ir.Local(
+        key, checker.names.fresh("_".join(n.written for n in names)), span=names[0].span
+    )
+    outer = dict(checker.scope.locals)
+    for i, (name, t) in enumerate(zip(names, parts, strict=True)):
+        part = local if len(names) == 1 else ir.Apply(t, "item", (local,), i, span=name.span)
+        checker.stands_for(name, part, BOUND_NAME)
+    _check_key(checker, e.key, names)
+    body = checker.expr(e.value)
+    checker.scope.locals = outer
+    if not total:
+        return checker.placeholder(e.span)
+    return ir.Mapping(types.MapOf(key, body.type), local.name, body, span=e.span)
+
+
+def _check_keys(checker: TypeChecker, e: s.Expr) -> ir.Expr:
+    """The keys of a map. A range between constants stands for the type of these numbers."""
+    domain = checker.domain(e)
+    if not (
+        isinstance(domain, ir.Apply)
+        and domain.op in ("span", "range")
+        and all(map(_is_constant, domain.args))
+    ):
+        return domain
+    low, high = domain.args
+    if domain.op == "range":
+        high = ir.Apply(types.INT, "sub", (high, ir.Const(types.INT, 1)), span=high.span)
+    t = types.Int(_range_bound(low), _range_bound(high))
+    if isinstance(t.lo, int) and isinstance(t.hi, int) and t.lo > t.hi:
+        return checker.reject(
+            "E313", f"the range {checker.text(e)} is empty", e.span, "the lower bound first"
+        )
+    return all_values(checker, t, e)
+
+
+def _is_constant(e: ir.Expr) -> bool:
+    """Can `e` be a bound of a range type?"""
+    if isinstance(e, ir.Apply):
+        return e.op in ("add", "sub", "mul", "neg") and all(map(_is_constant, e.args))
+    return isinstance(e, ir.Const | ir.Param | ir.Size) and isinstance(e.type, types.Int)
+
+
+def _range_bound(e: ir.Expr) -> int | ir.Expr:
+    """`e` as a bound of a range type, with constants folded."""
+    if isinstance(e, ir.Apply):
+        args = [_range_bound(a) for a in e.args]
+        if all(isinstance(a, int) for a in args):
+            return int(TABLE[e.op].meaning(e, *args))
+        return ir.Apply(types.INT, e.op, tuple(map(as_expr, args)), span=e.span)
+    return int(e.value) if isinstance(e, ir.Const) else e
+
+
+def _report_not_total(checker: TypeChecker, e: s.Expr, expected: str) -> None:
+    hint = "leave out keys by mapping them to none"
+    checker.report.error(
+        "E306", "a map has a value for every key of a type", e.span, expected, hint
+    )
+
+
+def _check_key(checker: TypeChecker, key: s.Expr, names: list[s.Ident]) -> None:
+    """The key of a map comprehension must be exactly the bound names, in order."""
+    items = key.items if isinstance(key, s.TupleOf) and len(names) > 1 else [key]
+    if [x.name if isinstance(x, s.Name) else "" for x in items] != [n.name for n in names]:
+        listed = ", ".join(n.name for n in names)
+        expected = f"`{listed}`" if len(names) == 1 else f"`({listed})`"
+        checker.report.error(
+            "E306",
+            "the key of a map comprehension must be exactly its bound names",
+            key.span,
+            expected,
+        )
+        return
+    for x, n in zip(items, names, strict=True):
+        checker.names.uses.refer(x.place, n.span)

@@ -1,0 +1,78 @@
+"""Typing rules for literals."""
+
+from __future__ import annotations
+
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.coercion import as_members
+from spectrace.core.spec.language.wording import describe
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.subtyping import TypeMismatch, join
+
+
+def check_number(checker: TypeChecker, e: s.Number) -> ir.Expr:
+    return ir.Const(types.INT, e.value, span=e.span)
+
+
+def check_literal(checker: TypeChecker, e: s.Literal) -> ir.Expr:
+    match e.word:
+        case "none":
+            return ir.Const(types.Option(types.Unknown()), None, span=e.span)
+        case "self":
+            return _check_self(checker, e)
+    return ir.Const(types.BOOL, e.word == "true", span=e.span)
+
+
+def _check_self(checker: TypeChecker, e: s.Literal) -> ir.Expr:
+    if checker.scope.self_type is not None:
+        checker.scope.footprint.uses_self = True
+        return ir.Local(checker.scope.self_type, "self", span=e.span)
+    own = checker.scope.process
+    hint = f"`{own.name}` is single: there is only one" if own else None
+    return checker.reject(
+        "E407",
+        "`self` is the identity of a process, and there is none here",
+        e.span,
+        "an identity",
+        hint,
+    )
+
+
+def check_tuple(checker: TypeChecker, e: s.TupleOf) -> ir.Expr:
+    return checker.apply("tuple", list(map(checker.expr, e.items)), e, e.items)
+
+
+def check_set(checker: TypeChecker, e: s.SetOf) -> ir.Expr:
+    if not e.items:
+        return ir.Const(types.Set(types.Unknown()), frozenset(), span=e.span)
+    return _check_collection(checker, "set", e, e.items)
+
+
+def check_list(checker: TypeChecker, e: s.ListOf) -> ir.Expr:
+    if not e.items:
+        return ir.Const(types.Seq(types.Unknown()), (), span=e.span)
+    return _check_collection(checker, "seq", e, e.items)
+
+
+def _check_collection(checker: TypeChecker, op: str, e: s.Expr, items: list[s.Expr]) -> ir.Expr:
+    """A set or sequence literal, whose items must have a common type."""
+    args = as_members(list(map(checker.expr, items)))
+    t: types.Type = types.Unknown()
+    for a, item in zip(args, items, strict=True):
+        try:
+            t = join(t, a.type)
+        except TypeMismatch:
+            return checker.reject(
+                "E303",
+                f"`{describe(a.type)}` among values of type `{describe(t)}`",
+                item.span,
+                f"elements of one type, like `{checker.text(items[0])}`",
+            )
+    collection_type = types.Set(t) if op == "set" else types.Seq(t)
+    return ir.Apply(collection_type, op, tuple(args), span=e.span)
+
+
+def check_listing(checker: TypeChecker, e: s.Listing) -> ir.Expr:
+    return checker.reject(
+        "E306", "a map has a value for every key of a type", e.span, "`{k: … for k in T}`"
+    )

@@ -1,0 +1,240 @@
+"""Typing rules for unary, binary and conditional operators."""
+
+from __future__ import annotations
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.base.source import Span
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.hints import write_instead
+from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.coercion import retype_empty
+from spectrace.core.spec.language.scope import element
+from spectrace.core.spec.language.wording import describe, fits, value_of_type
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE
+from spectrace.core.spec.typed.subtyping import TypeMismatch, comparison_type, is_ordered, join
+
+COMPARE = {"==": "eq", "!=": "ne", "<": "lt", "<=": "le", ">": "gt", ">=": "ge"}
+ARITHMETIC = {
+    "+": "add",
+    "-": "sub",
+    "*": "mul",
+    "//": "div",
+    "%": "mod",
+    "|": "union",
+    "&": "inter",
+}
+ASSOCIATIVE = ("and", "or", "+", "|", "&", "*")
+MAX_CHAIN = 30  # a longer chain of one associative operator becomes a balanced tree
+
+
+def check_unary(checker: TypeChecker, e: s.Unary) -> ir.Expr:
+    if e.op == "not":
+        inner = checker.boolean(e.operand, "the operand of `not`")
+        return ir.Apply(types.BOOL, "not", (inner,), span=e.span)
+    return checker.apply("neg", [checker.expr(e.operand)], e, [e.operand], label="`-`")
+
+
+def check_binary(checker: TypeChecker, e: s.Binary) -> ir.Expr:
+    """Checks a chain of operators of one precedence in a loop: it may be too long to recurse."""
+    chain = [e]
+    while (
+        e.op != "implies"
+        and isinstance(e.left, s.Binary)
+        and s.PRECEDENCE[e.left.op] == s.PRECEDENCE[e.op]
+    ):
+        e = e.left
+        chain.append(e)
+    chain.reverse()
+    if len(chain) > MAX_CHAIN and e.op in ASSOCIATIVE and all(x.op == e.op for x in chain):
+        operands = [checker.expr(e.left), *(checker.expr(x.right) for x in chain)]
+        return _build_balanced(checker, chain, operands, 0, len(operands))
+    result = checker.expr(e.left)
+    for x in chain:
+        result = _check_operation(checker, x, result, checker.expr(x.right))
+    return result
+
+
+def _build_balanced(
+    checker: TypeChecker, chain: list[s.Binary], values: list[ir.Expr], start: int, end: int
+) -> ir.Expr:
+    """A balanced tree of one associative operator over values[start:end]."""
+    if end - start == 1:
+        return values[start]
+    middle = (start + end) // 2
+    left = _build_balanced(checker, chain, values, start, middle)
+    right = _build_balanced(checker, chain, values, middle, end)
+    first = chain[start - 1].right if start else chain[0].left
+    last = chain[end - 2].right
+    root = replace(chain[middle - 1], span=first.span.to(last.span))
+    return _check_operation(checker, root, left, right)
+
+
+def _check_operation(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
+    if e.op in ("and", "or", "implies"):
+        a = checker.truth(left, e.left, f"the left operand of `{e.op}`")
+        b = checker.truth(right, e.right, f"the right operand of `{e.op}`")
+        then, orelse = {"and": (b, FALSE), "or": (TRUE, b), "implies": (b, TRUE)}[e.op]
+        return ir.If(types.BOOL, a, then, orelse, span=e.span)
+    if e.op in COMPARE:
+        return _check_comparison(checker, e, left, right)
+    if e.op in ("in", "not in"):
+        return _check_membership(checker, e, left, right)
+    return _check_arithmetic(checker, e, left, right)
+
+
+def _check_comparison(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
+    left, right = retype_empty(left, right.type), retype_empty(right, left.type)
+    t = _find_common_type(checker, left, right, e.at, f"`{e.op}` between", e)
+    if t is not None and e.op not in ("==", "!=") and not is_ordered(t):
+        checker.report_unordered(t, e.at, _order_hint(t))
+    return ir.Apply(types.BOOL, COMPARE[e.op], (left, right), span=e.span)
+
+
+def _order_hint(t: types.Type) -> str | None:
+    if isinstance(t, types.Set):
+        return "`A subset B` compares sets"
+    sort = next(iter(types.sorts_in(t)), None)
+    if sort is None:
+        return None
+    if t in (sort, types.Option(sort)):
+        return "identities have no order"
+    return f"identities have no order, and `{describe(t)}` contains a `{sort.name}`"
+
+
+def _find_common_type(
+    checker: TypeChecker,
+    left: ir.Expr,
+    right: ir.Expr,
+    at: Span,
+    what: str,
+    e: s.Binary | None = None,
+    hint: str | None = None,
+) -> types.Type | None:
+    """The common type of two values. Reports an error and returns None if there is none.
+
+    what: the start of the error message.
+    e: the comparison, if the values are only compared.
+    """
+    try:
+        return comparison_type(left.type, right.type) if e else join(left.type, right.type)
+    except TypeMismatch:
+        a = describe(left.type)
+        b = describe(right.type)
+        checker.report.error(
+            "E303",
+            f"{what} `{a}` and `{b}`",
+            at,
+            "two values of one type",
+            hint or _kinds_hint(checker, left.type, right.type, e),
+        )
+        return None
+
+
+def _kinds_hint(
+    checker: TypeChecker, a: types.Type, b: types.Type, e: s.Binary | None
+) -> str | None:
+    if e is None:
+        return None
+    for own, other, x, y in ((a, b, e.left, e.right), (b, a, e.right, e.left)):
+        if isinstance(own, types.MapOf) and fits(other, own.val):
+            index = f"{checker.text(x)}[{describe(own.key)[:1].lower()}]"
+            return f"`{checker.text(x)}` has a value for each {describe(own.key)}: `{index}`"
+        if isinstance(own, types.Set) and fits(other, own.elem):
+            return f"is it an element? `{checker.text(y)} in {checker.text(x)}`"
+    return None
+
+
+def _check_membership(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
+    t = right.type
+    if isinstance(t, types.Set | types.Seq | types.BagOf):
+        left = retype_empty(left, t.elem)
+        if isinstance(t, types.Set):
+            right = retype_empty(right, types.Set(left.type))
+            t = types.Set(element(right.type))
+        try:
+            comparison_type(left.type, t.elem)
+        except TypeMismatch:
+            return checker.reject(
+                "E303",
+                f"`{describe(left.type)}` cannot be in `{describe(t)}`",
+                e.span,
+                f"a `{describe(t.elem)}` before `{e.op}`",
+            )
+    elif not isinstance(t, types.Unknown):
+        hint = None
+        if isinstance(t, types.MapOf):
+            hint = f"`{checker.text(e.left)} in keys({checker.text(e.right)})`"
+        return checker.reject(
+            "E306",
+            f"`{checker.text(e.right)}` is {value_of_type(t)}",
+            e.right.span,
+            f"a set, sequence or bag after `{e.op}`",
+            hint,
+        )
+    inside = ir.Apply(types.BOOL, "member", (left, right), span=e.span)
+    return inside if e.op == "in" else ir.Apply(types.BOOL, "not", (inside,), span=e.span)
+
+
+def _check_arithmetic(checker: TypeChecker, e: s.Binary, left: ir.Expr, right: ir.Expr) -> ir.Expr:
+    op = "span" if e.op == ".." else resolve_overload(e.op, left.type, right.type)
+    placeholder = report_bare_element(checker, e, e.op, left, right) if op != "span" else None
+    return placeholder or checker.apply(op, [left, right], e, [e.left, e.right], label=f"`{e.op}`")
+
+
+def report_bare_element(
+    checker: TypeChecker, e: s.Binary, op: str, left: ir.Expr, right: ir.Expr
+) -> ir.Expr | None:
+    """Reports `S + x` and `s + x`, where `{x}` and `[x]` are meant."""
+    for a, b, node in ((left.type, right.type, e.right), (right.type, left.type, e.left)):
+        if (
+            isinstance(a, types.Set | types.Seq)
+            and not isinstance(b, types.Set | types.Seq | types.Unknown)
+            and fits(b, a.elem)
+        ):
+            text = checker.text(node)
+            singleton = f"{{{text}}}" if isinstance(a, types.Set) else f"[{text}]"
+            kind = "set" if isinstance(a, types.Set) else "sequence"
+            return checker.reject(
+                "E302",
+                f"`{op}` between a {kind} and an element",
+                node.span,
+                f"a {kind}",
+                write_instead(singleton),
+            )
+    return None
+
+
+def check_ternary(checker: TypeChecker, e: s.Ternary) -> ir.Expr:
+    cond = checker.boolean(e.cond, "the condition")
+    then = checker.expr(e.then)
+    orelse = checker.expr(e.orelse)
+    then, orelse = retype_empty(then, orelse.type), retype_empty(orelse, then.type)
+    t = _find_common_type(
+        checker, then, orelse, e.span, "the two branches are of types", hint=_with_hint(checker, e)
+    )
+    if t is None:
+        return checker.placeholder(e.span)
+    return ir.If(t, cond, then, orelse, span=e.span)
+
+
+def _with_hint(checker: TypeChecker, e: s.Ternary) -> str | None:
+    """A hint for `r with f = v if c else r`, which parses as `r with f = (v if c else r)`."""
+    whole = checker.updates.get(id(e))
+    if whole is None or e.inside:
+        return None
+    updated = checker.report.source.snippet(whole.span.to(e.then.span))
+    cond = checker.text(e.cond)
+    return (
+        f"`with` takes all of this as the new value; `({updated}) if {cond} else "
+        f"{checker.text(e.orelse)}` updates or not"
+    )
+
+
+def resolve_overload(op: str, a: types.Type, b: types.Type) -> str:
+    """The table operator that `+`, `-`, `|`, `&`, … stands for with these operand types."""
+    if op == "+" and (isinstance(a, types.Seq) or isinstance(b, types.Seq)):
+        return "concat"
+    if op in ("+", "-") and (isinstance(a, types.Set) or isinstance(b, types.Set)):
+        return "union" if op == "+" else "diff"
+    return "subset" if op == "subset" else ARITHMETIC[op]

@@ -1,0 +1,53 @@
+"""Typing rules for `forall` and `exists`."""
+
+from __future__ import annotations
+
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.rules.checker import TypeChecker
+from spectrace.core.spec.language.rules.comprehensions import as_set
+from spectrace.core.spec.language.rules.lookup import check_global, is_variable
+from spectrace.core.spec.language.scope import element
+from spectrace.core.spec.typed import ir, types
+
+
+def check_quantifier(checker: TypeChecker, e: s.Quantified) -> ir.Expr:
+    return _nest_quantifiers(checker, e, [(b, n) for b in e.binders for n in b.names])
+
+
+def _nest_quantifiers(
+    checker: TypeChecker, e: s.Quantified, todo: list[tuple[s.Binder, s.Ident]]
+) -> ir.Expr:
+    if not todo:
+        return checker.boolean(e.body, f"the body of `{e.kind}`")
+    binder, name = todo[0]
+    domain = check_binder_domain(checker, binder)
+    with checker.bind(name, element(domain.type), "the bound name") as local:
+        inner = _nest_quantifiers(checker, e, todo[1:])
+    return ir.Quant(types.BOOL, e.kind, local.name, domain, inner, span=e.span)
+
+
+def check_elements(checker: TypeChecker, e: s.Expr) -> ir.Expr:
+    """The elements of a set or sequence, as a set."""
+    return checker.set_domain(as_set(checker.expr(e)), e)
+
+
+def check_binder_domain(checker: TypeChecker, b: s.Binder) -> ir.Expr:
+    if b.domain is not None:
+        return check_elements(checker, b.domain)
+    assert b.type is not None
+    if isinstance(b.type, s.Named) and b.type.name in checker.names.quorums:
+        return check_global(checker, s.Name(b.type.span, b.type.name))
+    if isinstance(b.type, s.Named) and (
+        b.type.name in checker.scope.locals
+        or is_variable(checker, s.Name(b.type.span, b.type.name))
+    ):
+        name = b.type.name
+        return checker.reject(
+            "E204",
+            f"`{name}` is a value, not a type",
+            b.type.span,
+            "a type after `:`",
+            f"`… in {name}` ranges over the elements of a set",
+        )
+    t = checker.types.enumerable(b.type)
+    return ir.Apply(types.Set(t), "all", (), t, span=b.type.span)

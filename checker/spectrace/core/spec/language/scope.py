@@ -1,0 +1,56 @@
+"""Scopes: the names that are bound around an expression, and the state that it may read."""
+
+from __future__ import annotations
+
+from dataclasses import field
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.source import Span
+from spectrace.core.spec.language.names import Footprint, Process
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.types import Set, Type, Unknown
+
+
+@dataclass
+class LocalName:
+    """A bound name."""
+
+    expr: ir.Expr  # the expression that it stands for
+    what: str  # its description in messages, such as "the parameter"
+    span: Span
+    used: bool = False
+
+
+@dataclass
+class Scope:
+    """The context of an expression, which determines what it may read.
+
+    `where` is one of:
+
+    - "constant": parameters and sizes only
+    - "action": anything but ghosts
+    - "process": the state of that process
+    - "property": anything
+    - "step": anything, also primed
+    - "def": anything; the reads are recorded and checked at each call
+    """
+
+    where: str
+    process: Process | None = None
+    locals: dict[str, LocalName] = field(default_factory=dict)
+    ghosts: bool = False  # ghosts may be read, as in an assignment to a ghost
+    self_type: Type | None = None
+    footprint: Footprint = field(default_factory=Footprint)
+    what: str = ""  # names a constant expression in messages: "an initial value"
+
+    @property
+    def sees_network(self) -> bool:
+        """May an expression here use `sent` and `in_flight`?"""
+        if self.where == "def":
+            return self.process is None
+        return self.where not in ("process", "constant")
+
+
+def element(t: Type) -> Type:
+    """The element type of a set; Unknown for any other type."""
+    return t.elem if isinstance(t, Set) else Unknown()

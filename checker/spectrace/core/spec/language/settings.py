@@ -1,0 +1,129 @@
+"""Values of flags: sizes of memory, times, `-D NAME=VALUE`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.arguments import MAX_SECONDS, suggest_name
+from spectrace.core.base.errors import BindError, UsageError
+from spectrace.core.spec.typed.removed_params import removed_sizes
+from spectrace.core.spec.typed.types import Bool, Enum, Int, Type, show
+
+if TYPE_CHECKING:
+    from spectrace.core.spec.typed.model import Model
+
+
+Size = int | bool | str  # the size of a sort, or the value of a parameter
+
+
+MAX_BYTES = 1 << 62  # cap on limits of memory, so that they fit into registers
+_UNITS = {"": 1, "K": 1 << 10, "M": 1 << 20, "G": 1 << 30, "T": 1 << 40}
+_SECONDS = {"ms": 0.001, "": 1.0, "s": 1.0, "m": 60.0, "h": 3600.0}
+
+
+def parse_memory(text: str) -> int:
+    """Bytes: `500M`, `4G`, `1.5GiB`, `1000000`."""
+    match = re.fullmatch(r"(\d+(?:\.\d+)?)\s*([KMGT]?)(?:i?B)?", text.strip(), re.IGNORECASE)
+    if not match or not float(match[1]):
+        raise UsageError(
+            f"`{text}` is not an amount of memory", "write a number with a unit: 500M, 4G"
+        )
+    return int(min(float(match[1]) * _UNITS[match[2].upper()], MAX_BYTES))
+
+
+def parse_duration(text: str) -> float:
+    """Seconds: `30`, `30s`, `1.5m`, `1h`, `200ms`, `1h30m`."""
+    parts = re.findall(r"(\d+(?:\.\d+)?)(ms|s|m|h|)", text.strip().lower())
+    if not parts or "".join(a + b for a, b in parts) != text.strip().lower():
+        raise UsageError(f"`{text}` is not a time", "write a number with a unit: 30s, 2m, 1h")
+    seconds = sum(float(n) * _SECONDS[unit] for n, unit in parts)
+    if not seconds:
+        raise UsageError(f"a time limit of `{text}`", "give a time greater than zero")
+    return min(seconds, MAX_SECONDS)
+
+
+def parse_sizes(model: Model, given: Sequence[str]) -> dict[str, Size]:
+    """The values of `-D NAME=VALUE`. Raises UsageError, BindError."""
+    return validate_sizes(model, parse_definitions(given))
+
+
+def parse_definitions(given: Iterable[str]) -> dict[str, Size]:
+    """`NAME=VALUE` items as names and values: a number, true or false, or the member of an enum.
+
+    Raises UsageError.
+    """
+    sizes: dict[str, Size] = {}
+    for item in given:
+        name, equals, text = (part.strip() for part in item.partition("="))
+        if not equals or not name or not text:
+            raise UsageError(f"-D {item}: it takes NAME=VALUE", f"for example -D {name or 'N'}=3")
+        if name in sizes:
+            raise UsageError(f"-D {item}: `{name}` is given twice")
+        sizes[name] = (
+            int(text)
+            if re.fullmatch(r"-?\d{1,4000}", text)
+            else {"true": True, "false": False}.get(text, text)
+        )
+    return sizes
+
+
+def validate_sizes(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
+    """Validates the names and values of sizes and parameters. Raises BindError.
+
+    Returns them without those that only an earlier version of the spec had.
+    """
+    settable = [*model.sorts, *model.params]
+    given = {name: value for name, value in given.items() if name not in removed_sizes(model)}
+    for name, value in given.items():
+        problem = None
+        hint = None
+        if name not in settable:
+            has = (
+                f"{model.name} has {', '.join(settable)}"
+                if settable
+                else f"{model.name} has no sizes or parameters"
+            )
+            problem = f"`{name}` is not a sort or parameter of {model.name}"
+            hint = suggest_name(str(name), settable) or has
+        elif name in model.sorts:
+            if type(value) is not int or value < 1:
+                problem = f"{name} is a sort, and its size is a number from 1"
+                hint = f"for example -D {name}=3"
+        else:
+            problem, hint = _wrong_parameter(name, model.params[name].type, value)
+        if problem:
+            shown = str(value).lower() if isinstance(value, bool) else value
+            error = BindError(f"-D {name}={shown}: {problem}", hint=hint)
+            error.given = True
+            raise error
+    return dict(given)
+
+
+def validate_instance_name(model: Model, name: str | None) -> str | None:
+    """The name of an instance, if the model has it. Raises BindError."""
+    if name is None or name in model.instances or (name == "default" and not model.instances):
+        return name
+    has = f"it has {', '.join(model.instances)}" if model.instances else "it has none"
+    error = BindError(
+        f"{model.name} has no instance `{name}`",
+        hint=suggest_name(str(name), model.instances) or has,
+    )
+    error.given = True
+    raise error
+
+
+def _wrong_parameter(name: str, t: Type, value: Size) -> tuple[str | None, str | None]:
+    """What is wrong with the value of a parameter, and a hint."""
+    match t:
+        case Bool() if not isinstance(value, bool):
+            return f"{name} is a bool", "write true or false"
+        case Enum(_, members) if value not in members:
+            hint = suggest_name(str(value), members) or f"one of {', '.join(members)}"
+            return f"{name} is a {show(t)}", hint
+        case Int() if type(value) is not int:
+            return f"{name} is a number", f"for example -D {name}=3"
+        case Int(int(lo), int(hi)) if isinstance(value, int) and not lo <= value <= hi:
+            return f"{name} lies in {lo}..{hi}", None
+    return None, None

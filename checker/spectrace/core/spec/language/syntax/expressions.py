@@ -1,0 +1,346 @@
+"""Expressions and types as written, and the precedence of operators."""
+
+from __future__ import annotations
+
+from dataclasses import field
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.source import Span
+from spectrace.core.spec.language.syntax.base import NOWHERE, Ident, Node, words
+
+# Loosest first. Comparisons do not chain; `implies` associates to the right, all others to the
+# left.
+PRECEDENCE: dict[str, int] = {
+    op: level
+    for level, ops in enumerate(
+        [
+            ("implies",),
+            ("or",),
+            ("and",),
+            ("not",),
+            ("==", "!=", "<", "<=", ">", ">=", "in", "not in", "subset"),
+            ("..",),
+            ("+", "-", "|"),
+            ("&",),
+            ("*", "//", "%"),
+            ("unary -",),
+        ],
+        start=1,
+    )
+    for op in ops
+}
+COMPARISONS = frozenset(op for op, level in PRECEDENCE.items() if level == PRECEDENCE["=="])
+
+# The keywords of expressions and types.
+WORDS = words(
+    "and or not in implies if elif else for forall exists true false none self sent with subset "
+    "set seq bag map bool int"
+)
+MODALS = words("always eventually")  # keywords only in a `liveness` declaration
+CONNECTIVES = words("not and or implies")  # these also combine temporal formulas
+
+
+@dataclass(slots=True)
+class Expr(Node):
+    """Base of expressions.
+
+    `span` includes enclosing brackets; if there are any, `inside` is the span without them.
+    """
+
+    inside: Span | None = field(compare=False, repr=False, default=None, kw_only=True)
+
+    @property
+    def place(self) -> Span:
+        """The span without enclosing brackets."""
+        return self.inside or self.span
+
+
+@dataclass(slots=True)
+class Name(Expr):
+    name: str
+
+
+@dataclass(slots=True)
+class Number(Expr):
+    value: int
+
+
+@dataclass(slots=True)
+class Literal(Expr):
+    """`true`, `false`, `none` or `self`"""
+
+    word: str
+
+
+@dataclass(slots=True)
+class Unary(Expr):
+    op: str  # "not" or "-"
+    operand: Expr
+
+
+@dataclass(slots=True)
+class Binary(Expr):
+    op: str
+    left: Expr
+    right: Expr
+    at: Span = field(compare=False, repr=False, default=NOWHERE)  # the operator
+
+
+@dataclass(slots=True)
+class Ternary(Expr):
+    """`then if cond else orelse`"""
+
+    then: Expr
+    cond: Expr
+    orelse: Expr
+
+
+@dataclass(slots=True)
+class Binder(Node):
+    """`x, y: T` or `x, y in S`"""
+
+    names: list[Ident]
+    type: TypeExpr | None
+    domain: Expr | None
+
+
+@dataclass(slots=True)
+class Quantified(Expr):
+    kind: str  # "forall" or "exists"
+    binders: list[Binder]
+    body: Expr
+
+
+@dataclass(slots=True)
+class Modal(Expr):
+    """`always body` or `eventually body`"""
+
+    op: str
+    body: Expr
+
+
+@dataclass(slots=True)
+class LeadsTo(Expr):
+    left: Expr
+    right: Expr
+
+
+def is_temporal(e: Expr) -> bool:
+    """Does `e` have a temporal operator that is inside nothing but connectives and quantifiers?"""
+    pending = [e]
+    while pending:
+        match pending.pop():
+            case Modal() | LeadsTo():
+                return True
+            case Unary(op="not", operand=body) | Quantified(body=body):
+                pending.append(body)
+            case Binary(op=op, left=left, right=right) if op in CONNECTIVES:
+                pending += [left, right]
+    return False
+
+
+@dataclass(slots=True)
+class Update(Node):
+    """`f = v` or `[i] = v`"""
+
+    key: Ident | Expr
+    value: Expr
+
+
+@dataclass(slots=True)
+class With(Expr):
+    base: Expr
+    updates: list[Update]
+
+
+@dataclass(slots=True)
+class Member(Expr):
+    """`base.name`"""
+
+    base: Expr
+    name: Ident
+
+
+def chain(e: Expr) -> list[str]:
+    """The names in `a.b.c`; empty for any other expression."""
+    names: list[str] = []
+    while isinstance(e, Member):
+        names.insert(0, e.name.name)
+        e = e.base
+    return [e.name, *names] if isinstance(e, Name) else []
+
+
+@dataclass(slots=True)
+class Index(Expr):
+    base: Expr
+    index: Expr
+
+
+@dataclass(slots=True)
+class Slice(Expr):
+    base: Expr
+    low: Expr | None
+    high: Expr | None
+
+
+@dataclass(slots=True)
+class Prime(Expr):
+    base: Expr
+    bracketed: bool = False  # brackets enclose an index of `base`, as in `(x[i])'`
+
+
+@dataclass(slots=True)
+class Generator(Node):
+    """`for names in domain if where`. Several names unpack a tuple."""
+
+    names: list[Ident]
+    domain: Expr
+    where: Expr | None
+
+
+@dataclass(slots=True)
+class Keyword(Expr):
+    """`name = value` among arguments"""
+
+    name: Ident
+    value: Expr
+
+
+@dataclass(slots=True)
+class Call(Expr):
+    """`f(args)`, or `f(e for x in S …)` if there are generators"""
+
+    name: Ident
+    args: list[Expr]
+    generators: list[Generator] | None = None
+    built_in: bool = False  # resolved in a module, so no declaration of the importer can shadow it
+
+
+@dataclass(slots=True)
+class Argument(Expr):
+    """A use of an imported module's parameter, with the value that it was given."""
+
+    name: str
+    type: TypeExpr  # without its range
+    value: Expr
+
+    @property
+    def quoted(self) -> Span:
+        """The text that reports quote for it. A name that both specs share has no line."""
+        is_shared = isinstance(self.value, Name) and self.value.name == self.name
+        return self.span if is_shared else self.value.span
+
+
+@dataclass(slots=True)
+class TupleOf(Expr):
+    items: list[Expr]
+
+
+@dataclass(slots=True)
+class SetOf(Expr):
+    items: list[Expr]
+
+
+@dataclass(slots=True)
+class ListOf(Expr):
+    items: list[Expr]
+
+
+@dataclass(slots=True)
+class Comprehension(Expr):
+    """A set comprehension: `{body for x in S if P …}`."""
+
+    body: Expr
+    generators: list[Generator]
+
+
+@dataclass(slots=True)
+class Selection(Expr):
+    """A sequence comprehension: `[body for x in s if P …]`."""
+
+    body: Expr
+    generators: list[Generator]
+
+
+@dataclass(slots=True)
+class Mapping(Expr):
+    """A map comprehension: `{key: value for k in K …}`."""
+
+    key: Expr
+    value: Expr
+    generators: list[Generator]
+
+
+@dataclass(slots=True)
+class Listing(Expr):
+    """A map literal as traces print it: `{key: value, …}`. Only scenarios may have one."""
+
+    pairs: list[tuple[Expr, Expr]]
+
+
+@dataclass(slots=True)
+class Sent(Expr):
+    """`sent M(a, _) to p from q`. `args` is None if there are no brackets."""
+
+    message: Ident
+    args: list[Expr] | None
+    to: Expr | None
+    sender: Expr | None
+
+
+@dataclass(slots=True)
+class Enabled(Expr):
+    """`enabled A(x, _)`"""
+
+    action: Name | Call
+
+
+# ── types ──
+
+
+@dataclass(slots=True)
+class TypeExpr(Node):
+    """Base of types as written."""
+
+
+@dataclass(slots=True)
+class Named(TypeExpr):
+    name: str
+
+
+@dataclass(slots=True)
+class Either(TypeExpr):
+    """`A or B`: one of several records"""
+
+    variants: list[Named]
+
+
+@dataclass(slots=True)
+class Range(TypeExpr):
+    low: Expr
+    high: Expr
+
+
+@dataclass(slots=True)
+class OptionType(TypeExpr):
+    elem: TypeExpr
+
+
+@dataclass(slots=True)
+class TupleType(TypeExpr):
+    elems: list[TypeExpr]
+
+
+@dataclass(slots=True)
+class Collection(TypeExpr):
+    """`set[T]`, `seq[T, n]` or `bag[T, n]`"""
+
+    kind: str  # "set", "seq" or "bag"
+    elem: TypeExpr
+    cap: Expr | None
+
+
+@dataclass(slots=True)
+class MapType(TypeExpr):
+    key: TypeExpr
+    val: TypeExpr

@@ -1,0 +1,88 @@
+"""Statements."""
+
+from __future__ import annotations
+
+from dataclasses import field
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.source import Span
+from spectrace.core.spec.language.syntax.base import Ident, Node, words
+from spectrace.core.spec.language.syntax.expressions import Call, Expr
+
+# the keywords that begin a statement
+STATEMENTS = words("require discard let choose if elif else for pass send")
+
+
+@dataclass(slots=True)
+class Stmt(Node):
+    """Base of statements; the span is that of the line that begins it."""
+
+
+@dataclass(slots=True)
+class Require(Stmt):
+    cond: Expr
+
+
+@dataclass(slots=True)
+class Discard(Stmt):
+    cond: Expr
+
+
+@dataclass(slots=True)
+class Assign(Stmt):
+    target: Expr
+    op: str  # ":=", "+=" or "-="
+    value: Expr
+
+
+@dataclass(slots=True)
+class Let(Stmt):
+    name: Ident
+    value: Expr
+
+
+@dataclass(slots=True)
+class Choice(Node):
+    name: Ident
+    domain: Expr
+
+
+@dataclass(slots=True)
+class Choose(Stmt):
+    choices: list[Choice]
+    where: Expr | None
+
+
+@dataclass(slots=True)
+class If(Stmt):
+    """`arms`: condition and block of `if` and each `elif`."""
+
+    arms: list[tuple[Expr, list[Stmt]]]
+    orelse: list[Stmt] | None
+    else_at: Span | None = field(compare=False, repr=False, default=None)
+
+
+@dataclass(slots=True)
+class For(Stmt):
+    name: Ident
+    domain: Expr
+    body: list[Stmt]
+
+
+@dataclass(slots=True)
+class Pass(Stmt):
+    pass
+
+
+@dataclass(slots=True)
+class Run(Stmt):
+    """`f(a, b)` on a line of its own: runs a definition with a block."""
+
+    call: Call
+
+
+@dataclass(slots=True)
+class Send(Stmt):
+    message: Ident
+    args: list[Expr] | None
+    to: Expr | None

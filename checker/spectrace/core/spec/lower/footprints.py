@@ -1,0 +1,120 @@
+"""Splits a property into pieces, each with its footprint: the bits of the state that it depends on.
+
+After a step the search evaluates only the pieces whose footprint has changed. It looks for the
+negation of an invariant, so for `forall a. P(a)` there is a piece `not P(a)` for each a.
+Invariant: an expression has the same value in all states that agree on its footprint. A footprint
+may be too large.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.core.spec.lower.layout import is_mask, layout
+from spectrace.core.spec.lower.packing import StateLayout, rank
+from spectrace.core.spec.typed.ir import Apply, Const, Expr, Fit, If, Let, Local, Quant, Read
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply
+from spectrace.core.spec.typed.traversal import parts, subst
+from spectrace.core.spec.typed.types import (
+    MapOf,
+    Option,
+    Record,
+    Set,
+    Type,
+    card,
+    is_member,
+    values,
+)
+
+MAX_PIECES = 16
+# up to this many possible elements, `x in S` depends only on the bits of S that x can select
+MAX_ELEMENTS = 1 << 12
+
+
+def split_disjunction(e: Expr, most: int = MAX_PIECES) -> list[Expr]:
+    """At most `most` total expressions whose disjunction is `e`."""
+    match e:
+        case Apply(op="not", args=(Apply(op="not", args=(inner,)),)):
+            return split_disjunction(inner, most)
+        case Apply(op="not", args=(Quant(kind="forall") as q,)) if _has_small_domain(q, most):
+            each = most // card(q.domain.attr)  # type: ignore[attr-defined]
+            return [
+                p for body in _instances(q) for p in split_disjunction(apply("not", body), each)
+            ]
+        case Quant(kind="exists") if _has_small_domain(e, most):
+            each = most // card(e.domain.attr)  # type: ignore[attr-defined]
+            return [p for body in _instances(e) for p in split_disjunction(body, each)]
+        case Apply(op="not", args=(If(orelse=orelse) as both,)) if orelse == FALSE and most > 1:
+            return [
+                p
+                for x in (both.cond, both.then)
+                for p in split_disjunction(apply("not", x), most // 2)
+            ]
+        case If(then=then) if then == TRUE and most > 1:
+            return [p for x in (e.cond, e.orelse) for p in split_disjunction(x, most // 2)]
+    return [e]
+
+
+def _has_small_domain(q: Quant, most: int) -> bool:
+    return isinstance(q.domain, Apply) and q.domain.op == "all" and 1 <= card(q.domain.attr) <= most
+
+
+def _instances(q: Quant) -> Iterator[Expr]:
+    assert isinstance(q.domain, Apply)
+    for v in values(q.domain.attr):
+        yield subst(q.body, {q.name: Const(q.domain.attr, v)})
+
+
+def footprint(state: StateLayout, e: Expr) -> tuple[int, ...]:
+    """The bits that an expression depends on, word by word."""
+    words = [0] * state.words
+    for word, mask in _bits_read(state, e):
+        words[word] |= mask
+    return tuple(words)
+
+
+def _bits_read(state: StateLayout, e: Expr) -> Iterator[tuple[int, int]]:
+    match e:
+        case Apply(op="index", args=(Read(type=MapOf() as t) as r, Const() as key)) if is_member(
+            key.value, t.key
+        ):
+            array = layout(t).array
+            assert array
+            cell = array.at(rank(t.key, key.value))
+            slot = state.slots[r.var]
+            yield from state.extent(t.val, slot.word + cell.word, slot.shift + cell.shift)
+        case Apply(op="in_set", args=(x, Read(type=Set() as t) as r)) if (
+            is_mask(t) and card(t.elem) <= MAX_ELEMENTS
+        ):
+            slot = state.slots[r.var]
+            for i in _ranks(t.elem, x):
+                at = slot.shift + i
+                yield slot.word + at // 64, 1 << at % 64
+            yield from _bits_read(state, x)
+        # the name may stand for an element of a set
+        case Let(value=Const() | Local() | Fit() | Apply(op="record")):
+            yield from _bits_read(state, e.value)
+            yield from _bits_read(state, subst(e.body, {e.name: e.value}))
+        case Read():
+            slot = state.slots[e.var]
+            yield from state.extent(state.types[e.var], slot.word, slot.shift)
+        case _:
+            for p in parts(e):
+                yield from _bits_read(state, p)
+
+
+def _ranks(t: Type, x: Expr) -> set[int]:
+    """The possible ranks in type t of the value of x. A constant outside t has none."""
+    match x, t:
+        case (Const(value=v), _) | (Fit(value=Const(value=v)), _):
+            return {rank(t, v)} if is_member(v, t) else set()
+        case Fit(), Option(e) if x.value.type == e:
+            return {1 + i for i in _ranks(e, x.value)}
+        case Apply(op="record"), Record(_, fields) if x.type == t:
+            ranks = {0}
+            stride = 1
+            for (_, f), arg in zip(fields, x.args, strict=True):
+                ranks = {i + j * stride for i in ranks for j in _ranks(f, arg)}
+                stride *= card(f)
+            return ranks
+    return set(range(card(t)))

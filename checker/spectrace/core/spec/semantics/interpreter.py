@@ -1,0 +1,462 @@
+"""The reference interpreter: the semantics of a spec in plain Python, simple and slow.
+
+`evaluate` computes an expression; `successors` yields every outcome of one action in one state.
+Initial states are defined in initial.py. Tests compare all engines with these two files, which
+therefore share no code with the engines. A state is a dict from variable to value, which is never
+changed in place.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from itertools import compress
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import dataclass, replace
+from spectrace.core.base.meter import active_meter
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import OVERFLOW_TEXT, exceeded_capacities
+from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
+from spectrace.core.spec.typed.ir import Apply, Const, Fit, If, Let, Local, Quant, Read, Sent
+from spectrace.core.spec.typed.operators import TABLE, Undefined
+from spectrace.core.spec.typed.operators.logic import sort_key
+from spectrace.core.spec.typed.traversal import free_names
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
+
+State = dict[str, Value]
+Env = dict[str, Value]
+
+
+class EvaluationError(Exception):
+    """A partial operation is applied outside its domain, at `node`.
+
+    If `needs` is set, the spec is not at fault: a value needs these larger capacities
+    (spec/typed/capacities.py).
+    """
+
+    def __init__(self, node: ir.Node, text: str, needs: dict[str, int] | None = None) -> None:
+        super().__init__(text)
+        self.node = node
+        self.text = text
+        self.needs = needs
+
+    @property
+    def kind(self) -> ir.ErrorKind:
+        if self.needs:
+            return ir.ErrorKind.OVERFLOW
+        if isinstance(self.node, ir.Fit):
+            return self.node.error_kind
+        if isinstance(self.node, ir.Check):
+            return self.node.kind
+        return ir.ErrorKind.UNDEFINED
+
+
+@dataclass(frozen=True)
+class EvaluationScope:
+    """What an expression can read."""
+
+    instance: Instance | None
+    state: State
+    after: State | None = None
+    """For step properties, the state after the step."""
+
+
+EMPTY_SCOPE = EvaluationScope(None, {})
+
+
+def evaluate(e: ir.Expr, env: Env, scope: EvaluationScope = EMPTY_SCOPE) -> Value:
+    """The value of an expression. Raises EvaluationError."""
+    if type(e) is Local:  # `match` would take twice as long
+        return env[e.name]
+    if type(e) is Apply:
+        if meter := active_meter():
+            meter.spend(1)
+        meaning = TABLE[e.op].meaning
+        args = e.args
+        try:
+            if len(args) == 2:  # a call with a list of arguments takes much longer
+                return meaning(e, evaluate(args[0], env, scope), evaluate(args[1], env, scope))
+            if len(args) == 1:
+                return meaning(e, evaluate(args[0], env, scope))
+            return meaning(e, *_evaluate_all(args, env, scope)) if args else meaning(e)
+        except Undefined as error:
+            raise EvaluationError(e, str(error)) from None
+    if type(e) is Const:
+        return e.value
+    if type(e) is Read:
+        state = scope.after if e.primed else scope.state
+        assert state is not None
+        return state[e.var]
+    if type(e) is If:
+        return evaluate(e.then if evaluate(e.cond, env, scope) else e.orelse, env, scope)
+    if type(e) is Quant:
+        truths = _for_each(e.body, e.name, evaluate(e.domain, env, scope), env, scope)
+        return all(truths) if e.kind == "forall" else any(truths)
+    if type(e) is Let:
+        inner = env.copy()
+        inner[e.name] = evaluate(e.value, env, scope)
+        return evaluate(e.body, inner, scope)
+    if type(e) is Fit:
+        return fit(e, evaluate(e.value, env, scope), e.type)
+    if type(e) is Sent:
+        return _is_sent(e, env, scope)
+    return _evaluate_collection(e, env, scope)
+
+
+def _evaluate_all(args: tuple[ir.Expr, ...], env: Env, scope: EvaluationScope) -> list[Value]:
+    return [evaluate(a, env, scope) for a in args]
+
+
+def _for_each(
+    body: ir.Expr, name: str, elements: Iterable[Value], env: Env, scope: EvaluationScope
+) -> list[Value]:
+    """The value of `body` with each of the elements as `name`."""
+    inner = env.copy()
+    values = []
+    meter = active_meter()
+    for x in elements:
+        if meter:
+            meter.spend(1)
+        inner[name] = x
+        values.append(evaluate(body, inner, scope))
+    return values
+
+
+def _evaluate_collection(e: ir.Expr, env: Env, scope: EvaluationScope) -> Value:
+    """The value of an expression that collects a value for each element of a domain."""
+    if type(e) is ir.SetOf:
+        return frozenset(_select(e, evaluate(e.domain, env, scope), env, scope))
+    if type(e) is ir.Fold:
+        domain = evaluate(e.domain, env, scope)
+        if e.kind == "concat":
+            domain = sorted(domain)
+        return _fold(e, _select(e, domain, env, scope))
+    if type(e) is ir.Mapping:
+        assert isinstance(e.type, types.MapOf)
+        if types.is_sparse(e.type) and e.name not in free_names(e.body):
+            return Sparse(evaluate(e.body, env, scope))
+        values = _for_each(e.body, e.name, types.values(e.type.key), env, scope)
+        return Map(zip(types.values(e.type.key), values, strict=True))
+    raise AssertionError(f"not an instance-level expression: {e}")
+
+
+def _select(
+    e: ir.SetOf | ir.Fold, domain: Iterable[Value], env: Env, scope: EvaluationScope
+) -> list[Value]:
+    """The value of the body for each element that satisfies `where`."""
+    kept = compress(domain, _for_each(e.where, e.name, domain, env, scope))
+    return _for_each(e.body, e.name, kept, env, scope)
+
+
+def _fold(e: ir.Fold, values: list[Value]) -> Value:
+    if e.kind == "sum":
+        return sum(values)
+    if e.kind == "union":
+        return frozenset().union(*values)
+    if e.kind == "concat":
+        return tuple(x for s in values for x in s)
+    if not values or (e.kind == "only" and len(values) > 1):
+        raise EvaluationError(e, f"{e.kind} of {'several' if values else 'nothing'}")
+    if e.kind == "only":
+        return values[0]
+    values.sort(key=sort_key(e.type))
+    return values[0] if e.kind == "min" else values[-1]
+
+
+def fit(node: ir.Node, value: Value, t: types.Type) -> Value:
+    """The value converted to type t. Raises EvaluationError if it is not a value of t."""
+    if isinstance(value, frozenset) and not value and isinstance(t, types.BagOf):
+        return Bag()
+    if not types.is_member(value, t):
+        what = f" {node.what}" if isinstance(node, ir.Fit) and node.what else ""
+        if needs := exceeded_capacities(value, t):
+            raise EvaluationError(node, f"{OVERFLOW_TEXT}{what}", needs)
+        raise EvaluationError(node, f"{render(value)} does not fit{what}")
+    return value
+
+
+# the network
+
+
+def messages_in_network(scope: EvaluationScope, name: str) -> list[Rec]:
+    """The messages of this name that were ever sent (set) or are in flight (bag, fifo)."""
+    assert scope.instance is not None
+    content = scope.state[scope.instance.messages[name].var]
+    if scope.instance.network == "fifo":
+        queues = [queue for row in content.values() for queue in row.values()]
+        return [x for queue in queues for x in queue if x.name == name]
+    return [x for x in content if x.name == name]
+
+
+def _is_sent(e: ir.Sent, env: Env, scope: EvaluationScope) -> bool:
+    """Evaluates `sent`. It is strict: the arguments may fail even if the network is empty."""
+    assert scope.instance is not None
+    message_type = scope.instance.messages[e.message]
+    patterns = e.args
+    if message_type.to:
+        patterns += (e.to,)
+    if message_type.sender:
+        patterns += (e.sender,)
+    network_scope = EvaluationScope(scope.instance, scope.after or {}) if e.primed else scope
+    matching = messages_in_network(network_scope, e.message)
+    if meter := active_meter():
+        meter.spend(3 + len(matching) // 2)
+    for i, pattern in enumerate(patterns):
+        if pattern is not None:
+            wanted = evaluate(pattern, env, scope)
+            matching = matching and [m for m in matching if m.values[i] == wanted]
+    return bool(matching)
+
+
+def _add_message(s: ir.Send, scope: EvaluationScope, m: MessageType, message: Rec) -> State:
+    """The state with one more message in the network."""
+    assert scope.instance is not None
+    kind = scope.instance.network
+    content = scope.state[m.var]
+    t = scope.instance.vars[m.var].type
+    if kind == "fifo":
+        assert isinstance(t, types.MapOf) and isinstance(t.val, types.MapOf)
+        sender = message.values[-1]
+        to = message.values[-2]
+        grown = (*content[sender][to], message)
+        container_type = t.val.val
+        new: Value = content.set(sender, content[sender].set(to, grown))
+    else:
+        grown = new = content | {message} if kind == "set" else content.add(message)
+        container_type = t
+    assert isinstance(container_type, (types.Set, types.Seq, types.BagOf))
+    is_full = isinstance(container_type.cap, int) and len(grown) > container_type.cap
+    if is_full or not types.is_member(
+        message, container_type.elem
+    ):  # the other messages are known to fit
+        fit(capacity_node(s), new, t)
+    return {**scope.state, m.var: new}
+
+
+def capacity_node(s: ir.Stmt) -> ir.Fit:
+    """The node for the error that the network is full."""
+    return ir.Fit(types.BOOL, ir.Const(types.BOOL, True), ir.NETWORK_CAPACITY, span=s.span)
+
+
+def consume_message(scope: EvaluationScope, m: MessageType, message: Rec) -> State:
+    """The state after a message is received. A set network keeps the message."""
+    assert scope.instance is not None
+    kind = scope.instance.network
+    content = scope.state[m.var]
+    if kind == "set":
+        return scope.state
+    if kind == "bag":
+        return {**scope.state, m.var: content.add(message, -1)}
+    sender = message.values[-1]
+    to = message.values[-2]
+    channels = content[sender].set(to, content[sender][to][1:])
+    return {**scope.state, m.var: content.set(sender, channels)}
+
+
+# actions
+
+
+@dataclass(frozen=True)
+class ActionOutcome:
+    """One outcome of an action."""
+
+    state: State | None
+    """The state after the step; None if there is an evaluation error."""
+    choices: tuple[tuple[str, Value], ...] = ()
+    """The values of the parameters and of each `choose`."""
+    received: Rec | None = None
+    sent: tuple[Rec, ...] = ()
+    fault: EvaluationError | None = None
+
+
+def successors(instance: Instance, action: Transition, state: State) -> Iterator[ActionOutcome]:
+    """Yields an outcome for each combination of parameters, received message and choices."""
+    scope = EvaluationScope(instance, state)
+    for env in _assignments(action.params):
+        if action.receive is None:
+            yield from _run(action.body, env, scope, ActionOutcome(state, tuple(env.items())))
+            continue
+        m = instance.messages[action.receive.message]
+        for message in deliverable_messages(scope, m, env.get("self")):
+            bound = dict(zip(action.receive.fields, message.values, strict=False))
+            if action.receive.sender:
+                bound[action.receive.sender] = message.values[-1]
+            receiving = EvaluationScope(instance, consume_message(scope, m, message))
+            start = ActionOutcome(receiving.state, tuple(env.items()), message)
+            yield from _run(action.body, {**env, **bound}, receiving, start)
+
+
+def _assignments(params: tuple[tuple[str, types.Type], ...]) -> Iterator[Env]:
+    if not params:
+        yield {}
+        return
+    name, t = params[-1]
+    for env in _assignments(params[:-1]):
+        for v in types.values(t):
+            yield {**env, name: v}
+
+
+def deliverable_messages(scope: EvaluationScope, m: MessageType, receiver: Value) -> list[Rec]:
+    """The different messages that this receiver can receive; from a fifo channel only the first."""
+    assert scope.instance is not None
+    if scope.instance.network == "fifo":
+        to = m.receiver if receiver is None else receiver
+        queues = [row[to] for row in scope.state[m.var].values()]
+        return [queue[0] for queue in queues if queue and queue[0].name == m.name]
+    messages = messages_in_network(scope, m.name)
+    to_index = len(m.payload.fields)
+    if messages and m.to and receiver is not None:
+        messages = [x for x in messages if x.values[to_index] == receiver]
+    return list(sort_elements(messages))
+
+
+def _run(
+    body: tuple[ir.Stmt, ...], env: Env, scope: EvaluationScope, so_far: ActionOutcome
+) -> Iterator[ActionOutcome]:
+    """Runs statements top to bottom, branching where there is a choice."""
+    todo = [iter(body)]  # the rest of each open block, the innermost last
+    meter = active_meter()
+    while todo:
+        if meter:
+            meter.spend(3)  # a statement takes as long as a few operators
+        s = next(todo[-1], None)
+        if s is None:
+            todo.pop()
+            continue
+        try:
+            match s:
+                case ir.Require():
+                    if not evaluate(s.cond, env, scope):
+                        return
+                case ir.Assign():
+                    scope = EvaluationScope(scope.instance, _assign(s, env, scope))
+                case ir.LetStmt():
+                    env = {**env, s.name: evaluate(s.value, env, scope)}
+                case ir.Send():
+                    scope, so_far = _send(s, env, scope, so_far)
+                case ir.IfStmt():
+                    todo.append(iter(s.then if evaluate(s.cond, env, scope) else s.orelse))
+                case ir.ForAll():
+                    scope, so_far = _for_all(s, env, scope, so_far)
+                case ir.Choose():
+                    rest = tuple(x for block in reversed(todo) for x in block)
+                    yield from _choose(s, rest, env, scope, so_far)
+                    return
+                case ir.Check():
+                    if not evaluate(s.cond, env, scope):
+                        raise EvaluationError(s, s.fault)
+                case _:
+                    raise AssertionError(s)
+        except EvaluationError as fault:
+            yield replace(so_far, state=None, fault=fault)
+            return
+    yield ActionOutcome(scope.state, so_far.choices, so_far.received, so_far.sent)
+
+
+def execute(
+    s: ir.Assign | ir.Send | ir.ForAll, env: Env, scope: EvaluationScope
+) -> EvaluationScope:
+    """Executes a statement that neither branches nor blocks. Raises EvaluationError."""
+    (outcome,) = _run((s,), env, scope, ActionOutcome(scope.state))
+    if outcome.fault:
+        raise outcome.fault
+    assert outcome.state is not None
+    return EvaluationScope(scope.instance, outcome.state)
+
+
+def _choose(
+    s: ir.Choose, rest: tuple[ir.Stmt, ...], env: Env, scope: EvaluationScope, so_far: ActionOutcome
+) -> Iterator[ActionOutcome]:
+    body = (ir.Require(s.where, span=s.span), *rest)
+    for x in sort_elements(evaluate(s.domain, env, scope)):
+        inner = {**env, s.name: x}
+        choices = (*so_far.choices, (s.name, x))
+        chosen = ActionOutcome(so_far.state, choices, so_far.received, so_far.sent)
+        yield from _run(body, inner, scope, chosen)
+
+
+def _assign(s: ir.Assign, env: Env, scope: EvaluationScope) -> State:
+    value = evaluate(s.value, env, scope)
+    return {**scope.state, s.var: _update(s, scope.state[s.var], s.path, value, env, scope)}
+
+
+def _update(
+    s: ir.Assign, old: Value, path: tuple[Any, ...], new: Value, env: Env, scope: EvaluationScope
+) -> Value:
+    """`old` with a new value at the end of a path."""
+    if not path:
+        return new
+    key = path[0] if isinstance(path[0], str) else evaluate(path[0], env, scope)
+    if isinstance(old, Map):
+        return old.set(key, _update(s, old[key], path[1:], new, env, scope))
+    if isinstance(old, Rec):
+        assert scope.instance is not None
+        at = scope.instance.records[old.name].index(key)
+        field = _update(s, old.values[at], path[1:], new, env, scope)
+        return Rec(old.name, (*old.values[:at], field, *old.values[at + 1 :]))
+    if not (isinstance(key, int) and 0 <= key < len(old)):
+        raise EvaluationError(s, f"index {key} of a sequence of length {len(old)}")
+    return (*old[:key], _update(s, old[key], path[1:], new, env, scope), *old[key + 1 :])
+
+
+def _send(
+    s: ir.Send, env: Env, scope: EvaluationScope, so_far: ActionOutcome
+) -> tuple[EvaluationScope, ActionOutcome]:
+    assert scope.instance is not None
+    m = scope.instance.messages[s.message]
+    fields = [evaluate(a, env, scope) for a in s.args]
+    addresses: list[tuple[Value, ...]] = [()]  # the field `to` of each copy, if there is one
+    if m.to and s.to:
+        addresses = [(evaluate(s.to, env, scope),)]
+    elif m.to:
+        addresses = [(receiver,) for receiver in types.values(m.to)]
+    sender = [evaluate(s.sender, env, scope)] if m.sender and s.sender else []
+    for address in addresses:
+        message = Rec(m.name, (*fields, *address, *sender))
+        scope = EvaluationScope(scope.instance, _add_message(s, scope, m, message))
+        sent = (*so_far.sent, message)
+        so_far = ActionOutcome(so_far.state, so_far.choices, so_far.received, sent)
+    return scope, so_far
+
+
+def _for_all(
+    s: ir.ForAll, env: Env, scope: EvaluationScope, so_far: ActionOutcome
+) -> tuple[EvaluationScope, ActionOutcome]:
+    for x in evaluate(s.domain, env, scope):
+        (outcome,) = _run(s.body, {**env, s.name: x}, scope, so_far)
+        if outcome.fault:
+            raise outcome.fault
+        assert outcome.state is not None
+        scope = EvaluationScope(scope.instance, outcome.state)
+        so_far = outcome
+    return scope, so_far
+
+
+def sort_elements(elements: Any) -> Any:
+    """The elements of a set in an order that is the same in every run."""
+    if meter := active_meter():
+        meter.spend(2 + len(elements))
+    return sorted(elements, key=render) if len(elements) > 1 else elements
+
+
+def render(v: Value) -> str:
+    """A value as the user would write it."""
+    if type(v) in (int, str, Id):  # most values
+        return str(v)
+    if isinstance(v, bool):
+        return "true" if v else "false"
+    if v is None:
+        return "none"
+    if isinstance(v, Rec):
+        return v.name + (f"({', '.join(map(render, v.values))})" if v.values else "")
+    if isinstance(v, frozenset):
+        return "{" + ", ".join(sorted(map(render, v))) + "}"
+    if isinstance(v, Map):
+        rest = [f"else: {render(v.rest)}"] if isinstance(v, Sparse) else []
+        return "{" + ", ".join([*(f"{render(k)}: {render(x)}" for k, x in v.items()), *rest]) + "}"
+    if isinstance(v, Bag):
+        items = [f"{render(k)} x{v[k]}" if v[k] > 1 else render(k) for k in v]
+        return "{" + ", ".join(sorted(items)) + "}"
+    if type(v) is tuple:
+        return "[" + ", ".join(map(render, v)) + "]"
+    return str(v)

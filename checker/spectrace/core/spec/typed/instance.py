@@ -1,0 +1,282 @@
+"""An Instance: one protocol with finite sizes. Every engine starts from it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import field, replace
+from functools import cached_property
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.typed import ir, ranks, types
+from spectrace.core.spec.typed.build import elem, fit
+from spectrace.core.spec.typed.model import (
+    Expect,
+    Fairness,
+    Model,
+    Property,
+    Receive,
+    Scenario,
+    Temporal,
+)
+from spectrace.core.spec.typed.operators.table import TRUE
+from spectrace.core.spec.typed.traversal import reads, subst
+from spectrace.core.spec.typed.values import Value
+
+ADDRESS_SUFFIX = " address"  # see `address_field`
+
+
+@dataclass(frozen=True)
+class Var(ir.Node):
+    """A state variable."""
+
+    name: str
+    type: types.Type
+    init: ir.Expr
+    """The initial value. It may read those of other variables; if `keyed`, only of the same
+    process."""
+    choice: bool = False
+    """Is `init` the set of possible initial values?"""
+    keyed: bool = False
+    """Is it a map with one cell for each process? Then `init` is for one cell."""
+    process: str | None = None
+    durable: bool = True
+    ghost: bool = False
+    hidden: str = ""
+    """Empty if the spec declares it, else its purpose: "network", "fault", "bound" or
+    "scenario"."""
+
+    def begin(self, me: ir.Expr | None, local: str) -> Iterator[ir.Stmt]:
+        """The statements that initialize the variable (of the process `me`).
+
+        `local`: the name for a chosen value.
+        """
+        path: tuple[ir.Expr | str, ...] = () if me is None else (me,)
+        init = self.init if me is None else subst(self.init, {"self": me})
+        if not self.choice:
+            yield ir.Assign(self.name, path, init, span=self.span)
+            return
+        if filtered := as_filter(init):
+            x = ir.Local(elem(filtered.domain), local)
+            where = subst(filtered.where, {filtered.name: x})
+            yield ir.Choose(local, x.type, filtered.domain, where, span=self.span)
+            value = fit(x, elem(init), f"`{self.name}`", self.span)
+            yield ir.Assign(self.name, path, value, span=self.span)
+        else:
+            yield ir.Choose(local, elem(init), init, TRUE, span=self.span)
+            yield ir.Assign(self.name, path, ir.Local(elem(init), local), span=self.span)
+
+
+def as_filter(e: ir.Expr) -> ir.SetOf | None:
+    """`e` if it is `{x for x in S if P}`, which can be enumerated without building it."""
+    e = e.value if isinstance(e, ir.Fit) else e
+    if isinstance(e, ir.SetOf) and isinstance(e.body, ir.Local) and e.body.name == e.name:
+        return e
+    return None
+
+
+def sort_by_dependency(variables: Iterable[Var]) -> list[Var]:
+    """Sorts variables stably, so that each follows those that its initial value reads."""
+    by_name = {v.name: v for v in variables}
+    ordered = dict[str, Var]()
+
+    def add(v: Var) -> None:
+        if v.name not in ordered:
+            for name in sorted(reads(v.init) & by_name.keys(), key=list(by_name).index):
+                add(by_name[name])
+            ordered[v.name] = v
+
+    for v in by_name.values():
+        add(v)
+    return list(ordered.values())
+
+
+def hidden_var(name: str, t: types.Type, value: Value, kind: str) -> Var:
+    """A variable that the spec does not declare, with its initial value.
+
+    `kind`: what it is for (`Var.hidden`).
+    """
+    return Var(name, t, ir.Const(t, value), hidden=kind)
+
+
+def check_finite(t: types.Type, declared: ir.Node) -> None:
+    """Raises BindError if a type has infinitely many values."""
+    try:
+        types.card(t)
+    except types.Infinite:
+        text = f"`{getattr(declared, 'name', '')}` has an unbounded type, {types.show(t)}"
+        raise BindError(text, declared.span) from None
+
+
+@dataclass(frozen=True)
+class MessageType:
+    """A message type in an instance."""
+
+    name: str
+    payload: types.Record
+    """The declared fields."""
+    full: types.Record
+    """The declared fields, then `to` and `from` if the network keeps them."""
+    to: types.Type | None
+    sender: types.Type | None
+    var: str
+    """The network variable that holds the messages."""
+    receiver: Value = None
+    """The receiving process, if it has no identities."""
+
+    def field(self, word: str) -> str:
+        """The field of `full` that has the receiver ("to") or the sender ("from")."""
+        return address_field(self.payload, word)
+
+    def bound_fields(self, receive: Receive) -> dict[str, str]:
+        """The field of `full` that each name of a handler is bound to."""
+        fields = dict(zip(receive.fields, types.positions(self.payload), strict=True))
+        return fields | {receive.sender: self.field("from")} if receive.sender else fields
+
+    def bound_types(self, receive: Receive) -> dict[str, types.Type]:
+        """The type of each name that a handler binds."""
+        field_types = dict(self.full.fields)
+        return {name: field_types[field] for name, field in self.bound_fields(receive).items()}
+
+
+def address_field(payload: types.Record, word: str) -> str:
+    """The name `to` or `from` for an address, unless the message declares a field with it."""
+    return word + ADDRESS_SUFFIX if word in dict(payload.fields) else word
+
+
+@dataclass(frozen=True)
+class Transition(ir.Node):
+    """An action, a handler or a fault in an instance."""
+
+    name: str
+    params: tuple[tuple[str, types.Type], ...]
+    """In a process with identities, the first one is "self"."""
+    body: tuple[ir.Stmt, ...]
+    process: str | None = None
+    receive: Receive | None = None
+    kind: str = "action"
+    """"action", "handler", "crash", "stop", "byzantine", "loss" or "duplication"; in a local
+    instance also "start" or "restart"."""
+    fair: tuple[Fairness, ...] = ()
+    drawn: int = 0
+    """The number of quorum parameters. They are the first choices of the body."""
+
+
+@dataclass(frozen=True)
+class BoundRefinement(ir.Node):
+    """The property that every behaviour maps to one of the abstract instance."""
+
+    name: str
+    abstract: Instance
+    mapping: dict[str, ir.Expr]
+    """For each abstract variable, an expression of the same type over the concrete state."""
+
+
+@dataclass(frozen=True)
+class Instance:
+    """A protocol with finite types.
+
+    Networks and faults are variables and actions like all others.
+    """
+
+    model: Model
+    name: str
+    sizes: dict[str, Value]
+    """The value of every sort and parameter."""
+    names: dict[str, tuple[str, ...]]
+    """Display names of identities, by sort."""
+    network: str
+    """"set", "bag" or "fifo"."""
+    messages: dict[str, MessageType]
+    vars: dict[str, Var]
+    actions: tuple[Transition, ...]
+    properties: tuple[Property, ...]
+    terminal: ir.Expr
+    """True in states that may have no successor."""
+    bound: ir.Expr | None
+    """False in states that are not explored."""
+    expect: Expect | None
+    records: dict[str, types.Record] = field(default_factory=dict)
+    temporal: tuple[Temporal, ...] = ()
+    refinements: tuple[BoundRefinement, ...] = ()
+    scenarios: tuple[Scenario, ...] = ()
+    depths: dict[str, int] = field(default_factory=dict)
+    """The capacities for the depth of recursive definitions."""
+    view: tuple[ir.Expr, ...] = ()
+    """If not empty, `check` identifies states by these expressions (view.py)."""
+    unhidden: Model | None = None
+    """If the instance hides ghosts, the model that still has them (hiding.py)."""
+
+    def __repr__(self) -> str:
+        sizes = ", ".join(f"{n} = {v}" for n, v in self.sizes.items())
+        return f"<Instance {self.name} of {self.model.name}: {sizes}>"
+
+    @property
+    def intended(self) -> tuple[str, ...]:
+        """What its declaration lists as `not_checked`."""
+        declaration = self.model.instances.get(self.name)
+        return declaration.intended if declaration else ()
+
+    @property
+    def sorts(self) -> dict[str, int]:
+        """The number of identities of each sort."""
+        return {s: int(self.sizes[s]) for s in self.model.sorts}
+
+    @cached_property
+    def initial(self) -> tuple[ir.Stmt, ...]:
+        """The statements that make an initial state."""
+        body: list[ir.Stmt] = []
+        for v in sort_by_dependency(self.vars.values()):
+            if v.keyed:
+                assert isinstance(v.type, types.MapOf)
+                for i, key in enumerate(types.values(v.type.key)):
+                    body += v.begin(ir.Const(v.type.key, key), f"{v.name}#init.{i}")
+            else:
+                body += v.begin(None, f"{v.name}#init")
+        return tuple(body)
+
+    @property
+    def refines_fairly(self) -> bool:
+        """Is an action of an abstract instance fair?"""
+        return any(a.fair for r in self.refinements for a in r.abstract.actions)
+
+    def without(self, name: str) -> Instance:
+        """The same instance without the property, refinement or scenario of this name."""
+        return replace(
+            self,
+            properties=tuple(p for p in self.properties if p.name != name),
+            temporal=tuple(t for t in self.temporal if t.name != name),
+            refinements=tuple(r for r in self.refinements if r.name != name),
+            scenarios=tuple(s for s in self.scenarios if s.name != name),
+        )
+
+    def asked(self) -> Iterator[tuple[Property, int]]:
+        """The properties that are evaluated in every state, each with its rank (ranks.py).
+
+        They include the bound, `terminal`, the conditions of temporal properties and the mappings
+        of refinements, because these can have evaluation errors.
+        """
+        invariants = [p for p in self.properties if p.kind in ("invariant", "lemma")]
+        for rank, p in enumerate(invariants, ranks.INVARIANT_RANK):
+            yield p, rank
+        goals = [p for p in self.properties if p.kind == "reachable"]
+        for rank, p in enumerate(goals, ranks.REACHABLE_RANK):
+            yield p, rank
+        if self.bound is not None:
+            yield Property("bound", "bound", self.bound), ranks.BOUND_RANK
+        yield Property("terminal", "terminal", self.terminal), ranks.TERMINAL_RANK
+        for i, t in enumerate(self.temporal):
+            yield Property("temporal", t.name, _conditions(t)), ranks.TEMPORAL_RANK + i
+        mapped = [(r.name, e) for r in self.refinements for e in r.mapping.values()]
+        for i, (name, e) in enumerate(mapped):
+            yield Property("temporal", name, e), ranks.MAPPING_RANK + i
+
+
+def _conditions(t: Temporal) -> ir.Expr:
+    """An expression that fails in the states in which a condition of the property does."""
+    e = t.first
+    if t.then is not None:
+        e = ir.Let(types.BOOL, f"{t.name}#first", t.first, t.then)
+    for name, domain in reversed(t.binders):
+        e = ir.Quant(types.BOOL, "forall", name, domain, e)
+    return e

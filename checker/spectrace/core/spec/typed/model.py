@@ -1,0 +1,465 @@
+"""A Model: one protocol as declared, with names resolved and expressions typed.
+
+Its sizes are symbolic until `bind` gives them. Declarations are in the order of the text. The
+variable `x: T` of a process P is a state variable `x` ("P.x" if two processes use the name) of type
+MapOf(identity of P, T), or T if P has no identities.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import field, replace
+from functools import cached_property
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.source import Source, Span
+from spectrace.core.spec.typed.ir import Expr, Node, Send, Stmt
+from spectrace.core.spec.typed.temporal import TemporalExpr
+from spectrace.core.spec.typed.traversal import statements
+from spectrace.core.spec.typed.types import Enum, Record, Type
+
+# The ghosts that a lemma file may name, each by sender and receiver.
+CHANNEL_LOG = "channel_log"  # all messages that were sent
+CHANNEL_HEAD = "channel_head"  # how many of them were received
+
+
+@dataclass(frozen=True)
+class ParamDecl(Node):
+    """A parameter of the protocol."""
+
+    name: str
+    type: Type
+    """Bool, Int or Enum."""
+    default: Expr | None = None
+    """A closed expression; None if every instance must give a value."""
+
+
+@dataclass(frozen=True)
+class VarDecl(Node):
+    """A state variable."""
+
+    name: str
+    type: Type
+    """For a variable of a process with identities, the map from these to `cell`."""
+    cell: Type
+    """The type as declared."""
+    init: Expr
+    """The initial value. In a process it is for one identity, and may use Local("self")."""
+    choice: bool = False
+    """Is `init` the set of possible initial values?"""
+    process: str | None = None
+    durable: bool = False
+    ghost: bool = False
+    after: tuple[str, ...] = ()
+    """The variables that `init` reads; for a `constant`, the earlier constants of its sort."""
+    constant: bool = False
+    """Is it a `param` of a sort, which is one fixed identity?"""
+    counter: bool = False
+    """Is it the program counter of a `steps` block?"""
+
+
+@dataclass(frozen=True)
+class MessageDecl(Node):
+    """A message type."""
+
+    name: str
+    payload: Record
+    """The declared fields."""
+    to: Type | None = None
+    """The identity type of the receiver, if the message is addressed."""
+    sender: Type | None = None
+    """The identity type of the sender, if a handler uses it."""
+    cap: Expr | None = None
+    """The capacity for messages of this type in a set network."""
+
+
+@dataclass(frozen=True)
+class NetworkDecl(Node):
+    """kind: "set" | "bag" | "fifo". `capacity`: of the set, the bag, or each fifo channel."""
+
+    kind: str = "set"
+    capacity: Expr | None = None
+
+
+@dataclass(frozen=True)
+class ProcessDecl(Node):
+    """A process type."""
+
+    name: str
+    ident: Type | None
+    """The type of its identities (sort, range or enum); None for a single process."""
+    on_restart: tuple[Stmt, ...] = ()
+    """The statements that run after a crash."""
+
+    @property
+    def identities(self) -> Type:
+        """The type of its identities; a single process has its name as the only one."""
+        return self.ident or Enum(self.name, (self.name,))
+
+
+@dataclass(frozen=True)
+class Receive:
+    """The message that a handler receives."""
+
+    message: str
+    fields: tuple[str, ...]
+    """The names bound to its fields."""
+    sender: str | None = None
+    """The name bound to its sender."""
+    discard: Expr | None = None
+    """The condition under which the receiver will never use the message."""
+
+
+@dataclass(frozen=True)
+class Fairness:
+    """The fairness of an action.
+
+    It applies to each combination of process, parameters and message (in a fifo network: sender).
+    """
+
+    strong: bool = False
+    """Strong fairness instead of weak fairness."""
+    joint: bool = False
+    """It applies to all combinations together instead."""
+
+
+@dataclass(frozen=True)
+class Action(Node):
+    """An action or a handler."""
+
+    name: str
+    params: tuple[tuple[str, Type], ...]
+    """Names and types. `self` is not among them: the body reads it as Local("self")."""
+    body: tuple[Stmt, ...]
+    process: str | None = None
+    receive: Receive | None = None
+    fair: tuple[Fairness, ...] = ()
+    drawn: int = 0
+    """The number of quorum parameters. They are the first choices of the body."""
+    steps: str | None = None
+    """The name of the `steps` block that it belongs to."""
+
+
+@dataclass(frozen=True)
+class Def(Node):
+    """A pure definition."""
+
+    name: str
+    params: tuple[tuple[str, Type], ...]
+    body: Expr
+    process: str | None = None
+
+
+@dataclass(frozen=True)
+class Quorum(Node):
+    """A family of subsets of a sort. The definition `name` is the set of these subsets."""
+
+    name: str
+    sort: str
+    majority: bool
+    """Is it declared without a predicate, which means more than half?"""
+    binder: str = ""
+    predicate: Expr | None = None
+    """Without this and `majority`, a proof for any size takes the family as arbitrary."""
+    meets: tuple[str, ...] = ()
+    """The families whose members must intersect all of these. Every instance checks that."""
+
+
+@dataclass(frozen=True)
+class Property(Node):
+    """kind: "invariant" | "lemma" | "step" | "reachable"."""
+
+    kind: str
+    name: str
+    expr: Expr
+
+
+@dataclass(frozen=True)
+class Temporal(Node):
+    """A property of infinite behaviours."""
+
+    kind: str
+    """"eventually", "eventually always" or "always eventually" `first`; "leads_to" or "leads_to
+    always" from `first` to `then`; or "recoverable": from every reachable state the protocol can
+    reach one in which `first` is true; or "nested": any other `formula`. Then `first` evaluates
+    all its conditions (`join_conditions`), so it reads what they read and fails where they do."""
+    name: str
+    binders: tuple[tuple[str, Expr], ...]
+    """The names and domains of the outer `forall`."""
+    first: Expr
+    then: Expr | None = None
+    formula: TemporalExpr | None = None
+
+
+@dataclass(frozen=True)
+class Assume(Node):
+    """A condition on parameters and sizes.
+
+    An instance for which it is false is refused (exit 10).
+    """
+
+    expr: Expr
+    text: str
+
+
+@dataclass(frozen=True)
+class FaultDecl(Node):
+    """A fault that an instance allows."""
+
+    kind: str
+    """"crash", "stop" or "byzantine" of a process; "loss" or "duplication" of a message."""
+    target: str | None
+    """The process or message; None for any message."""
+    budget: Expr
+    """How often it may happen."""
+
+
+@dataclass(frozen=True)
+class Count:
+    """An expected number. `witness`: the other tool that computed it."""
+
+    number: int
+    witness: str = ""
+
+
+@dataclass(frozen=True)
+class Expect(Node):
+    """The result that an instance expects."""
+
+    verdict: str
+    """"holds", "violates", "deadlock" or "fault"."""
+    property: str | None = None
+    counts: dict[str, Count] = field(default_factory=dict)
+    """By "states", "orbits", "transitions", "length" or "depth"."""
+
+
+@dataclass(frozen=True)
+class InstanceDecl(Node):
+    """An `instance` block."""
+
+    name: str
+    sizes: dict[str, Expr] = field(default_factory=dict)
+    """Closed expressions for sorts and parameters."""
+    names: dict[str, tuple[str, ...]] = field(default_factory=dict)
+    """Display names of identities, by sort."""
+    faults: tuple[FaultDecl, ...] = ()
+    volatile: tuple[str, ...] = ()
+    durable: tuple[str, ...] = ()
+    bound: Expr | None = None
+    expect: Expect | None = None
+    slow: bool = False
+    fair: tuple[tuple[str, str, Fairness | None], ...] = ()
+    """("action", "on", "steps" or "process"; its name; its fairness or None)."""
+    asks: tuple[str, ...] = ()
+    """The temporal properties and refinements that the instance explicitly checks."""
+    steps: Expr | None = None
+    """The bound on steps, over the states before and after."""
+    network: str | None = None
+    """Overrides the spec's kind of network."""
+    hidden: tuple[str, ...] = ()
+    """Ghosts that are left out of the state."""
+    view: tuple[Expr, ...] = ()
+    """If not empty, `check` identifies states by these expressions."""
+    intended: tuple[str, ...] = ()
+    """The patterns of its `not_checked` items."""
+
+    @property
+    def bound_span(self) -> Span | None:
+        """The text of the bound, with its conditions on states and on steps."""
+        spans = [e.span for e in (self.bound, self.steps) if e and e.span]
+        if not spans:
+            return None
+        first = min(spans, key=lambda at: (at.line, at.column))
+        return first.to(max(spans, key=lambda at: (at.end_line, at.end_column)))
+
+    def keeps(self, v: VarDecl) -> bool:
+        """Does the variable survive a crash in this instance?"""
+        if v.process is None or v.ghost or v.name in self.durable:
+            return True
+        return v.durable and v.name not in self.volatile
+
+
+@dataclass(frozen=True)
+class RefinementDecl(Node):
+    """The property that this protocol implements an abstract one."""
+
+    name: str
+    written: str
+    """The name of the abstract spec as written in this one."""
+    spec: Model
+    """The abstract spec."""
+    sorts: dict[str, Type]
+    """The type that stands for each of its sorts."""
+    params: dict[str, Expr]
+    """The values of its parameters."""
+    mapping: dict[str, Expr]
+    """The values of its variables, as expressions over the state of this protocol."""
+
+
+def abstract_name(param: str, refinement: str) -> str:
+    """The name by which the types in a mapping refer to a parameter of the abstract spec."""
+    return f"{param} of {refinement}"
+
+
+@dataclass(frozen=True)
+class ScenarioEvent(Node):
+    """A line of a scenario."""
+
+    kind: str
+    """"anything" (any number of steps), "expect", or the kind of the Transition to take."""
+    name: str = ""
+    """The action or message."""
+    process: str | None = None
+    """The process type that takes the step; None for any."""
+    identity: Expr | None = None
+    """Which process of that type takes it."""
+    given: tuple[tuple[int, Expr], ...] = ()
+    """Positions and values of parameters or fields."""
+    to: Expr | None = None
+    """The receiver of the message."""
+    sender: Expr | None = None
+    """The sender of the message."""
+    forged: bool = False
+    """Does a Byzantine process send it?"""
+    chosen: tuple[tuple[str, Expr], ...] = ()
+    """Names and values of choices in the step."""
+    cond: Expr | None = None
+    """For "expect", the condition that is true here."""
+
+
+@dataclass(frozen=True)
+class Scenario(Node):
+    """A claim that some behaviour has these steps in this order."""
+
+    name: str
+    events: tuple[ScenarioEvent, ...]
+    possible: bool = True
+    """If false, the claim is that no behaviour has them."""
+    instances: tuple[str, ...] = ()
+    """The instances in which it is checked."""
+
+
+@dataclass(frozen=True)
+class Dependency:
+    """A file that was read for a model."""
+
+    word: str
+    """"import" or "refines"."""
+    user: str
+    """The file that has this declaration."""
+    written: str
+    """The name in the declaration."""
+    source: Source
+    """The file that the name resolved to."""
+
+
+@dataclass(frozen=True)
+class Model:
+    """One protocol, resolved."""
+
+    name: str
+    doc: str
+    source: Source
+    sorts: tuple[str, ...]
+    params: dict[str, ParamDecl]
+    types: dict[str, Type]
+    network: NetworkDecl
+    messages: dict[str, MessageDecl]
+    vars: dict[str, VarDecl]
+    processes: dict[str, ProcessDecl]
+    actions: tuple[Action, ...]
+    defs: dict[str, Def]
+    quorums: dict[str, Quorum]
+    properties: tuple[Property, ...]
+    assumes: tuple[Assume, ...]
+    terminal: Expr | None
+    """True in states that may have no successor; None if no state may."""
+    instances: dict[str, InstanceDecl]
+    warnings: tuple[Any, ...] = ()
+    temporal: tuple[Temporal, ...] = ()
+    refinements: tuple[RefinementDecl, ...] = ()
+    scenarios: tuple[Scenario, ...] = ()
+    capacities: Mapping[str, int] = field(default_factory=dict)
+    """Values for the sizes that the text leaves out (capacities.py)."""
+    dependencies: tuple[Dependency, ...] = field(default=(), compare=False)
+    """All other files that were read, including those of modules and abstract specs."""
+    has_channel_ghosts: bool = False
+    """Are CHANNEL_LOG and CHANNEL_HEAD updated by every `send` and handler?"""
+
+    @property
+    def rooms(self) -> Mapping[str, int]:
+        """The name of `capacities` in release 0.2.0."""
+        return self.capacities
+
+    def __repr__(self) -> str:
+        return f"<Model {self.name} with the instances {', '.join(self.instances) or '(none)'}>"
+
+    def __getstate__(self) -> dict[str, Any]:
+        return vars(self).copy()  # another thread may add a cached property while this one pickles
+
+    @cached_property
+    def handlers(self) -> dict[str, list[str]]:
+        """The processes that handle each message."""
+        processes: dict[str, list[str]] = {}
+        for action in self.actions:
+            if action.receive and action.process:
+                processes.setdefault(action.receive.message, []).append(action.process)
+        return processes
+
+    @cached_property
+    def senders(self) -> dict[str, set[str]]:
+        """The processes that send each message."""
+        bodies = [(a.process, a.body) for a in self.actions]
+        bodies += [(process.name, process.on_restart) for process in self.processes.values()]
+        senders: dict[str, set[str]] = {}
+        for process, body in bodies:
+            for s in statements(body):
+                if process and isinstance(s, Send):
+                    senders.setdefault(s.message, set()).add(process)
+        return senders
+
+    def checks(self, name: str, d: InstanceDecl) -> bool:
+        """Is a temporal property or a refinement checked in an instance?
+
+        If some instances ask for it, it is checked only in those. It is never checked with a view,
+        since the check needs every state and step.
+        """
+        if d.view:
+            return False
+        return name in d.asks or not any(name in other.asks for other in self.instances.values())
+
+    @cached_property
+    def beginning(self) -> list[VarDecl]:
+        """The variables in the order in which they get their initial values."""
+        ordered: dict[str, VarDecl] = {}
+
+        def add(v: VarDecl) -> None:
+            if v.name not in ordered:
+                for name in v.after:
+                    add(self.vars[name])
+                ordered[v.name] = v
+
+        for v in self.vars.values():
+            add(v)
+        return list(ordered.values())
+
+    def carried(self, d: InstanceDecl) -> Model:
+        """The protocol with the kind of network that an instance has."""
+        if d.network in (None, self.network.kind):
+            return self
+        return replace(self, network=NetworkDecl(d.network, span=d.span))
+
+    @property
+    def limited(self) -> bool:
+        """Does a set network have a capacity?"""
+        if self.network.capacity is not None:
+            return True
+        return any(message.cap is not None for message in self.messages.values())
+
+    def place(self, node: Node) -> str:
+        """file:line of a node."""
+        if node.span is None:
+            return self.source.name
+        source, span = self.source.place(node.span)
+        return f"{source.name}:{span.line}"

@@ -1,0 +1,18 @@
+"""The operator table: one row for each operator of the language. See table.py."""
+
+from __future__ import annotations
+
+from spectrace.core.spec.typed.operators import collections, integers, logic, products, sets
+from spectrace.core.spec.typed.operators.table import TABLE, OperatorRow, Undefined
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+
+TABLE.update(
+    {row.name: row for rows in (logic, integers, sets, products, collections) for row in rows.ROWS}
+)
+# by the name in a spec; min and max have a row for one argument and one for two
+CALLS: dict[str, list[OperatorRow]] = {
+    name: [row for row in TABLE.values() if row.called == name]
+    for name in dict.fromkeys(r.called for r in TABLE.values() if r.call)
+}
+
+__all__ = ["CALLS", "TABLE", "OperatorRow", "TypeMismatch", "Undefined"]

@@ -1,0 +1,260 @@
+"""Traversal and rewriting of expressions and statements."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
+from operator import is_
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.operators.table import FALSE
+
+Env = dict[str, ir.Expr]
+Block = tuple[ir.Stmt, ...]
+BINDERS = ir.Quant, ir.Fold, ir.SetOf, ir.Mapping, ir.Let
+NO_NAMES = frozenset[str]()
+# the most common nodes, tested first because `match` is slow
+LEAVES = frozenset((ir.Const, ir.Local, ir.Read))
+
+
+def statements(body: Block) -> Iterator[ir.Stmt]:
+    """All statements of a block, also nested ones."""
+    for s in body:
+        yield s
+        for inner in (getattr(s, "then", ()), getattr(s, "orelse", ()), getattr(s, "body", ())):
+            if inner:
+                yield from statements(inner)
+
+
+def expressions_of(s: ir.Stmt) -> Iterator[ir.Expr]:
+    """The expressions of a statement, without those of the statements inside it."""
+    for name in s.__dataclass_fields__:
+        value = getattr(s, name)
+        for part in value if isinstance(value, tuple) else (value,):
+            if isinstance(part, ir.Expr):
+                yield part
+
+
+def assigned_variables(body: Iterable[ir.Stmt]) -> set[str]:
+    """The variables that the statements assign."""
+    return {s.var for s in statements(tuple(body)) if isinstance(s, ir.Assign)}
+
+
+def guard_variables(body: Block) -> frozenset[str]:
+    """The variables that may decide whether a block is enabled.
+
+    These are all that it mentions up to its last `require` or `choose`.
+    """
+    names: set[str] = set()
+    guards = NO_NAMES
+    for top in body:
+        nested = list(statements((top,)))
+        names |= assigned_variables((top,))
+        names.update(*(reads(e) for s in nested for e in expressions_of(s)))
+        if any(isinstance(s, ir.Require | ir.Choose) for s in nested):
+            guards = frozenset(names)
+    return guards
+
+
+def rewrite_statements(body: Iterable[ir.Stmt], f: Callable[[ir.Stmt], Iterable[ir.Stmt]]) -> Block:
+    """Replaces each simple statement, also in nested blocks, by the statements that `f` gives."""
+    out: list[ir.Stmt] = []
+    for s in body:
+        match s:
+            case ir.IfStmt():
+                then = rewrite_statements(s.then, f)
+                out.append(replace(s, then=then, orelse=rewrite_statements(s.orelse, f)))
+            case ir.ForAll():
+                out.append(replace(s, body=rewrite_statements(s.body, f)))
+            case _:
+                out += f(s)
+    return tuple(out)
+
+
+def without_assignments(body: Iterable[ir.Stmt], variables: set[str]) -> Block:
+    """The statements without the assignments to these variables."""
+    return rewrite_statements(
+        body, lambda s: [] if isinstance(s, ir.Assign) and s.var in variables else [s]
+    )
+
+
+def conjuncts(e: ir.Expr) -> Iterator[ir.Expr]:
+    """The operands of nested `and`s, in the order of evaluation."""
+    while isinstance(e, ir.If) and e.orelse == FALSE:
+        yield from conjuncts(e.cond)
+        e = e.then
+    yield e
+
+
+def parts(e: ir.Expr) -> tuple[ir.Expr, ...]:
+    """The direct sub-expressions of an expression. Those of a Call are its arguments."""
+    if type(e) is ir.Apply:
+        return e.args
+    if type(e) in LEAVES:
+        return ()
+    match e:
+        case ir.If():
+            return e.cond, e.then, e.orelse
+        case ir.Quant():
+            return e.domain, e.body
+        case ir.Fold() | ir.SetOf():
+            return e.domain, e.where, e.body
+        case ir.Mapping():
+            return (e.body,)
+        case ir.Let():
+            return e.value, e.body
+        case ir.Fit():
+            return (e.value,)
+        case ir.Call():
+            return e.args
+        case ir.Sent():
+            return tuple(a for a in (*e.args, e.to, e.sender) if a is not None)
+        case ir.Enabled():
+            return tuple(a for a in e.args if a is not None)
+    return ()
+
+
+def free_names(e: ir.Expr) -> frozenset[str]:
+    """The names of the free locals of an expression, and also "" if it reads the state."""
+    names = e._free
+    if names is None:
+        names = e._free = _compute_free_names(e)
+    return names
+
+
+def _compute_free_names(e: ir.Expr) -> frozenset[str]:
+    if type(e) is ir.Local:
+        return frozenset((e.name,))
+    inner = NO_NAMES
+    for part in parts(e):
+        names = free_names(part)
+        if not names <= inner:  # most nodes share the set of a part
+            inner = inner | names if inner else names
+    match e:
+        case ir.Apply() | ir.Const() | ir.If():
+            return inner
+        case ir.Read() | ir.Sent():
+            return inner | {""}
+        case ir.Quant() | ir.Fold() | ir.SetOf():
+            return free_names(e.domain) | (inner - {e.name})
+        case ir.Let():
+            return free_names(e.value) | (inner - {e.name})
+        case ir.Mapping():
+            return inner - {e.name}
+    return inner
+
+
+def reads(e: ir.Expr) -> frozenset[str]:
+    """The variables that an expression reads."""
+    if e._reads is not None:
+        return e._reads
+    if isinstance(e, ir.Read):
+        e._reads = frozenset((e.var,))
+    else:
+        e._reads = NO_NAMES.union(*map(reads, parts(e)))
+    return e._reads
+
+
+def subst(e: ir.Expr, env: Env) -> ir.Expr:
+    """Substitutes free locals.
+
+    Respects shadowing, which occurs where one inlined call of a definition is nested in another.
+    """
+    return _substitute(env, e)
+
+
+def _substitute(env: Env, e: ir.Expr) -> ir.Expr:
+    if type(e) in LEAVES:
+        return env.get(e.name, e) if type(e) is ir.Local else e
+    change = partial(_substitute, env)  # a recursive closure would be a reference cycle
+    if not isinstance(e, BINDERS) or e.name not in env:
+        return map_parts(e, change)
+    rest = {name: value for name, value in env.items() if name != e.name}
+    outside = [name for name in ("value", "domain") if hasattr(e, name)]
+    inside = [name for name in ("where", "body") if hasattr(e, name)]
+    return _map_fields(_map_fields(e, change, *outside), partial(_substitute, rest), *inside)
+
+
+def rename_locals(
+    e: ir.Expr, names: dict[str, str | ir.Const], fresh: Callable[[str], str]
+) -> ir.Expr:
+    """A copy whose binders get `fresh` names, with its free locals renamed or made constants."""
+    if isinstance(e, ir.Local):
+        new = names.get(e.name, e.name)
+        return replace(e, name=new) if isinstance(new, str) else replace(new, span=e.span)
+    if isinstance(e, BINDERS):
+        name = fresh(ir.base_name(e.name))
+        names = {**names, e.name: name}
+        e = replace(e, name=name)
+    return map_parts(e, lambda part: rename_locals(part, names, fresh))
+
+
+def binds(e: ir.Expr, name: str) -> bool:
+    """Is this name bound somewhere in the expression?"""
+    if isinstance(e, BINDERS) and e.name == name:
+        return True
+    return any(binds(part, name) for part in parts(e))
+
+
+def rewrite(e: ir.Expr, f: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
+    """Applies `f` to every node, bottom up. Returns the same object where nothing changes."""
+    return _rewrite(f, e)
+
+
+def _rewrite(f: Callable[[ir.Expr], ir.Expr], e: ir.Expr) -> ir.Expr:
+    return f(e if type(e) in LEAVES else map_parts(e, partial(_rewrite, f)))
+
+
+def map_parts(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr]) -> ir.Expr:
+    """Applies `change` to the direct parts, in order. Returns the same object if none changes."""
+    if type(e) is ir.Apply:
+        new = tuple(map(change, e.args))
+        return e if all(map(is_, new, e.args)) else ir.Apply(e.type, e.op, new, e.attr, span=e.span)
+    if type(e) in LEAVES:
+        return e
+    match e:
+        case ir.If():
+            cond = change(e.cond)
+            then = change(e.then)
+            orelse = change(e.orelse)
+            if cond is e.cond and then is e.then and orelse is e.orelse:
+                return e
+            return ir.If(e.type, cond, then, orelse, span=e.span)
+        case ir.Quant():
+            return _map_fields(e, change, "domain", "body")
+        case ir.SetOf() | ir.Fold():
+            return _map_fields(e, change, "domain", "where", "body")
+        case ir.Mapping():
+            return _map_fields(e, change, "body")
+        case ir.Let():
+            return _map_fields(e, change, "value", "body")
+        case ir.Fit():
+            return _map_fields(e, change, "value")
+        case ir.Call():
+            return replace(e, args=tuple(map(change, e.args)))
+        case ir.Sent():
+
+            def change_optional(x: ir.Expr | None) -> ir.Expr | None:
+                return None if x is None else change(x)
+
+            return replace(
+                e,
+                args=tuple(map(change_optional, e.args)),
+                to=change_optional(e.to),
+                sender=change_optional(e.sender),
+            )
+        case ir.Enabled():
+            return replace(e, args=tuple(None if x is None else change(x) for x in e.args))
+    return e
+
+
+def _map_fields(e: ir.Expr, change: Callable[[ir.Expr], ir.Expr], *names: str) -> ir.Expr:
+    """Applies `change` to the parts with these names."""
+    changed: dict[str, Any] = {}
+    for name in names:
+        old = getattr(e, name)
+        if (new := change(old)) is not old:
+            changed[name] = new
+    return replace(e, **changed) if changed else e

@@ -1,0 +1,59 @@
+"""The base of types and of IR nodes: immutable trees that are often dictionary keys."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from functools import wraps
+from typing import Any, TypeVar
+
+from spectrace.core.base.fast_dataclass import content
+
+
+class Tree:
+    """Base of frozen dataclasses that cache their hash.
+
+    Derived results are cached in attributes that start with `_`. These are not compared, copied or
+    pickled.
+    """
+
+    _hash: int | None = None
+    _free: frozenset[str] | None = None  # see `traversal.free_names`
+    _reads: frozenset[str] | None = None  # see `traversal.reads`
+
+    def __init_subclass__(cls) -> None:
+        cls.__hash__ = Tree.__hash__  # type: ignore[method-assign]  # else `dataclass` adds one that is not cached
+
+    def __hash__(self) -> int:
+        value = self._hash
+        if value is None:
+            value = self._hash = hash((type(self), content(type(self))(self)))
+        return value
+
+    def __getstate__(self) -> dict[str, Any]:
+        state = self.__dict__.copy()  # another thread may add a cached result meanwhile
+        if len(state) == len(self.__dataclass_fields__):  # type: ignore[attr-defined]
+            return state
+        return {name: x for name, x in state.items() if name[0] != "_"}
+
+
+T = TypeVar("T")
+R = TypeVar("R")
+
+
+def memoized_in_tree(function: Callable[[T], R]) -> Callable[[T], R]:
+    """Memoizes a function of a tree in the tree itself, unless its result is None.
+
+    A dictionary would have to hash and compare trees.
+    """
+    name = sys.intern(f"_{function.__module__}.{function.__name__}")
+
+    @wraps(function)
+    def memoized(tree: T) -> R:
+        result = getattr(tree, name, None)
+        if result is None:
+            result = function(tree)
+            setattr(tree, name, result)
+        return result
+
+    return memoized

@@ -1,0 +1,148 @@
+"""Ctrl-C, and timers that interrupt the main thread.
+
+Windows has no signals for timers. There Python simulates signals that are otherwise unused.
+"""
+
+from __future__ import annotations
+
+import os
+import signal
+import sys
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from signal import SIGINT as SIGINT
+from signal import SIGTERM as SIGTERM
+from signal import default_int_handler as default_int_handler
+from signal import getsignal as getsignal
+
+from spectrace.core.system.clocks import perf_counter
+
+if sys.platform == "win32":
+    from spectrace.core.system import windows
+
+    ALARM = signal.SIGFPE
+    CPU_ALARM = WAKE_UP = signal.SIGABRT
+    HANG_UP = signal.SIGBREAK
+    INTERRUPTED_CODE = 0xC000013A
+else:
+    ALARM = signal.SIGALRM
+    CPU_ALARM = signal.SIGVTALRM
+    WAKE_UP = signal.SIGURG  # it is ignored by default, so a late one is harmless
+    HANG_UP = signal.SIGHUP
+    INTERRUPTED_CODE = -SIGINT  # of a child that Ctrl-C has ended
+
+_held_interrupts: list[int] = []
+
+
+def is_main_thread() -> bool:
+    return threading.current_thread() is threading.main_thread()
+
+
+def raises_at_interrupt() -> bool:
+    """Would Ctrl-C raise KeyboardInterrupt in this thread?"""
+    return is_main_thread() and getsignal(SIGINT) is default_int_handler
+
+
+@contextmanager
+def handle_signal(number: int, handler: Callable[..., object]) -> Iterator[None]:
+    """Handles a signal in the block. Only the main thread can; in others this does nothing."""
+    if not is_main_thread():
+        yield
+        return
+    before = signal.signal(number, handler)
+    try:
+        yield
+    finally:
+        signal.signal(number, before or signal.SIG_DFL)  # None: it was not set from Python
+
+
+@contextmanager
+def before_termination(clean_up: Callable[[], None]) -> Iterator[None]:
+    """Calls a function if a signal that the program does not handle ends it within the block."""
+    owner = os.getpid()
+
+    def terminate(number: int, _: object) -> None:
+        if os.getpid() == owner:
+            clean_up()
+        restore_default(number)
+        signal.raise_signal(number)
+
+    with ExitStack() as handlers:
+        for number in (SIGTERM, HANG_UP):
+            if getsignal(number) is signal.SIG_DFL:
+                handlers.enter_context(handle_signal(number, terminate))
+        yield
+
+
+def restore_default(number: int) -> None:
+    signal.signal(number, signal.SIG_DFL)
+
+
+def ignore_interrupts() -> None:
+    signal.signal(SIGINT, signal.SIG_IGN)
+
+
+def hold_interrupts() -> None:
+    """Delays Ctrl-C until `release_interrupts`."""
+    if sys.platform == "win32":
+        signal.signal(SIGINT, _hold)
+    else:
+        signal.pthread_sigmask(signal.SIG_BLOCK, {SIGINT})
+
+
+def _hold(number: int, _: object) -> None:
+    _held_interrupts.append(number)
+
+
+def release_interrupts() -> None:
+    if sys.platform != "win32":
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, {SIGINT})
+    elif getsignal(SIGINT) is _hold:
+        signal.signal(SIGINT, default_int_handler)
+        if _held_interrupts:
+            raise KeyboardInterrupt
+
+
+@contextmanager
+def reporting_signals(pipe: int) -> Iterator[None]:
+    """Writes the number of each signal to a pipe at once, even while the main thread is in C."""
+    before = signal.set_wakeup_fd(pipe, warn_on_full_buffer=False)
+    try:
+        yield
+    finally:
+        signal.set_wakeup_fd(before)
+
+
+def wake_main_thread() -> None:
+    """Sends it WAKE_UP. On Windows that ends a sleep, but no other blocking call."""
+    if sys.platform == "win32":
+        windows.signal_main_thread(WAKE_UP)
+    else:
+        signal.pthread_kill(threading.main_thread().ident or 0, WAKE_UP)
+
+
+def set_timer(alarm: int, delay: float, interval: float = 0.0) -> None:
+    """Sends ALARM or CPU_ALARM after a delay (0: never), and then at intervals.
+
+    CPU_ALARM counts CPU time, except on Windows.
+    """
+    if sys.platform == "win32":
+        windows.set_timer(alarm, delay, interval)
+    else:
+        timer = signal.ITIMER_REAL if alarm == ALARM else signal.ITIMER_VIRTUAL
+        signal.setitimer(timer, delay, interval)
+
+
+@contextmanager
+def borrowing_alarm(handler: Callable[..., object]) -> Iterator[None]:
+    """Handles ALARM in the block, and then restores the timer of the calling program."""
+    started = perf_counter()
+    is_foreign = sys.platform != "win32" and getsignal(ALARM) is not handler
+    delay, interval = signal.getitimer(signal.ITIMER_REAL) if is_foreign else (0.0, 0.0)
+    try:
+        with handle_signal(ALARM, handler):
+            yield
+    finally:
+        if delay:
+            set_timer(ALARM, max(delay - (perf_counter() - started), 0.001), interval)

@@ -1,0 +1,89 @@
+"""Loads modules that may have PlusCal algorithms. Only those that do import the translator."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.base.source import Source
+from spectrace.core.tla.language.load import LoadedSpec
+from spectrace.core.tla.language.modules import read_module
+from spectrace.core.tla.language.syntax import Module
+from spectrace.core.tla.semantics.model import Algorithm
+
+CHOICES = "choose with `--pluscal algorithm` or `--pluscal translation`"
+
+
+def load_with_algorithms(load: Callable[..., LoadedSpec], choice: str | None) -> LoadedSpec:
+    """Calls `load` with a reader of modules. Raises what `load` does.
+
+    choice: "algorithm" translates every algorithm in memory, and "translation" none. By default,
+    missing translations are made if the files do not load without them, or have no behaviour. So
+    an algorithm may also be a mere comment on a handwritten spec.
+    """
+    reader = _Reader(translates=("matches", "stale", "missing") if choice == "algorithm" else ())
+    try:
+        loaded = reader.load(load, is_chosen=choice is not None)
+    except (SpecErrors, UsageError):
+        if choice or not reader.list_untranslated():
+            raise
+    else:
+        model = loaded.model
+        if choice or model.init is not None or model.sources[0] not in reader.list_untranslated():
+            return loaded
+    return _Reader(translates=("missing",)).load(load, is_chosen=False)
+
+
+class _Reader:
+    """translates: the states of a file's translation in which it is replaced."""
+
+    def __init__(self, translates: tuple[str, ...]) -> None:
+        self.translates = translates
+        self.algorithms: list[Algorithm] = []
+
+    def list_untranslated(self) -> list[Source]:
+        return [each.location.source for each in self.algorithms if each.translation == "missing"]
+
+    def load(self, load: Callable[..., LoadedSpec], is_chosen: bool) -> LoadedSpec:
+        try:
+            loaded = load(read=self.read)
+        except SpecErrors as error:
+            unchecked = [_describe(each) for each in self.algorithms if not each.is_checked]
+            if not unchecked:
+                raise
+            first, *others = error.diagnostics
+            hint = "; ".join(filter(None, [first.hint, *unchecked]))
+            raise SpecErrors([replace(first, hint=hint), *others]) from None
+        warnings = [_describe(each) for each in self.algorithms if each.problem and each.text]
+        warnings += [warning for each in self.algorithms for warning in each.warnings]
+        if not is_chosen:
+            unchecked = [_describe(each) for each in self.algorithms if not each.is_checked]
+            warnings += [f"{description}; {CHOICES}" for description in unchecked]
+        loaded.model = replace(
+            loaded.model,
+            algorithms=tuple(self.algorithms),
+            warnings=(*warnings, *loaded.model.warnings),
+        )
+        return loaded
+
+    def read(self, source: Source, start: int) -> Module:
+        if "--algorithm" not in source.text and "--fair" not in source.text:
+            return read_module(source, start)
+        from spectrace.core.tla.algorithms.reading import read_with_algorithm
+
+        module, algorithm = read_with_algorithm(source, start, self.translates)
+        if algorithm:
+            self.algorithms.append(algorithm)
+        return module
+
+
+def _describe(algorithm: Algorithm) -> str:
+    place = algorithm.location.place
+    if algorithm.translation == "missing":
+        return f"{place}: the PlusCal algorithm is not checked: the file has no translation"
+    checked = "algorithm" if algorithm.is_checked else "translation"
+    return (
+        f"{place}: the translation is stale: it does not match the PlusCal algorithm "
+        f"({algorithm.problem}), and only the {checked} is checked"
+    )

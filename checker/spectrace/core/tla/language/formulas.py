@@ -1,0 +1,266 @@
+"""Takes specifications and properties apart as TLC does. All terms still have their primes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import field, replace
+from functools import cache
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.tla.language import errors
+from spectrace.core.tla.semantics.model import Action, Definition, Formula
+from spectrace.core.tla.semantics.terms import (
+    TRUE,
+    Kind,
+    Level,
+    Location,
+    Term,
+    make,
+    string,
+    with_operands,
+)
+
+UNNAMED_ACTION = "UnnamedAction"  # TLC's name for one that is no part of a definition
+
+
+@dataclass
+class Specification:
+    """The parts of a specification."""
+
+    init: list[Formula] = field(default_factory=list)
+    next: Formula | None = None
+    subscript: Formula | None = None
+    fairness: list[Formula] = field(default_factory=list)
+
+
+@dataclass
+class Properties:
+    """The parts of properties."""
+
+    initial: list[Formula] = field(default_factory=list)
+    invariants: list[Formula] = field(default_factory=list)
+    actions: list[Formula] = field(default_factory=list)
+    temporal: list[Formula] = field(default_factory=list)
+
+
+def _unlabel(term: Term) -> Term:
+    while term.kind is Kind.ACTION:
+        term = term.operands[0]
+    return term
+
+
+def _conjuncts(term: Term, location: Location) -> Iterator[tuple[Term, Location]]:
+    """Splits a formula down to its state predicates, actions and other temporal formulas."""
+    if term.kind is not Kind.AND or term.level is not Level.TEMPORAL:
+        yield term, term.location or location
+        return
+    parts = term.location.parts if term.location else ()
+    for index, operand in enumerate(term.operands):
+        yield from _conjuncts(operand, parts[index] if parts else location)
+
+
+def _boxed_step(term: Term) -> Term | None:
+    """`[A]_v`, if the term is `[][A]_v`."""
+    if term.kind is not Kind.ALWAYS:
+        return None
+    step = _unlabel(term.operands[0])
+    return step if step.kind is Kind.STEP_OR_STUTTER else None
+
+
+def split_specification(specification: Formula) -> Specification:
+    """Raises SpecErrors."""
+    spec = Specification()
+    name = specification.name
+    for term, location in _conjuncts(specification.term, specification.location):
+        if term.level <= Level.STATE:
+            spec.init.append(Formula(name, term, location))
+        elif term.level is Level.ACTION:
+            message = f"this conjunct of `{name}` is an action"
+            hint = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`"
+            raise errors.error(errors.LEVEL, message, location, hint)
+        elif step := _boxed_step(term):
+            if spec.next:
+                message = f"`{name}` has a second conjunct of the form `[][A]_v`"
+                hint = "combine the actions, or name this one as an ACTION_CONSTRAINT"
+                raise errors.error(errors.UNSUPPORTED, message, location, hint)
+            spec.next = Formula(name, step.operands[0], location)
+            spec.subscript = Formula(name, step.operands[1], location)
+        elif term.kind is Kind.ALWAYS and term.operands[0].level <= Level.STATE:
+            message = "a specification with a conjunct `[]P` is not supported, as in TLC"
+            hint = "add P to the initial predicate and P' to the action, or make P a CONSTRAINT"
+            raise errors.error(errors.UNSUPPORTED, message, location, hint)
+        else:
+            spec.fairness.append(Formula(name, term, location))
+    return spec
+
+
+def split_property(formula: Formula, properties: Properties) -> None:
+    """Adds the conjuncts of a property, also those below a constant `\\A`. Raises SpecErrors."""
+
+    def add(parts: list[Formula], term: Term, location: Location, outer: list[Term]) -> None:
+        for quantifier in reversed(outer):
+            term = with_operands(quantifier, [quantifier.operands[0], term])
+        parts.append(Formula(formula.name, term, location))
+
+    def split(whole: Term, start: Location, outer: list[Term]) -> None:
+        for term, location in _conjuncts(whole, start):
+            if term.level <= Level.STATE:
+                add(properties.initial, term, location, outer)
+            elif term.level is Level.ACTION:
+                message = f"the property `{formula.name}` is an action"
+                hint = "for every step, write `[][A]_vars`; for some step, `<><<A>>_vars`"
+                raise errors.error(errors.LEVEL, message, location, hint)
+            elif term.kind is Kind.FORALL and term.operands[0].level is Level.CONSTANT:
+                split(term.operands[1], location, [*outer, term])
+            elif step := _boxed_step(term):
+                add(properties.actions, step, location, outer)
+            elif term.kind is Kind.ALWAYS and term.operands[0].level <= Level.STATE:
+                add(properties.invariants, term.operands[0], location, outer)
+            else:
+                add(properties.temporal, term, location, outer)
+
+    split(formula.term, formula.location, [])
+
+
+def track_possibility(predicate: Formula) -> tuple[Formula, Formula]:
+    """For `_POSSIBLE`: a true constraint that counts the predicate, and the postcondition."""
+    name = string(predicate.name)
+    location = predicate.location
+    note = make(Kind.EFFECT, TRUE, name, data="_Possible!_Track", location=location)
+    tracker = make(Kind.IMPLIES, predicate.term, note, location=location)
+    seen = make(Kind.EFFECT, name, data="_Possible!_CheckName", location=location)
+    marked = replace(predicate, is_possibility=True)
+    return replace(marked, term=tracker), replace(marked, term=seen)
+
+
+def _names_an_action(term: Term) -> bool:
+    if term.kind is Kind.OR:
+        return any(map(_names_an_action, term.operands))
+    if term.kind is Kind.EXISTS:
+        return _names_an_action(term.operands[1])
+    return term.kind is Kind.ACTION
+
+
+def split_actions(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Term, list[Action]]:
+    """The finished next-state relation and its actions.
+
+    An action is named by the last definition on a path of disjunctions and `\\E`.
+    """
+    actions = []
+
+    def split(term: Term, label: Term, binders: tuple[tuple[Term, Term], ...]) -> Term:
+        if term.kind is Kind.ACTION:
+            return split(term.operands[0], term, binders)
+        if _names_an_action(term):
+            if term.kind is Kind.OR:
+                return with_operands(term, [split(part, label, binders) for part in term.operands])
+            domain = finish(term.operands[0])
+            body = split(term.operands[1], label, (*binders, (term.data, domain)))
+            return with_operands(term, [domain, body])
+        name, parameters = label.data[:2]
+        arguments = tuple(map(finish, label.operands[1:]))
+        location = term.location or relation.location
+        leaf = make(Kind.ACTION, finish(term), *arguments, data=name, location=location)
+        actions.append(Action(name, binders, parameters, arguments, leaf, location))
+        return leaf
+
+    outermost = make(Kind.ACTION, relation.term, data=(relation.name, ()))
+    return split(relation.term, outermost, ()), actions
+
+
+def mark_definitions(
+    relation: Formula,
+    actions: Sequence[Action],
+    finish: Callable[[Term], Term],
+    replaced: Mapping[str, str],
+) -> Term:
+    """See `Model.mark_definitions`. `replaced`: for `A <- B` in the configuration, A by B."""
+    leaves = iter(actions)
+
+    def mark_leaves(term: Term) -> Term:
+        if _names_an_action(term):
+            return rebuild(term, mark_leaves)
+        return make(Kind.ACTION, mark(term), data=next(leaves).term)
+
+    @cache
+    def mark(term: Term) -> Term:
+        return rebuild(term, mark) if term.level is Level.ACTION else finish(term)
+
+    def rebuild(term: Term, visit: Callable[[Term], Term]) -> Term:
+        operands = term.operands
+        match term.kind:
+            case Kind.AND | Kind.OR:
+                return with_operands(term, map(visit, operands))
+            case Kind.EXISTS | Kind.IF | Kind.IMPLIES:
+                return with_operands(term, [finish(operands[0]), *map(visit, operands[1:])])
+            case Kind.STEP_OR_STUTTER | Kind.CHANGING_STEP:
+                return with_operands(finish(term), [visit(operands[0]), finish(term).operands[1]])
+            case Kind.ACTION:
+                names, arguments = _qualify(term)
+                names += [replaced[name] for name in names if name in replaced]
+                parts = [visit(operands[0]), *map(finish, arguments.values())]
+                data = Definition(tuple(names), tuple(arguments))
+                return make(Kind.ACTION, *parts, data=data, location=term.location)
+        return finish(term)
+
+    term = relation.term
+    if term.kind is not Kind.ACTION:
+        term = make(Kind.ACTION, term, data=(relation.name, (), None), location=relation.location)
+    return mark_leaves(term)
+
+
+def _qualify(label: Term) -> tuple[list[str], dict[str, Term]]:
+    """For `Link(n)!Send(m)`: the names `Send` and `Link!Send`, and both arguments."""
+    name, parameters, context = label.data
+    names = [name]
+    arguments = dict(zip(parameters, label.operands[1:], strict=True))
+    while context and context.instance:
+        if context.instance.name:
+            names.append(f"{context.instance.name}!{names[-1]}")
+        values = {each.name: context.outer.values[each] for each in context.instance.parameters}
+        arguments = {key: x for key, x in values.items() if isinstance(x, Term)} | arguments
+        context = context.outer.context
+    return names, arguments
+
+
+def split_as_tlc(relation: Formula, finish: Callable[[Term], Term]) -> tuple[Term, list[Action]]:
+    """Like `split_actions`, but the actions are those that TLC names and counts.
+
+    TLC divides every disjunction, and stops at a set or an argument that depends on the state.
+    """
+    actions = []
+
+    def split(
+        term: Term, location: Location, label: Term, binders: tuple[tuple[Term, Term], ...]
+    ) -> Term:
+        operands = term.operands
+        if term.kind is Kind.ACTION and term.location:
+            if all(argument.level is Level.CONSTANT for argument in operands[1:]):
+                return split(operands[0], term.location, term, binders)
+            label = make(Kind.ACTION, term, data=(term.data[0], ()), location=term.location)
+        elif term.kind is Kind.OR:
+            places = term.location.parts if term.location else ()
+            places = places or tuple(part.location or location for part in operands)
+            parts = zip(operands, places, strict=True)
+            return with_operands(term, [split(*part, label, binders) for part in parts])
+        elif term.kind is Kind.EXISTS and _has_constant_sets(term):
+            domain = finish(operands[0])
+            inner = (*binders, (term.data, domain))
+            body = split(operands[1], operands[1].location or location, label, inner)
+            return with_operands(term, [domain, body])
+        name, parameters = label.data[:2]
+        arguments = tuple(map(finish, label.operands[1:]))
+        leaf = make(Kind.ACTION, finish(term), *arguments, data=name, location=location)
+        actions.append(Action(name, binders, parameters, arguments, leaf, location, label.location))
+        return leaf
+
+    outermost = make(Kind.ACTION, relation.term, data=(UNNAMED_ACTION, ()))
+    start = relation.term.location or relation.location
+    return split(relation.term, start, outermost, ()), actions
+
+
+def _has_constant_sets(quantifier: Term) -> bool:
+    """One `\\E` with several names has become nested terms with one location."""
+    domain, body = quantifier.operands
+    is_nested = body.kind is Kind.EXISTS and body.location is quantifier.location
+    return domain.level is Level.CONSTANT and (not is_nested or _has_constant_sets(body))

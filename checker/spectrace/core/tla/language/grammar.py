@@ -1,0 +1,145 @@
+"""Runs tree-sitter, and explains its syntax errors."""
+
+from __future__ import annotations
+
+import ctypes
+import re
+import unicodedata
+from functools import cache, partial
+
+import tree_sitter
+import tree_sitter_tlaplus
+from tree_sitter import Node
+
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Span
+from spectrace.core.tla.language import errors
+from spectrace.core.tla.language.text import STRING, Code, locate_offset
+from spectrace.core.tla.semantics.terms import Location
+
+_CAPSULE_NAME = b"tree_sitter.Language"  # a capsule keeps only the address of its name
+_BRACKETS = {"(": ")", "[": "]", "{": "}", "<<": ">>", "⟨": "⟩"}
+_BRACKET = re.compile(rf'{STRING}|!<<|!>>|<<|>>|[()\[\]{{}}⟨⟩"]')
+# The grammar lacks `I!+` as an operator argument.
+_SELECTED_SYMBOL = re.compile(
+    rb"(?<=[\w)@:]!)(?!<<|>>|[@:](?![@>]))(?:[-+*/^%&|@<>:.#$?=]+|\\[a-z]+)(?= *[,)\n])"
+)
+# The grammar reserves these words, but in TLA+ they can also be the names of fields.
+_PREDEFINED_NAME = re.compile(rb"(?<![\w\\])(?:Nat|Int|Real|BOOLEAN|STRING|TRUE|FALSE)\b")
+_UNUSUAL = re.compile(rf"{STRING}|[^ -~\t\n]")
+_MATHEMATICAL = re.compile("[¬×÷‥…‖‼⁇⁺ℕℤℝ〈〉\u2190-\u22ff\u25a0-\u25ff\u27c0-\u2aff]")
+ARROW_HINT = "functions and records are written with `|->`; `[S -> T]` is a set of functions"
+_HINTS = {
+    r"!=": "write `#` or `/=` for inequality",
+    r"^\s*\w+(\([\w\s,]*\))?\s*=[^=<>|]": "a definition needs `==`",
+    r",\s*[)\]}]|,\s*>>": "remove the comma before the closing bracket",
+    r"\bIF\b(?!.*\bELSE\b)": "every IF needs THEN and ELSE",
+    r"\bLET\b(?!.*\bIN\b)": "every LET needs IN",
+    r"\bEXCEPT\b(?!\s*!)": "an update is written `[f EXCEPT ![x] = e]`",
+    r"\\[AE]\b[^:]*$": "a quantifier is written `\\A x \\in S : P`",
+    r"\[\s*\w+\s*(,|\\in|\|->)(?!.*CASE)[^\[\]]*[^|]->|\[\s*\w+\s*->[^\[\]{(<]*,": ARROW_HINT,
+    r"//|/\*": "comments are written `\\* ...` or `(* ... *)`",
+}
+_GENERAL_HINT = "look for a missing operator, operand or comma here or just before"
+
+
+@cache
+def _load_language() -> tree_sitter.Language:
+    language: object = tree_sitter_tlaplus.language()
+    if isinstance(language, int):  # an address, which tree-sitter has deprecated for a capsule
+        signature = ctypes.PYFUNCTYPE(ctypes.py_object, *[ctypes.c_void_p] * 3)
+        language = signature(("PyCapsule_New", ctypes.pythonapi))(language, _CAPSULE_NAME, None)
+    return tree_sitter.Language(language)
+
+
+def parse_tree(code: Code) -> Node:
+    """The node of the one module in `code`. Raises SpecErrors."""
+    parser = tree_sitter.Parser(_load_language())
+    data = _PREDEFINED_NAME.sub(_disguise, code.data)
+    root = parser.parse(data).root_node
+    if root.has_error:
+        root = parser.parse(_SELECTED_SYMBOL.sub(_disguise, data)).root_node
+    if root.has_error:
+        raise _find_invalid_character(code) or _find_unmatched_bracket(code) or _explain(code, root)
+    modules = [child for child in root.named_children if child.type == "module"]
+    if not modules:
+        location = Location(code.source, code.span(root.start_point, root.start_point))
+        hint = "a module begins with `---- MODULE Name ----`"
+        raise errors.error(errors.SYNTAX, "the module's first line is not valid", location, hint)
+    return modules[0]
+
+
+def _disguise(token: re.Match[bytes]) -> bytes:
+    """A plain name in place of a token. The reader takes the text of names from `Code.data`."""
+    return b"x" * len(token[0])
+
+
+def _report(code: Code, token: re.Match[str], message: str, hint: str) -> SpecErrors:
+    row = code.text.count("\n", 0, token.start()) + 1
+    column = token.start() - code.text.rfind("\n", 0, token.start())
+    span = Span(row, column, row, column + len(token[0]))
+    return errors.error(errors.SYNTAX, message, Location(code.source, span), hint)
+
+
+def _find_invalid_character(code: Code) -> SpecErrors | None:
+    for token in _UNUSUAL.finditer(code.text):
+        character = token[0]
+        if len(character) > 1 or _MATHEMATICAL.match(character):
+            continue
+        name = unicodedata.name(character, "a control character").lower()
+        hint = "outside of comments and strings, write ASCII or the mathematical symbols of TLA+"
+        if character == "\ufffd":
+            hint = "save the file as UTF-8"
+        return _report(code, token, f"invalid character U+{ord(character):04X} ({name})", hint)
+    return None
+
+
+def _find_unmatched_bracket(code: Code) -> SpecErrors | None:
+    opened: list[re.Match[str]] = []
+    report = partial(_report, code)
+    for token in _BRACKET.finditer(code.text):
+        if token[0] == '"':
+            return report(token, "this string is never closed", 'end it with `"` in the same line')
+        if token[0] in _BRACKETS:
+            opened.append(token)
+        elif token[0] in _BRACKETS.values():
+            if not any(_BRACKETS[bracket[0]] == token[0] for bracket in opened):
+                hint = "remove it, or add the opening bracket"
+                return report(token, f"this `{token[0]}` closes nothing", hint)
+            if _BRACKETS[opened[-1][0]] != token[0]:
+                break
+            opened.pop()
+    if not opened:
+        return None
+    last = opened[-1]
+    return report(last, f"this `{last[0]}` is never closed", f"add `{_BRACKETS[last[0]]}`")
+
+
+def _explain(code: Code, root: Node) -> SpecErrors:
+    node = root
+    while inner := [child for child in node.children if child.has_error or child.is_missing]:
+        node = inner[0]
+    if node.is_missing:
+        is_operand = node.is_named or (node.type.isalpha() and not node.type.isupper())
+        message = "an expression is missing" if is_operand else f"`{node.type}` is missing"
+    else:
+        if node.end_point[0] - node.start_point[0] > 1 and node.children:
+            node = _first_unfinished(node)
+        written = code.data[node.start_byte : node.end_byte].decode(errors="replace")
+        word = written.split("\n")[0].strip()[:40]
+        message = f"syntax error at `{word}`"
+    if node.start_byte >= len(code.data) - 1:
+        location = locate_offset(code.source, len(code.source.text) - 1, len(code.source.text))
+    else:
+        location = Location(code.source, code.span(node.start_point, node.end_point))
+    line = code.source.line(location.span.line)
+    hint = next((hint for form, hint in _HINTS.items() if re.search(form, line)), _GENERAL_HINT)
+    return errors.error(errors.SYNTAX, message, location, hint)
+
+
+def _first_unfinished(error: Node) -> Node:
+    """In an error of many lines: what follows the last complete declaration or definition."""
+    complete = ("_definition", "_declaration", "_line", "extends", "theorem", "assumption")
+    children = error.children
+    ends = [index for index, child in enumerate(children) if child.type.endswith(complete)]
+    return children[min(ends[-1] + 1, len(children) - 1)] if ends else children[0]

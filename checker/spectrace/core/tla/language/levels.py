@@ -1,0 +1,233 @@
+"""Checks the levels of all definitions as SANY does, whether or not a model uses them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from spectrace.core.tla.language import errors, syntax
+from spectrace.core.tla.language.resolve import FIXED_MODULES
+from spectrace.core.tla.language.syntax import Expression, Reference, Symbol
+from spectrace.core.tla.semantics.terms import Kind, Level
+
+DESCRIPTIONS = {
+    Level.CONSTANT: "a constant",
+    Level.STATE: "a state function",
+    Level.ACTION: "an action",
+    Level.TEMPORAL: "a temporal formula",
+}
+_HINTS = {
+    Level.CONSTANT: "it must not depend on variables",
+    Level.STATE: "it must not contain primes, UNCHANGED or temporal operators",
+    Level.ACTION: "it must not contain temporal operators",
+}
+
+
+class Estimate(NamedTuple):
+    """An expression has at least this level, and those of these parameters and declarations."""
+
+    base: Level = Level.CONSTANT
+    names: frozenset[Symbol] = frozenset()
+
+    @property
+    def level(self) -> Level:
+        """Variables count only here, since an INSTANCE may replace them by constants."""
+        if self.base is Level.CONSTANT:
+            for name in self.names:
+                if isinstance(name, syntax.Declaration) and name.is_variable:
+                    return Level.STATE
+        return self.base
+
+
+_CONSTANT = Estimate()
+_ACTION = Estimate(Level.ACTION)
+_TEMPORAL = Estimate(Level.TEMPORAL)
+# The highest level of the operands, and the level of the result.
+_SIGNATURES = {
+    "'": (Level.STATE, _ACTION),
+    "UNCHANGED": (Level.STATE, _ACTION),
+    "ENABLED": (Level.ACTION, Estimate(Level.STATE)),
+    "\\cdot": (Level.ACTION, _ACTION),
+}
+_STEP_FORMS = {"[]": Kind.STEP_OR_STUTTER, "<>": Kind.CHANGING_STEP, "~>": None, "-+->": None}
+_STEP_HINT = "write `[][A]_vars` or `<><<A>>_vars`"
+_CONNECTIVES = frozenset({Kind.AND, Kind.OR, "/\\", "\\/", "=>", "<=>"})
+# These take temporal formulas, or have rules of their own.
+_UNRESTRICTED = frozenset(
+    {
+        *("~", Kind.IF, Kind.FORALL, Kind.EXISTS, Kind.FUNCTION, Kind.RECORD),
+        *(*_SIGNATURES, *_STEP_FORMS, Kind.STEP_OR_STUTTER, Kind.CHANGING_STEP),
+        *(Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS),
+    }
+)
+
+
+def _operator_of(expression: Expression) -> Kind | str | None:
+    """None unless it is a part of the language or of a basic module."""
+    if isinstance(expression, syntax.Construct | syntax.Binding):
+        return expression.kind
+    if not isinstance(expression, Reference):
+        return Kind.EXCEPT if isinstance(expression, syntax.Except) else None
+    symbol = syntax.original_of(expression.symbol)
+    is_basic = isinstance(symbol, syntax.Native) and symbol.builtin.module in FIXED_MODULES
+    return symbol.name if is_basic or isinstance(symbol, syntax.Primitive) else None
+
+
+def _join(estimates: Iterable[Estimate]) -> Estimate:
+    result = _CONSTANT
+    for estimate in estimates:
+        if result is _CONSTANT:
+            result = estimate
+        elif estimate is not _CONSTANT:
+            result = Estimate(max(result.base, estimate.base), result.names | estimate.names)
+    return result
+
+
+class LevelChecker:
+    """Estimates the level of each definition, bottom up. All methods raise SpecErrors."""
+
+    def __init__(self) -> None:
+        self.estimates: dict[Symbol, Estimate] = {}
+        """Of the body of each definition."""
+        self.limits: dict[Symbol, Level] = {}
+        """The highest level that may be substituted for a parameter or a constant."""
+        self.substitutions: dict[syntax.Instance, dict[Symbol, Estimate]] = {}
+
+    def check_module(self, module: syntax.Module) -> None:
+        for unit in module.units:
+            if unit not in module.replaced:
+                self.check_unit(unit)
+
+    def check_unit(self, unit: syntax.Unit) -> None:
+        match unit:
+            case syntax.Definition():
+                self.estimates[unit] = self.estimate(unit.body)
+            case syntax.Statement():
+                self.check_unit(unit.definition)
+                if unit.is_checked:
+                    estimate = self.estimates[unit.definition]
+                    if estimate.level > Level.CONSTANT:
+                        self.limit(unit.definition.body, estimate, Level.CONSTANT, "an assumption")
+                    self.limit(unit.definition.body, estimate, Level.ACTION, "an assumption")
+            case syntax.Instance():
+                self.check_instance(unit)
+            case syntax.Module():
+                self.check_module(unit)
+
+    def check_instance(self, instance: syntax.Instance) -> None:
+        has_variables = any(declaration.is_variable for declaration in instance.substitutions)
+        estimates = self.substitutions[instance] = {}
+        for declaration, replacement in instance.substitutions.items():
+            estimate = estimates[declaration] = self.estimate(replacement)
+            highest = self.limits.get(declaration, Level.TEMPORAL)
+            if has_variables:
+                highest = Level.STATE if declaration.is_variable else Level.CONSTANT
+            self.limit(replacement, estimate, highest, f"the substitute for `{declaration.name}`")
+
+    def limit(self, expression: Expression, estimate: Estimate, highest: Level, role: str) -> None:
+        if estimate.level > highest:
+            message = f"{role} cannot be {DESCRIPTIONS[estimate.level]}"
+            raise errors.error(errors.LEVEL, message, expression.location, _HINTS[highest])
+        for name in estimate.names:
+            self.limits[name] = min(highest, self.limits.get(name, highest))
+
+    def estimate(self, expression: Expression) -> Estimate:
+        if isinstance(expression, Reference):
+            return self.estimate_reference(expression)
+        if isinstance(expression, syntax.Let):
+            for unit in expression.units:
+                self.check_unit(unit)
+        parts = syntax.parts_of(expression)
+        estimates = [self.estimate(part) for part in parts]
+        self.check_operands(_operator_of(expression), parts, estimates)
+        if isinstance(expression, syntax.Construct):
+            if expression.kind in (Kind.STEP_OR_STUTTER, Kind.CHANGING_STEP):
+                self.limit(parts[0], estimates[0], Level.ACTION, "the action")
+                self.limit(parts[1], estimates[1], Level.STATE, "the subscript")
+                return _ACTION
+            if expression.kind in (Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS):
+                self.limit(parts[0], estimates[0], Level.STATE, "the subscript")
+                self.limit(parts[1], estimates[1], Level.ACTION, "the action")
+                return _TEMPORAL
+        elif isinstance(expression, syntax.Binding):
+            if expression.is_temporal:
+                return _TEMPORAL
+            if estimates[-1].base is Level.TEMPORAL:
+                for domain, estimate in zip(parts[:-1], estimates, strict=False):
+                    self.limit(domain, estimate, Level.STATE, "the set of a temporal formula")
+        return _join(estimates)
+
+    def check_operands(
+        self, operator: Kind | str | None, operands: list[Expression], estimates: list[Estimate]
+    ) -> None:
+        """Only logical operators take temporal formulas, and never together with an action."""
+        has_temporal = any(estimate.base is Level.TEMPORAL for estimate in estimates)
+        for operand, estimate in zip(operands, estimates, strict=True):
+            if operator in _CONNECTIVES:
+                if has_temporal and estimate.base is Level.ACTION:
+                    message = "an action cannot be combined with a temporal formula"
+                    raise errors.error(errors.LEVEL, message, operand.location, _STEP_HINT)
+            elif operator and operator not in _UNRESTRICTED:
+                self.limit(operand, estimate, Level.ACTION, "this operand")
+
+    def estimate_reference(self, reference: Reference) -> Estimate:
+        symbol = reference.symbol
+        arguments = reference.arguments
+        estimates = [self.estimate(argument) for argument in arguments]
+        self.check_operands(_operator_of(reference), arguments, estimates)
+        if isinstance(symbol, syntax.Primitive) and arguments:
+            if symbol.name in _SIGNATURES:
+                highest, result = _SIGNATURES[symbol.name]
+                for argument, estimate in zip(arguments, estimates, strict=True):
+                    self.limit(argument, estimate, highest, f"the operand of `{symbol.name}`")
+                return result
+            if symbol.name in _STEP_FORMS:
+                for argument, estimate in zip(arguments, estimates, strict=True):
+                    _check_temporal_operand(symbol.name, argument, estimate)
+                return _TEMPORAL
+        parameters = _parameters_of(symbol)
+        own = self.estimate_symbol(symbol)
+        if not arguments:
+            # As an argument, an operator does not depend on its own parameters.
+            return Estimate(own.base, own.names.difference(parameters)) if parameters else own
+        if len(parameters) != len(arguments):
+            return _join([own, *estimates])
+        for parameter, argument, estimate in zip(parameters, arguments, estimates, strict=True):
+            if parameter in self.limits:
+                role = f"the argument `{parameter.name}` of `{symbol.name}`"
+                self.limit(argument, estimate, self.limits[parameter], role)
+        return _substitute(own, dict(zip(parameters, estimates, strict=True)))
+
+    def estimate_symbol(self, symbol: Symbol) -> Estimate:
+        match symbol:
+            case syntax.Declaration() | syntax.Parameter():
+                return Estimate(Level.CONSTANT, frozenset([symbol]))
+            case syntax.Imported():
+                inner = self.estimate_symbol(symbol.original)
+                return _substitute(inner, self.substitutions.get(symbol.instance, {}))
+        return self.estimates.get(symbol, _CONSTANT)
+
+
+def _substitute(estimate: Estimate, values: dict[Symbol, Estimate]) -> Estimate:
+    if estimate.names.isdisjoint(values):
+        return estimate
+    rest = Estimate(estimate.base, estimate.names.difference(values))
+    return _join([rest, *(values[name] for name in estimate.names if name in values)])
+
+
+def _parameters_of(symbol: Symbol) -> list[Symbol]:
+    if isinstance(symbol, syntax.Imported):
+        return [*symbol.instance.parameters, *_parameters_of(symbol.original)]
+    return list(symbol.parameters) if isinstance(symbol, syntax.Definition) else []
+
+
+def _check_temporal_operand(operator: str, operand: Expression, estimate: Estimate) -> None:
+    """An action may stand only in `[][A]_v` and `<><<A>>_v`, so that stuttering is invisible."""
+    if estimate.level is not Level.ACTION:
+        return
+    if isinstance(operand, syntax.Construct) and operand.kind is _STEP_FORMS[operator]:
+        return
+    if isinstance(operand, syntax.Let | syntax.Label):
+        return
+    message = f"`{operator}` cannot be applied to this action"
+    raise errors.error(errors.LEVEL, message, operand.location, _STEP_HINT)

@@ -1,0 +1,529 @@
+"""Loads a TLA+ module with its configuration."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from functools import cache
+from pathlib import Path
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.files import exists, is_dir
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import find_configs, note_inputs, probe_input
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.tla.language import errors, formulas, syntax
+from spectrace.core.tla.language.config import (
+    Assignment,
+    Config,
+    Word,
+    find_embedded_config,
+    format_config,
+    override_constant,
+    parse_config,
+)
+from spectrace.core.tla.language.constants import ConstantFolder
+from spectrace.core.tla.language.expand import Expander
+from spectrace.core.tla.language.functions import FunctionCloser
+from spectrace.core.tla.language.levels import DESCRIPTIONS
+from spectrace.core.tla.language.modules import ModuleLoader, ModuleReader, read_module
+from spectrace.core.tla.language.overrides import collect_overrides, find_symbol
+from spectrace.core.tla.language.parse import parse_expression
+from spectrace.core.tla.language.primes import StateView
+from spectrace.core.tla.language.resolve import Resolver
+from spectrace.core.tla.language.text import locate_offset, make_source, read_source
+from spectrace.core.tla.language.tlc_order import order_strings, order_variables
+from spectrace.core.tla.semantics.model import Action, Formula, Model
+from spectrace.core.tla.semantics.terms import (
+    FALSE,
+    Kind,
+    Level,
+    Location,
+    Term,
+    Variable,
+    make,
+    new_bound,
+    walk,
+)
+
+PathName = str | os.PathLike[str]
+_DEFAULT_VALUE = "defaultInitValue"  # of a PlusCal variable without an initial value
+
+
+@with_deep_stack
+def load(
+    path: PathName,
+    config: PathName | None = None,
+    library: Sequence[PathName] = (),
+    *,
+    constants: Mapping[str, str] | None = None,
+    text: str | None = None,
+    config_text: str | None = None,
+    read: ModuleReader = read_module,
+) -> LoadedSpec:
+    """Reads a module and its configuration. Raises SpecErrors or UsageError.
+
+    Args:
+        path: the file of the root module.
+        config: the configuration; by default the `.cfg` file with the same name.
+        library: folders with modules that are not beside the root module.
+        constants: values that replace those of the configuration, in its syntax.
+        text: the content of `path`, instead of reading it.
+        config_text: the content of `config`, instead of reading it.
+        read: parses each module.
+    """
+    path = Path(path)
+    source = read_source(path) if text is None else make_source(str(path), text)
+    for folder in library:
+        if not is_dir(Path(folder)):
+            raise UsageError(f"the library {folder} is not a folder")
+    loader = ModuleLoader(source, [path.parent, *map(Path, library)], read)
+    with _limit_nesting(source):
+        root = loader.load_root()
+        own_config = path.with_suffix(".cfg")
+        note_inputs(Path(config or own_config))
+        is_own = config is None or Path(config).name in (own_config.name, own_config.stem)
+        if root.implied and not (config or config_text or _has_config(path, source)):
+            config_text = ""
+        if config_text is None:
+            parsed = _read_config(path, source, Path(config) if config else None)
+        else:
+            parsed = parse_config(make_source(str(config or own_config), config_text))
+        for name, value in (constants or {}).items():
+            if name not in root.symbols:
+                known = [d.name for d in root.declarations if not d.is_variable]
+                hint = suggest_name(name, known) or f"it has: {', '.join(known) or 'none'}"
+                raise UsageError(f"the module {root.name} has no constant `{name}`", hint)
+            override_constant(parsed, name, value)
+        _assign_default_value(root, parsed)
+        if is_own:
+            _add_implied(root, parsed)
+        return LoadedSpec(root, parsed, loader)
+
+
+@cache
+def find_definition(key: str, arities: tuple[int, ...]) -> Term | None:
+    """`Model.find_definition`, from Library.tla."""
+    name = re.sub(r"\W+", "_", key)
+    if f"\n{name}(" not in _read_library().text:
+        return None
+    parameters = tuple(new_bound(f"p{position}") for position in range(len(arities)))
+    arguments = []
+    for position, arity in enumerate(arities):
+        names = ", ".join("abc"[:arity])
+        arguments.append(f"LAMBDA {names} : p{position}[<<{names}>>]" if arity else f"p{position}")
+    body = _load_library().expression(f"{name}({', '.join(arguments)})", parameters)
+    return make(Kind.LAMBDA, body, data=parameters)
+
+
+@cache
+def _read_library() -> Source:
+    return make_source("Library.tla", Path(__file__).with_name("Library.tla").read_text("utf-8"))
+
+
+@cache
+def _load_library() -> LoadedSpec:
+    loader = ModuleLoader(_read_library(), [], read_module)
+    return LoadedSpec(loader.load_root(), parse_config(make_source("Library.cfg", "")), loader)
+
+
+def _has_config(spec: Path, source: Source) -> bool:
+    is_beside = exists(spec.with_suffix(".cfg"))
+    return bool(is_beside or find_embedded_config(source, spec.stem) or find_configs(spec))
+
+
+def _read_config(spec: Path, source: Source, path: Path | None) -> Config:
+    if path is None:
+        path = spec.with_suffix(".cfg")
+        if not exists(path):
+            if part := find_embedded_config(source, spec.stem):
+                return parse_config(source, part)
+            others = ", ".join(sorted(other.name for other in spec.parent.glob("*.cfg")))
+            hint = "write one, such as `SPECIFICATION Spec` and `INVARIANT TypeOK`"
+            if others:
+                hint = f"choose one with --config: {others}"
+            raise UsageError(f"there is no configuration {path}", hint)
+    if not path.suffix and not exists(path):
+        path = path.with_name(f"{path.name}.cfg")
+    if not exists(path) and probe_input(spec.parent / path):
+        path = spec.parent / path
+    config = read_source(path)
+    if path.suffix != ".tla":
+        return parse_config(config)
+    if part := find_embedded_config(config, path.stem):
+        return parse_config(config, part)
+    raise UsageError(f"{path} has no section `---- CONFIG {path.stem} ----`")
+
+
+@contextmanager
+def _limit_nesting(source: Source) -> Iterator[None]:
+    try:
+        yield
+    except RecursionError:
+        message = "expressions or definitions are nested too deeply"
+        location = locate_offset(source, 0, 1)
+        raise errors.error(errors.TOO_DEEP, message, location, "simplify the spec") from None
+
+
+def _add_implied(root: syntax.Module, config: Config) -> None:
+    for keyword, name in root.implied.items():
+        names = [word.text for word in config.names(keyword)]
+        if keyword == "SPECIFICATION" and (names or config.names("INIT") or config.names("NEXT")):
+            continue
+        if name in root.symbols and name not in names:
+            assert root.location
+            config.sections.setdefault(keyword, []).append(Word(name, root.location))
+
+
+def _assign_default_value(root: syntax.Module, config: Config) -> None:
+    """The constant of a translation that is made in memory is in no configuration."""
+    symbol = root.symbols.get(_DEFAULT_VALUE)
+    is_generated = symbol and symbol.location and symbol.location.generated
+    if is_generated and all(entry.name.text != _DEFAULT_VALUE for entry in config.assignments):
+        override_constant(config, _DEFAULT_VALUE, _DEFAULT_VALUE)
+
+
+class _ShadowingResolver(Resolver):
+    """For expressions outside of modules, whose local names may hide others."""
+
+    def add(self, symbol: syntax.Symbol, is_local: bool = True) -> None:
+        self.scope[symbol.name] = symbol
+
+
+class LoadedSpec:
+    """A model, and the means to make further terms in the scope of its root module."""
+
+    def __init__(
+        self, root: syntax.Module, config: Config, loader: ModuleLoader, folds: bool = True
+    ) -> None:
+        self._root = root
+        self._config = config
+        self._loader = loader
+        declared = [declaration for declaration in root.declarations if declaration.is_variable]
+        self._variables = tuple(
+            Variable(declaration.name, index, declaration.location)
+            for index, declaration in enumerate(declared)
+        )
+        values = {
+            declaration: make(Kind.VARIABLE, data=variable)
+            for declaration, variable in zip(declared, self._variables, strict=True)
+        }
+        self._strings = order_strings(config, root, loader.modules)
+        declarations = Model(root.name, tuple(loader.sources), self._variables, self._strings)
+        self._data_hashes = declarations.data_hashes
+        folder = ConstantFolder(declarations, self._finish)
+        fold = folder.fold if folds else lambda body: body
+        self._expander = Expander(values, collect_overrides(config, root, loader), fold)
+        self._view = StateView.of_step(self._variables)
+        self._closer = FunctionCloser()
+        self.model = self._build_model()
+
+    @property
+    def names(self) -> Collection[str]:
+        """Those that the root module defines, declares or imports."""
+        return self._root.symbols.keys()
+
+    @property
+    def assignments(self) -> list[Assignment]:
+        return self._config.assignments
+
+    @property
+    def config_text(self) -> str:
+        """The configuration in force, which may be embedded, implied or overridden."""
+        return format_config(self._config)
+
+    @with_deep_stack
+    def reconfigure(self, assignments: list[Assignment], extension: str = "") -> LoadedSpec:
+        """The same files with other constants. Random definitions are not replaced by one draw.
+
+        extension: a module that extends the root module, and takes its place.
+
+        Raises SpecErrors and UsageError."""
+        root = self._find_module(extension) if extension else self._root
+        is_same = all(root.symbols.get(x) is symbol for x, symbol in self._root.exports.items())
+        if extension and not (is_same and len(root.declarations) == len(self._root.declarations)):
+            name = self._root.name
+            raise UsageError(f"{extension} must extend {name}, and declare no constant or variable")
+        other = LoadedSpec(
+            root, replace(self._config, assignments=assignments), self._loader, folds=False
+        )
+        other.model = replace(other.model, algorithms=self.model.algorithms)
+        return other
+
+    def _find_module(self, name: str) -> syntax.Module:
+        assert self._root.location
+        return self._loader.find(syntax.Reference(self._root.location, name, []))
+
+    def check_expression(self, text: str, modules: Sequence[str]) -> None:
+        """Raises SpecErrors unless it is valid if the root module also extends some modules."""
+        symbols = dict(self._root.symbols)
+        for name in modules:
+            symbols |= self._find_module(name).exports
+        resolver = Resolver(replace(self._root, symbols=symbols), self._loader.find, [])
+        resolver.resolve_within([], parse_expression(make_source("<expression>", text)))
+
+    @with_deep_stack
+    def expression(self, text: str, names: Sequence[Term] = (), definitions: str = "") -> Term:
+        """An expression that may use these names and definitions. Raises SpecErrors."""
+        source = make_source("<expression>", text)
+        with _limit_nesting(source):
+            expression = parse_expression(source)
+            if definitions.strip():
+                let = parse_expression(make_source("<definitions>", f"LET\n{definitions}\nIN 0"))
+                assert isinstance(let, syntax.Let)
+                expression = replace(let, body=expression)
+            texts = [x.data if x.kind is Kind.MODEL_VALUE else x.data.text for x in names]
+            symbols = [syntax.Parameter(name, expression.location, ()) for name in texts]
+            _ShadowingResolver(self._root, self._loader.find, []).resolve_within(
+                symbols, expression
+            )
+            self._loader.levels.estimate(expression)
+            term = self._expander.expand_root(expression, dict(zip(symbols, names, strict=True)))
+            return self._finish(term)
+
+    def condition(self, text: str) -> Formula:
+        """An expression that may name model values, as traces do. Raises SpecErrors."""
+        names = [name for name in self.model.model_values if name not in self._root.symbols]
+        term = self.expression(text, [make(Kind.MODEL_VALUE, data=name) for name in names])
+        whole = locate_offset(make_source("<expression>", text), 0, len(text))
+        return Formula(text, term, term.location or whole)
+
+    def predicate(self, text: str) -> Formula:
+        """A state predicate that is named by its text. Raises SpecErrors."""
+        term = self.expression(text)
+        location = locate_offset(make_source("<expression>", text), 0, len(text))
+        if term.level > Level.STATE:
+            message = f"`{text}` is {DESCRIPTIONS[term.level]}"
+            raise errors.error(errors.LEVEL, message, location, "it must be a state predicate")
+        return Formula(text, term, term.location or location)
+
+    def import_predicate(self, name: str) -> Formula:
+        """`Module!Operator`, of a module that the root module need not use. Raises SpecErrors."""
+        module, _, operator = name.partition("!")
+        is_known = module in self._loader.modules and operator in self._root.symbols
+        text = operator if is_known else f"LET _Added == INSTANCE {module} IN _Added!{operator}"
+        return replace(self.predicate(text), name=operator)
+
+    @with_deep_stack
+    def split_as_tlc(self) -> Model:
+        """The model with the actions that TLC names and counts. Its steps are the same."""
+        if self.model.next is None:
+            return self.model
+        assert self._relation
+        relation, actions = formulas.split_as_tlc(self._relation, self._finish)
+        return replace(self.model, next=relation, actions=tuple(actions))
+
+    @with_deep_stack
+    def _mark_definitions(self) -> Term:
+        if self._relation is None or self.model.next is None:
+            return FALSE
+        overrides = self._expander.overrides.by_name.items()
+        replaced = {new.name: old.name for old, new in overrides if isinstance(new, syntax.Symbol)}
+        return formulas.mark_definitions(self._relation, self.model.actions, self._finish, replaced)
+
+    def _finish(self, term: Term) -> Term:
+        return self._closer.close(self._view.translate(term))
+
+    def _finish_all(self, parts: Sequence[Formula]) -> tuple[Formula, ...]:
+        return tuple(Formula(part.name, self._finish(part.term), part.location) for part in parts)
+
+    def _expand_symbol(self, symbol: syntax.Symbol, location: Location) -> Formula:
+        reference = syntax.Reference(location, symbol.name, [])
+        reference.symbol = symbol
+        term = self._expander.expand_root(reference)
+        original = syntax.original_of(symbol)
+        if isinstance(original, syntax.Definition):
+            location = original.body.location
+        return Formula(symbol.name, term, location)
+
+    def _expand_name(self, keyword: str, word: Word, highest: Level) -> Formula:
+        symbol = find_symbol(self._root, word)
+        if symbol.arities:
+            message = f"the {keyword} `{word.text}` must not have parameters"
+            hint = "define an operator that gives it arguments, and name that"
+            raise errors.error(errors.CONFIGURATION, message, word.location, hint)
+        formula = self._expand_symbol(symbol, word.location)
+        if highest < Level.TEMPORAL:
+            level = _level_without_effects(self._finish(formula.term))
+            if level > highest:
+                message = f"the {keyword} `{word.text}` is {DESCRIPTIONS[level]}"
+                hint = _LEVEL_HINTS.get((keyword, level), f"it must be {DESCRIPTIONS[highest]}")
+                raise errors.error(errors.LEVEL, message, word.location, hint)
+        return formula
+
+    def _expand_section(self, keyword: str, highest: Level) -> list[Formula]:
+        return [self._expand_name(keyword, word, highest) for word in self._config.names(keyword)]
+
+    def _section(self, keyword: str, highest: Level) -> tuple[Formula, ...]:
+        return self._finish_all(self._expand_section(keyword, highest))
+
+    def _single(self, keyword: str, highest: Level) -> Formula | None:
+        return next(iter(self._section(keyword, highest)), None)
+
+    def _read_constants(self) -> tuple[Formula, ...]:
+        constants = []
+        for declaration in self._root.declarations:
+            if declaration.is_variable or declaration.arities:
+                continue
+            assert declaration.location is not None
+            (constant,) = self._finish_all([self._expand_symbol(declaration, declaration.location)])
+            if _level_without_effects(constant.term) > Level.CONSTANT or _reads_search(constant):
+                message = f"the configuration replaces `{constant.name}` by a non-constant"
+                hint = "the replacement of a constant must not depend on variables or the search"
+                raise errors.error(errors.CONFIGURATION, message, constant.location, hint)
+            constants.append(constant)
+        return tuple(constants)
+
+    def _read_specification(self) -> formulas.Specification:
+        specifications = self._expand_section("SPECIFICATION", Level.TEMPORAL)
+        if not specifications:
+            relations = self._expand_section("NEXT", Level.ACTION)
+            init = self._expand_section("INIT", Level.STATE)
+            return formulas.Specification(init, relations[0] if relations else None)
+        for word in self._config.names("INIT") + self._config.names("NEXT"):
+            message = "a configuration has either SPECIFICATION, or INIT and NEXT"
+            raise errors.error(errors.CONFIGURATION, message, word.location, "remove one of them")
+        spec = formulas.split_specification(specifications[0])
+        if spec.subscript:
+            reads = self._finish(spec.subscript.term).free
+            omitted = [v.name for v in self._variables if make(Kind.VARIABLE, data=v) not in reads]
+            if omitted:
+                self._loader.warnings.append(
+                    f"{spec.subscript.location}: the subscript omits {', '.join(omitted)}; "
+                    "as in TLC, only steps of the action are explored"
+                )
+        return spec
+
+    def _check_specification(self, spec: formulas.Specification) -> None:
+        config = self._config
+        has_properties = config.names("INVARIANT") or config.names("PROPERTY")
+        if spec.init and spec.next:
+            return
+        if not (self._variables or has_properties):
+            return
+        missing = "next-state action" if spec.init else "initial predicate"
+        for word in config.names("SPECIFICATION"):
+            hint = "a specification has the form `Init /\\ [][Next]_vars /\\ Fairness`"
+            message = f"`{word.text}` has no {missing}"
+            raise errors.error(errors.CONFIGURATION, message, word.location, hint)
+        hint = "add `SPECIFICATION Spec`, or `INIT Init` and `NEXT Next`"
+        location = locate_offset(config.source, 0, 1)
+        message = f"the configuration names no {missing}"
+        raise errors.error(errors.CONFIGURATION, message, location, hint)
+
+    def _read_properties(self) -> formulas.Properties:
+        properties = formulas.Properties()
+        for formula in self._expand_section("PROPERTY", Level.TEMPORAL):
+            formulas.split_property(formula, properties)
+            if formula.term.level is Level.STATE:
+                self._loader.warnings.append(
+                    f"{formula.location}: the PROPERTY {formula.name} has no temporal operator, "
+                    "so it is checked in the initial states only; did you mean INVARIANT?"
+                )
+        return properties
+
+    def _read_conditions(self) -> tuple[tuple[Formula, ...], ...]:
+        """The constraints, action constraints and postconditions, with those for `_POSSIBLE`."""
+        possible = map(formulas.track_possibility, self._section("_POSSIBLE", Level.ACTION))
+        constraints = self._section("CONSTRAINT", Level.STATE)
+        action_constraints = self._section("ACTION_CONSTRAINT", Level.ACTION)
+        postconditions = self._section("POSTCONDITION", Level.STATE)
+        for tracker, was_seen in possible:
+            if tracker.term.level is Level.ACTION:
+                action_constraints += (tracker,)
+            else:
+                constraints += (tracker,)
+            postconditions += (was_seen,)
+        return constraints, action_constraints, postconditions
+
+    def _build_model(self) -> Model:
+        config = self._config
+        constants = self._read_constants()
+        assumptions = [self._expand_symbol(a, a.body.location) for a in self._root.assumptions]
+        invariants = self._section("INVARIANT", Level.STATE)
+        spec = self._read_specification()
+        self._relation: Formula | None = spec.next
+        properties = self._read_properties()
+        self._check_specification(spec)
+        initial_properties = self._finish_all(properties.initial)
+        constraints, action_constraints, postconditions = self._read_conditions()
+        init = None
+        relation = None
+        actions: list[Action] = []
+        if spec.init and spec.next:
+            init = _conjoin(self._finish_all(spec.init))
+            relation, actions = formulas.split_actions(spec.next, self._finish)
+        required = [*invariants, *initial_properties, *constraints, *action_constraints]
+        required += self._finish_all(spec.init)
+        required += self._section("NEXT", Level.ACTION)
+        modules = self._loader.sources
+        positions = {variable.name: variable.index for variable in self._variables}
+        order = order_variables(self._root, self._loader.modules)
+        model_values = [atom.data for atom in config.atoms if atom.kind is Kind.MODEL_VALUE]
+        return Model(
+            name=self._root.name,
+            sources=tuple(dict.fromkeys([modules[0], config.source, *modules])),
+            variables=self._variables,
+            strings=self._strings,
+            comparison_order=tuple(positions[name] for name in order),
+            model_values=tuple(dict.fromkeys(model_values)),
+            constants=constants,
+            assumptions=self._finish_all(assumptions),
+            constant_conditions=tuple(f for f in required if f.term.level is Level.CONSTANT),
+            init=init,
+            next=relation,
+            actions=tuple(actions),
+            mark_definitions=cache(self._mark_definitions),
+            find_definition=find_definition,
+            fairness=self._finish_all(spec.fairness),
+            invariants=invariants + self._finish_all(properties.invariants),
+            initial_properties=initial_properties,
+            action_properties=self._finish_all(properties.actions),
+            temporal_properties=self._finish_all(properties.temporal),
+            constraints=constraints,
+            action_constraints=action_constraints,
+            view=self._single("VIEW", Level.STATE),
+            symmetry=self._single("SYMMETRY", Level.CONSTANT),
+            alias=self._single("ALIAS", Level.ACTION),
+            postconditions=postconditions,
+            periodic=self._single("_PERIODIC", Level.CONSTANT),
+            check_deadlock=all(word.text == "TRUE" for word in config.names("CHECK_DEADLOCK")),
+            warnings=tuple(self._loader.warnings),
+            intended=tuple(config.intended),
+            data_hashes=self._data_hashes,
+        )
+
+
+_LEVEL_HINTS = {
+    ("INVARIANT", Level.ACTION): "for every step, name `[][A]_vars` as a PROPERTY",
+    ("INVARIANT", Level.TEMPORAL): "name it as a PROPERTY",
+    ("CONSTRAINT", Level.ACTION): "name it as an ACTION_CONSTRAINT",
+    ("INIT", Level.TEMPORAL): "name it as the SPECIFICATION",
+    ("NEXT", Level.TEMPORAL): "name it as the SPECIFICATION",
+}
+
+
+def _level_without_effects(term: Term) -> Level:
+    """Effects such as Print have the level STATE only so that they are not computed early."""
+    if term.level is Level.STATE and not term.free:
+        return Level.CONSTANT
+    return term.level
+
+
+def _reads_search(formula: Formula) -> bool:
+    """Does it ask TLCGet for something that has no value before the search?"""
+    effects = walk([formula.term]) if formula.term.has_effects else ()
+    keys = {term.operands[0].data for term in effects if term.data == "TLC!TLCGet"}
+    return not keys.isdisjoint({"diameter", "distinct", "generated", "queue"})
+
+
+def _conjoin(parts: Sequence[Formula]) -> Term:
+    if len(parts) == 1:
+        return parts[0].term
+    first = parts[0].location
+    location = replace(first, parts=tuple(part.location for part in parts))
+    return make(Kind.AND, *(part.term for part in parts), location=location)

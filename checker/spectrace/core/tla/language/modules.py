@@ -1,0 +1,139 @@
+"""Finds, parses and resolves the modules that a spec needs."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.files import is_file
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import note_inputs
+from spectrace.core.tla.language import errors, syntax, text
+from spectrace.core.tla.language.levels import LevelChecker
+from spectrace.core.tla.language.parse import parse_module
+from spectrace.core.tla.language.resolve import Resolver
+from spectrace.core.tla.language.syntax import Module, Reference, Symbol
+from spectrace.core.tla.semantics import builtins
+
+# Their files define numbers in terms that no model checker evaluates.
+NUMBER_MODULES = ("Naturals", "Integers", "Reals")
+# The built-in modules that are written in TLA+
+WRITTEN_MODULES = ("Apalache", "Option", "RealTime", "Variants")
+WRITTEN_FOLDER = Path(__file__).parent.parent / "modules"
+
+
+ModuleReader = Callable[[Source, int], Module]
+
+
+def read_module(source: Source, start: int, *, any_numbers: bool = False) -> Module:
+    """Parses the module that begins at an offset. Raises SpecErrors."""
+    code = text.Code(source, text.extract_module(source, start))
+    module = parse_module(code, any_numbers=any_numbers)
+    module.code = code.text
+    return module
+
+
+class ModuleLoader:
+    """Looks for a module in the folders, in the root module's file, then among the built-in."""
+
+    def __init__(
+        self, root: Source, folders: Sequence[Path], read: ModuleReader = read_module
+    ) -> None:
+        self._read_module = read
+        self.root = root
+        self.folders = folders
+        self.modules: dict[str, Module] = {}
+        """The loaded modules, each after those that it imports."""
+        self.sources: list[Source] = []
+        self.warnings: list[str] = []
+        self.levels = LevelChecker()
+        self._open: list[str] = []
+        self._natives: dict[str, Symbol] = {}
+
+    def load_root(self) -> Module:
+        """Raises SpecErrors or UsageError."""
+        return self._load(self.root, text.find_first_module(self.root), None)
+
+    def find(self, reference: Reference) -> Module:
+        name = reference.name
+        if name in self.modules:
+            return self.modules[name]
+        if name in self._open:
+            cycle = " -> ".join([*self._open[self._open.index(name) :], name])
+            message = f"modules import each other: {cycle}"
+            hint = "move what they share into a module of its own"
+            raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint)
+        if name in NUMBER_MODULES:
+            return self._load_builtin(reference)
+        if source := self._read(name):
+            return self._load(source, text.find_first_module(source), reference)
+        start = text.find_module(self.root, name)
+        if start is not None:
+            return self._load(self.root, start, reference)
+        if name in builtins.MODULES:
+            return self._load_builtin(reference)
+        if name in WRITTEN_MODULES:
+            written = (WRITTEN_FOLDER / f"{name}.tla").read_text(encoding="utf-8")
+            return self._load(text.make_source(f"<{name}>", written), 0, reference)
+        known = [path.stem for folder in self.folders for path in folder.glob("*.tla")]
+        hint = f"put {name}.tla beside the spec, or name its folder with --library"
+        if suggestion := suggest_name(name, [*known, *sorted(builtins.MODULES), *WRITTEN_MODULES]):
+            hint = f"{suggestion} Otherwise, {hint}"
+        message = f"cannot find the module {name}"
+        raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint)
+
+    def _read(self, name: str) -> Source | None:
+        paths = [folder / f"{name}.tla" for folder in self.folders]
+        note_inputs(*paths)
+        return next((text.read_source(path) for path in paths if is_file(path)), None)
+
+    def _load(self, source: Source, start: int, wanted: Reference | None) -> Module:
+        self.sources.append(source)
+        module = self._read_module(source, start)
+        if wanted and module.name != wanted.name:
+            assert module.location is not None
+            message = f"the module in {wanted.name}.tla is called {module.name}"
+            hint = "a module and its file must have the same name"
+            raise errors.error(errors.UNKNOWN_MODULE, message, module.location, hint)
+        compiled = Path(source.name).with_name(f"{module.name}.class")
+        if os.path.isfile(compiled):
+            self.warnings.append(f"{compiled} is not loaded: the definitions in TLA+ are used")
+        self._open.append(module.name)
+        self.resolve(module)
+        self._open.pop()
+        self.modules[module.name] = module
+        return module
+
+    def resolve(self, module: Module) -> None:
+        Resolver(module, self.find, self.warnings, self._overrides_of(module.name)).resolve_module()
+        self.levels.check_module(module)
+
+    def _overrides_of(self, name: str) -> dict[str, Symbol]:
+        """The operators that stay built in if the user has a copy of their module, as in TLC."""
+        if name not in builtins.MODULES:
+            return {}
+        return {
+            builtin.name: self._native(builtin)
+            for builtin in builtins.defined_in(name).values()
+            if name in builtins.STANDARD_MODULES or builtin.key in builtins.OVERRIDDEN
+        }
+
+    def _native(self, builtin: builtins.Builtin) -> Symbol:
+        if builtin.key not in self._natives:
+            native = syntax.Native(builtin.name, None, builtin.parameters, builtin)
+            self._natives[builtin.key] = native
+        return self._natives[builtin.key]
+
+    def _load_builtin(self, reference: Reference) -> Module:
+        name = reference.name
+        module = Module(name, None, [], [])
+        for builtin in builtins.exported_by(name).values():
+            module.exports[builtin.name] = self._native(builtin)
+        module.symbols = module.exports
+        if name in ("TLC", "Bags"):
+            module.fixed_modules = {"TLC", name}
+        module.uses_proof_library = not builtins.defined_in(name)
+        self.modules[name] = module
+        return module

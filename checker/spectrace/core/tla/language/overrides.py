@@ -1,0 +1,121 @@
+"""Matches the CONSTANT section of a configuration with the symbols of the modules."""
+
+from __future__ import annotations
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.tla.language import errors, syntax
+from spectrace.core.tla.language.config import Assignment, Config, Word
+from spectrace.core.tla.language.errors import count_arguments
+from spectrace.core.tla.language.expand import Overrides
+from spectrace.core.tla.language.modules import ModuleLoader
+from spectrace.core.tla.language.operators import SYNONYMS
+from spectrace.core.tla.language.selection import select
+from spectrace.core.tla.language.syntax import Module, Symbol
+from spectrace.core.tla.semantics import builtins
+from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Term
+
+
+def find_symbol(module: Module, word: Word) -> Symbol:
+    """The symbol that a configuration means by a name. Raises SpecErrors."""
+    first, *rest = [SYNONYMS.get(part, part) for part in word.text.split("!")]
+    if first not in module.symbols:
+        message = f"the module {module.name} does not define `{first}`"
+        hint = suggest_name(first, module.symbols) or "define it there, or remove it here"
+        raise errors.error(errors.CONFIGURATION, message, word.location, hint)
+    selectors = tuple(syntax.Selector(word.location, name, []) for name in rest)
+    symbol = select(module.symbols[first], selectors)
+    if isinstance(syntax.original_of(symbol), syntax.Instance):
+        message = f"`{word.text}` is an instance of a module"
+        hint = "name a definition"
+        raise errors.error(errors.CONFIGURATION, message, word.location, hint)
+    return symbol
+
+
+def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Overrides:
+    """Raises SpecErrors."""
+    overrides = Overrides()
+    # `<-` wins over `=`, wherever it stands.
+    for assignment in sorted(config.assignments, key=lambda entry: isinstance(entry.value, Word)):
+        name = assignment.name
+        value = assignment.value
+        module = _find_module(assignment.module, loader) if assignment.module else root
+        if isinstance(value, Term) and name.text.split("!")[0] not in module.symbols:
+            if value.kind is not Kind.MODEL_VALUE or value.data != name.text:
+                loader.warnings.append(f"{name.location}: the spec has no `{name.text}`")
+            continue
+        symbol = find_symbol(module, name)
+        is_variable = isinstance(symbol, syntax.Declaration) and symbol.is_variable
+        if is_variable and isinstance(value, Term):
+            loader.warnings.append(
+                f"{name.location}: `{name.text}` is a VARIABLE, so this value is ignored, as in "
+                "TLC; did you mean to declare it as a CONSTANT?"
+            )
+            continue
+        if is_variable or isinstance(symbol, syntax.Primitive):
+            kind = "a VARIABLE" if is_variable else "a part of TLA+"
+            message = f"`{name.text}` is {kind}, and cannot be replaced"
+            hint = "only constants and definitions can"
+            raise errors.error(errors.CONFIGURATION, message, name.location, hint)
+        replacements = overrides.by_name
+        if assignment.module and not isinstance(symbol, syntax.Declaration):
+            replacements = overrides.by_module
+            while isinstance(symbol, syntax.LocalCopy):
+                symbol = symbol.original
+        if isinstance(value, Word) and value.text in ("TRUE", "FALSE"):
+            replacements[symbol] = {(): TRUE if value.text == "TRUE" else FALSE}
+        elif isinstance(value, Word):
+            replacements[symbol] = _find_replacement(symbol, value, root)
+        else:
+            _check_arguments(symbol, assignment)
+            table = replacements.setdefault(symbol, {})
+            assert isinstance(table, dict)
+            table[assignment.arguments] = value
+    _check_chains(config)
+    _check_constants(root, overrides, config)
+    return overrides
+
+
+def _find_module(word: Word, loader: ModuleLoader) -> Module:
+    if word.text not in loader.modules and word.text not in builtins.MODULES:
+        message = f"the spec uses no module {word.text}"
+        hint = suggest_name(word.text, loader.modules)
+        raise errors.error(errors.CONFIGURATION, message, word.location, hint)
+    return loader.find(syntax.Reference(word.location, word.text, []))
+
+
+def _find_replacement(symbol: Symbol, word: Word, root: Module) -> Symbol:
+    replacement = find_symbol(root, word)
+    if replacement.arities != symbol.arities:
+        message = f"`{word.text}` does not have the parameters of `{symbol.name}`"
+        hint = f"`{symbol.name}` takes {count_arguments(len(symbol.arities))}"
+        raise errors.error(errors.CONFIGURATION, message, word.location, hint)
+    return replacement
+
+
+def _check_arguments(symbol: Symbol, assignment: Assignment) -> None:
+    if assignment.arguments and len(assignment.arguments) != len(symbol.arities):
+        message = f"`{symbol.name}` takes {count_arguments(len(symbol.arities))}"
+        hint = f"or replace it by an operator: `{symbol.name} <- Other`"
+        raise errors.error(errors.CONFIGURATION, message, assignment.name.location, hint)
+
+
+def _check_chains(config: Config) -> None:
+    entries = [entry for entry in config.assignments if isinstance(entry.value, Word)]
+    replaced = {(entry.module and entry.module.text, entry.name.text) for entry in entries}
+    for entry in entries:
+        assert isinstance(entry.value, Word)
+        if (entry.module and entry.module.text, entry.value.text) in replaced:
+            message = f"`{entry.value.text}` is a replacement, and is itself replaced"
+            hint = "name the final replacement here"
+            raise errors.error(errors.CONFIGURATION, message, entry.value.location, hint)
+
+
+def _check_constants(root: Module, overrides: Overrides, config: Config) -> None:
+    for declaration in root.declarations:
+        if not declaration.is_variable and declaration not in overrides.by_name:
+            assert declaration.location is not None
+            name = declaration.name
+            entry = f"{name} <- Operator" if declaration.arities else f"{name} = ..."
+            message = f"the constant `{name}` has no value"
+            hint = f"add `CONSTANT {entry}` to {config.source.name}"
+            raise errors.error(errors.NO_VALUE, message, declaration.location, hint)

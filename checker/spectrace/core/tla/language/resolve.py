@@ -1,0 +1,382 @@
+"""Finds the symbol of every name in a module, and checks the numbers of arguments."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Container, Iterable
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.tla.language import errors, syntax
+from spectrace.core.tla.language.errors import count_arguments
+from spectrace.core.tla.language.operators import PRIMITIVES
+from spectrace.core.tla.language.selection import select
+from spectrace.core.tla.language.syntax import (
+    Declaration,
+    Definition,
+    Expression,
+    Instance,
+    Module,
+    Reference,
+    Symbol,
+    original_of,
+)
+from spectrace.core.tla.semantics import builtins
+from spectrace.core.tla.semantics.terms import Location
+
+PRIMITIVE_SYMBOLS: dict[str, Symbol] = {
+    name: syntax.Primitive(name, None, (0,) * arity) for name, arity in PRIMITIVES.items()
+}
+# The other built-in modules have grown over time, so a spec may define their names itself.
+FIXED_MODULES = frozenset({"Naturals", "Integers", "Reals", "Sequences", "FiniteSets"})
+
+
+def _may_be_shadowed(symbol: Symbol, fixed: Container[str] = ()) -> bool:
+    original = original_of(symbol)
+    if not isinstance(original, syntax.Native):
+        return False
+    return original.builtin.module not in FIXED_MODULES and original.builtin.module not in fixed
+
+
+def _describe_origin(symbol: Symbol) -> str:
+    original = original_of(symbol)
+    if isinstance(original, syntax.Native):
+        return f"in the module {original.builtin.module}"
+    return f"at {original.location}" if original.location else "by TLA+ itself"
+
+
+class Resolver:
+    """Resolves one module. All methods raise SpecErrors."""
+
+    def __init__(
+        self,
+        module: Module,
+        find_module: Callable[[Reference], Module],
+        warnings: list[str],
+        natives: dict[str, Symbol] | None = None,
+    ) -> None:
+        self.module = module
+        self.find_module = find_module
+        self.warnings = warnings
+        self.natives = natives or {}
+        """The built-in operators that replace the module's definitions of the same name."""
+        self.scope = PRIMITIVE_SYMBOLS | module.symbols
+        self.submodules = dict(module.submodules)
+        self.open_functions: set[Symbol] = set()
+
+    def resolve_module(self) -> None:
+        module = self.module
+        for name in module.extends:
+            extended = self.lookup_module(name)
+            for symbol in extended.exports.values():
+                self.add_import(symbol, name.location, is_local=False, any_arity=True)
+            module.assumptions += [a for a in extended.assumptions if a not in module.assumptions]
+            module.parameter_free |= extended.parameter_free
+            module.fixed_modules |= extended.fixed_modules
+            module.submodules |= extended.submodules
+            self.submodules |= extended.submodules
+        for unit in module.units:
+            self.resolve_unit(unit, module.units, is_local=False)
+        _check_recursive_sections(module.units)
+        module.symbols = self.scope
+        if not module.declarations and not module.is_nested:
+            module.parameter_free.update(module.exports.values())
+
+    def lookup_module(self, name: Reference) -> Module:
+        module = self.submodules.get(name.name) or self.find_module(name)
+        self.module.uses_proof_library |= module.uses_proof_library
+        return module
+
+    def resolve_unit(self, unit: syntax.Unit, siblings: list[syntax.Unit], is_local: bool) -> None:
+        match unit:
+            case Declaration():
+                known = self.scope.get(unit.name)
+                if isinstance(known, Declaration) and known.is_variable == unit.is_variable:
+                    self.add_import(unit, unit.location, is_local)
+                else:
+                    self.add(unit, is_local)
+            case Definition():
+                self.resolve_definition(unit, is_local or unit.is_local)
+            case Instance():
+                self.resolve_instance(unit, is_local or unit.is_local)
+            case syntax.Recursive():
+                for operator in unit.operators:
+                    self.announce(operator, siblings)
+            case syntax.Statement():
+                self.resolve(unit.definition.body)
+                if unit.definition.name:
+                    self.add(unit.definition, is_local)
+                if unit.is_checked:
+                    self.module.assumptions.append(unit.definition)
+            case Module():
+                unit.is_nested = True
+                unit.unknown = self.module.unknown
+                unit.uses_proof_library = self.module.uses_proof_library
+                inner = Resolver(unit, self.lookup_module, self.warnings)
+                inner.scope = dict(self.scope)
+                inner.resolve_module()
+                self.module.instantiated += unit.instantiated
+                self.submodules[unit.name] = self.module.submodules[unit.name] = unit
+
+    def add(self, symbol: Symbol, is_local: bool = True) -> None:
+        known = self.scope.get(symbol.name)
+        if known and known is not symbol and not _may_be_shadowed(known, self.module.fixed_modules):
+            assert symbol.location is not None
+            message = f"`{symbol.name}` is already defined {_describe_origin(known)}"
+            raise errors.error(errors.DECLARED_TWICE, message, symbol.location, "rename one")
+        self.scope[symbol.name] = symbol
+        if not is_local:
+            self.module.exports[symbol.name] = symbol
+
+    def add_import(
+        self, symbol: Symbol, location: Location | None, is_local: bool, any_arity: bool = False
+    ) -> None:
+        """Of two symbols with the same name and form, the first stays, as in SANY.
+
+        For EXTENDS, SANY does not compare their parameters.
+        """
+        assert location is not None
+        known = self.scope.get(symbol.name)
+        if known is None or (_may_be_shadowed(known) and not _may_be_shadowed(symbol)):
+            known = self.scope[symbol.name] = symbol
+        elif original_of(known) is not original_of(symbol) and not _may_be_shadowed(symbol):
+            origins = f"{_describe_origin(known)} and {_describe_origin(symbol)}"
+            message = f"`{symbol.name}` is defined both {origins}"
+            is_same_sort = isinstance(known, Declaration) == isinstance(symbol, Declaration)
+            if not (is_same_sort and (any_arity or known.arities == symbol.arities)):
+                raise errors.error(errors.DECLARED_TWICE, message, location, "rename one")
+            self.warnings.append(f"{location}: {message}; the first is used")
+        if not is_local:
+            self.module.exports[symbol.name] = known
+
+    def announce(self, operator: syntax.Parameter, siblings: list[syntax.Unit]) -> None:
+        assert operator.location is not None
+        for unit in siblings:
+            if isinstance(unit, Definition) and unit.name == operator.name:
+                if len(unit.arities) != len(operator.arities):
+                    message = f"`{unit.name}` is defined with {count_arguments(len(unit.arities))}"
+                    hint = "write one `_` for each parameter"
+                    raise errors.error(errors.ARITY, message, operator.location, hint)
+                if self.scope.get(unit.name) is unit:
+                    message = f"`{unit.name}` is already defined or declared RECURSIVE"
+                    hint = "declare it once, above its definition"
+                    raise errors.error(errors.DECLARED_TWICE, message, operator.location, hint)
+                unit.is_recursive = True
+                self.add(unit)
+                return
+        message = f"`{operator.name}` is declared RECURSIVE, but never defined"
+        raise errors.error(errors.UNKNOWN_NAME, message, operator.location, "define it below")
+
+    def resolve_definition(self, definition: Definition, is_local: bool) -> None:
+        native = self.natives.get(definition.name)
+        if native and not is_local and native.arities == definition.arities:
+            self.scope[native.name] = self.module.exports[native.name] = native
+            self.module.replaced.add(definition)
+            return
+        if definition.is_function:
+            self.add(definition)
+            self.open_functions.add(definition)
+        self.resolve_within(definition.parameters, definition.body)
+        self.open_functions.discard(definition)
+        self.add(definition, is_local)
+
+    def resolve_instance(self, instance: Instance, is_local: bool) -> None:
+        assert instance.location is not None
+        module = instance.module = self.lookup_module(instance.target)
+        if not module.is_nested:
+            self.module.instantiated.append(module.name)
+        declarations = {declaration.name: declaration for declaration in module.declarations}
+        outer = self.enter(instance.parameters)
+        for name, replacement in instance.written:
+            declaration = declarations.get(name.name)
+            if declaration is None:
+                message = f"the module {module.name} has no constant or variable `{name.name}`"
+                hint = suggest_name(name.name, declarations)
+                raise errors.error(errors.UNKNOWN_NAME, message, name.location, hint)
+            if declaration in instance.substitutions:
+                message = f"`{name.name}` is substituted twice"
+                raise errors.error(errors.DECLARED_TWICE, message, name.location, "remove one")
+            instance.substitutions[declaration] = replacement
+        for declaration in declarations.values():
+            if declaration not in instance.substitutions:
+                if declaration.name not in self.scope:
+                    message = f"nothing is substituted for `{declaration.name}` of {module.name}"
+                    hint = f"add `WITH {declaration.name} <- ...`, or define it above"
+                    raise errors.error(errors.UNKNOWN_NAME, message, instance.location, hint)
+                instance.substitutions[declaration] = Reference(
+                    instance.location, declaration.name, []
+                )
+            self.resolve_argument(instance.substitutions[declaration], len(declaration.arities))
+        self.leave(outer)
+        if instance.name:
+            self.add(instance, is_local)
+            return
+        for symbol in module.exports.values():
+            if not isinstance(symbol, Declaration):
+                is_shared = symbol in module.parameter_free or isinstance(symbol, syntax.Native)
+                imported = symbol if is_shared else instance.member(symbol)
+                if is_shared and is_local:
+                    imported = syntax.LocalCopy(
+                        symbol.name, symbol.location, symbol.arities, instance, symbol
+                    )
+                self.add_import(imported, instance.location, is_local)
+        self.module.parameter_free |= module.parameter_free
+
+    def enter(self, symbols: Iterable[Symbol]) -> dict[str, Symbol | None]:
+        """Brings symbols into scope. Returns what `leave` needs."""
+        outer = {}
+        for symbol in symbols:
+            outer[symbol.name] = self.scope.get(symbol.name)
+            if symbol.name == "@":
+                self.scope["@"] = symbol
+            else:
+                self.add(symbol)
+        return outer
+
+    def leave(self, outer: dict[str, Symbol | None]) -> None:
+        for name, symbol in outer.items():
+            if symbol is None:
+                del self.scope[name]
+            else:
+                self.scope[name] = symbol
+
+    def resolve_within(self, symbols: Iterable[Symbol], expression: Expression) -> None:
+        outer = self.enter(symbols)
+        self.resolve(expression)
+        self.leave(outer)
+
+    def resolve(self, expression: Expression) -> None:
+        match expression:
+            case Reference():
+                self.resolve_reference(expression, 0)
+            case syntax.Binding():
+                for bound in expression.bounds:
+                    if bound.domain:
+                        self.resolve(bound.domain)
+                self.resolve_within(expression.names, expression.body)
+            case syntax.Except():
+                self.resolve(expression.function)
+                for update in expression.updates:
+                    for key in update.path:
+                        self.resolve(key)
+                    self.resolve_within([update.old], update.value)
+            case syntax.Let():
+                outer = self.scope
+                self.scope = dict(outer)
+                for unit in expression.units:
+                    self.resolve_unit(unit, expression.units, is_local=True)
+                self.resolve(expression.body)
+                self.scope = outer
+            case syntax.Lambda():
+                message = "a LAMBDA can only be the argument for an operator parameter"
+                hint = "for a function, write `[x \\in S |-> e]`"
+                raise errors.error(errors.ARITY, message, expression.location, hint)
+            case syntax.Label():
+                for name in expression.parameters:
+                    self.resolve(name)
+                    if not isinstance(name.symbol, syntax.Parameter):
+                        message = "the parameters of a label must be bound names"
+                        raise errors.error(errors.SUBEXPRESSION, message, name.location)
+                self.resolve(expression.body)
+            case _:
+                for part in syntax.parts_of(expression):
+                    self.resolve(part)
+
+    def resolve_argument(self, argument: Expression, arity: int) -> None:
+        if arity == 0:
+            self.resolve(argument)
+        elif isinstance(argument, Reference):
+            self.resolve_reference(argument, arity)
+        elif isinstance(argument, syntax.Lambda) and len(argument.parameters) == arity:
+            self.resolve_within(argument.parameters, argument.body)
+        else:
+            raise _not_an_operator(argument, arity)
+
+    def resolve_reference(self, reference: Reference, arity: int) -> None:
+        """`arity` is 0 where a value is expected."""
+        if reference.name == "-" and arity == 1:
+            reference.name = "-."
+        symbol = self.scope.get(reference.name)
+        if symbol is None:
+            unknown = self.explain_unknown(reference)
+            reference.symbol = syntax.Unknown(reference.name, reference.location, (), unknown)
+            if self.module.unknown is not None:
+                self.module.unknown.append(reference.symbol)
+            elif not self.module.uses_proof_library:
+                raise unknown
+            reference.arguments = []
+            return
+        if symbol in self.open_functions and isinstance(symbol, Definition):
+            symbol.is_recursive = True
+        if reference.selectors:
+            symbol = select(symbol, reference.selectors)
+            for selector in reference.selectors:
+                reference.arguments += selector.arguments
+        reference.symbol = symbol
+        if isinstance(original_of(symbol), Instance):
+            message = f"`{symbol.name}` is an instance of a module, and has no value"
+            hint = f"name one of its definitions, as in `{symbol.name}!Spec`"
+            raise errors.error(errors.ARITY, message, reference.location, hint)
+        if arity:
+            if reference.arguments or symbol.arities != (0,) * arity:
+                raise _not_an_operator(reference, arity)
+            return
+        if len(reference.arguments) != len(symbol.arities):
+            expected = count_arguments(len(symbol.arities))
+            message = f"`{symbol.name}` takes {expected}, but has {len(reference.arguments)}"
+            hint = f"it is defined {_describe_origin(symbol)}"
+            if not symbol.arities:
+                hint = f"a function is applied with square brackets: `{symbol.name}[x]`"
+            raise errors.error(errors.ARITY, message, reference.location, hint)
+        for argument, argument_arity in zip(reference.arguments, symbol.arities, strict=True):
+            self.resolve_argument(argument, argument_arity)
+
+    def explain_unknown(self, reference: Reference) -> SpecErrors:
+        name = reference.name
+        shown = "-" if name == "-." else name
+        providers = sorted(
+            (module for module in builtins.MODULES if name in builtins.defined_in(module)),
+            key=lambda module: (module not in builtins.STANDARD_MODULES, module),
+        )
+        hint: str | None
+        if name == "@":
+            hint = "`@` stands for the old value, in the new value of an EXCEPT"
+        elif any(isinstance(unit, Symbol) and unit.name == name for unit in self.module.units):
+            hint = "a name must be defined before it is used; recursion needs `RECURSIVE Op(_)`"
+        elif not providers and _precedes_arrow(reference.location):
+            hint = suggest_name(name, self.scope) or f"declare it; a record is `[{name} |-> e]`"
+        elif providers:
+            hint = f"add {providers[0]} to EXTENDS"
+        else:
+            hint = suggest_name(name, self.scope) or "define it, or declare it as a CONSTANT"
+        return errors.error(
+            errors.UNKNOWN_NAME, f"unknown name `{shown}`", reference.location, hint
+        )
+
+
+def _precedes_arrow(location: Location) -> bool:
+    """Is it the `a` of `[a -> ...`?"""
+    span = location.span
+    line = location.source.line(span.line)
+    is_first = line[: span.column - 1].rstrip().endswith("[")
+    return is_first and line[span.end_column - 1 :].lstrip().startswith("->")
+
+
+def _check_recursive_sections(units: list[syntax.Unit]) -> None:
+    """Only definitions may stand between a RECURSIVE and the definitions that it announces."""
+    pending: set[str] = set()
+    for unit in units:
+        if isinstance(unit, syntax.Recursive):
+            pending.update(operator.name for operator in unit.operators)
+        elif isinstance(unit, Definition | Instance):
+            pending.discard(unit.name)
+        elif pending:
+            location = (unit.definition if isinstance(unit, syntax.Statement) else unit).location
+            assert location is not None
+            message = f"this stands between RECURSIVE and the definition of `{min(pending)}`"
+            raise errors.error(errors.SYNTAX, message, location, "move it above or below")
+
+
+def _not_an_operator(argument: Expression, arity: int) -> SpecErrors:
+    message = f"an operator that takes {count_arguments(arity)} is needed here"
+    hint = "give its name without arguments, or a LAMBDA"
+    return errors.error(errors.ARITY, message, argument.location, hint)

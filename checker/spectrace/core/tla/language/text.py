@@ -1,0 +1,217 @@
+"""Prepares the text of a file for the parser, and maps the parser's positions back.
+
+Comments are blanked here, since the parser would read PlusCal inside them. Spaces are added so
+that bulleted lists are aligned as in SANY, which has tab stops of 8 columns and counts some
+characters twice.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect
+from collections.abc import Iterator
+from functools import lru_cache
+from itertools import pairwise
+from pathlib import Path
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.source import Source, Span, decode_text
+from spectrace.core.base.spec_files import load_bytes
+from spectrace.core.tla.language import errors
+from spectrace.core.tla.semantics.terms import Location, Term, number
+from spectrace.core.tla.semantics.values import MAX_INT, MIN_INT
+
+TAB_WIDTH = 8
+STRING = r'"(?:[^"\\\n]|\\.)*"'
+_HEADER = re.compile(r"-{4,}\s*MODULE\b\s*(\w*)")
+_LANDMARK = re.compile(rf"{STRING}|\\\*.*|\(\*|-{{4,}}\s*MODULE\b|={{4,}}")
+_COMMENT_MARK = re.compile(r"\(\*|\*\)")
+_NOT_LAYOUT = re.compile(r"[^\n\t]")
+_STRING = re.compile(STRING)
+_COMMA_OR_BULLET = re.compile(rf"{STRING}|(,)|(/\\|\\/|\\land|\\lor|[∧∨])")
+_LONGEST_LINE = 400
+_LAST_NARROW = "\uffff"  # later characters have two units in Java, and so two columns in SANY
+_MOST_DIGITS = 1000  # Python refuses to convert many more
+
+
+def read_source(path: Path) -> Source:
+    """The text of a file. Raises UsageError."""
+    data = load_bytes(path)
+    try:
+        text = decode_text(data)
+    except UnicodeDecodeError:
+        # Old specs have Latin-1 in their comments. Anywhere else, it is a syntax error.
+        text = decode_text(data, errors="replace")
+    try:
+        name = str(path.relative_to(Path.cwd()))
+    except (ValueError, OSError):
+        name = str(path)
+    return make_source(name, text)
+
+
+def make_source(name: str, text: str) -> Source:
+    return Source(name, text.replace("\r\n", "\n").replace("\r", "\n"))
+
+
+def locate_offset(source: Source, start: int, end: int) -> Location:
+    """The location of characters in one line."""
+    starts = _find_line_starts(source.text)
+    line = bisect(starts, start) or 1
+    column = start - starts[line - 1] + 1
+    return Location(source, Span(line, column, line, column + end - start))
+
+
+@lru_cache(maxsize=1)
+def _find_line_starts(text: str) -> list[int]:
+    return [0, *(end.end() for end in re.finditer("\n", text))]
+
+
+def parse_number(digits: str, base: int, location: Location) -> Term:
+    """Raises SpecErrors for a number that does not fit into 32 bits."""
+    if len(digits) > _MOST_DIGITS or not MIN_INT <= int(digits, base) <= MAX_INT:
+        hint = f"as in TLC, numbers lie between {MIN_INT} and {MAX_INT}"
+        raise errors.error(errors.UNSUPPORTED, "this number is too large", location, hint)
+    return number(int(digits, base))
+
+
+def blank(text: str) -> str:
+    return _NOT_LAYOUT.sub(" ", text)
+
+
+def skip_comment(source: Source, start: int) -> int:
+    """The end of the `(* ... *)` that begins at `start`."""
+    depth = 0
+    for mark in _COMMENT_MARK.finditer(source.text, start):
+        depth += 1 if mark[0] == "(*" else -1
+        if depth == 0:
+            return mark.end()
+    location = locate_offset(source, start, start + 2)
+    hint = "comments nest, so each `(*` inside needs its own `*)`"
+    raise errors.error(errors.SYNTAX, "this comment is never closed", location, hint)
+
+
+def find_module(source: Source, name: str) -> int | None:
+    """Where the module of this name begins, in a file with several."""
+    headers = _HEADER.finditer(source.text)
+    return next((header.start() for header in headers if header[1] == name), None)
+
+
+def find_first_module(source: Source) -> int:
+    if not source.text.strip():
+        raise UsageError(f"{source.name} is empty")
+    header = _HEADER.search(source.text)
+    if header is None:
+        hint = f"begin it with `---- MODULE {Path(source.name).stem} ----`, and end it with `====`"
+        location = locate_offset(source, 0, 1)
+        raise errors.error(errors.SYNTAX, "this file has no module", location, hint)
+    return header.start()
+
+
+def extract_module(source: Source, start: int) -> str:
+    """The text up to the end of the module at `start`, with all but its code blanked."""
+    text = source.text
+    pieces = [blank(text[:start])]
+    position = start
+    depth = 0
+    while landmark := _LANDMARK.search(text, position):
+        pieces.append(text[position : landmark.start()])
+        position = landmark.end()
+        token = landmark[0]
+        if token == "(*":
+            position = skip_comment(source, landmark.start())
+            token = blank(text[landmark.start() : position])
+        elif token.startswith("\\"):
+            token = ""
+        elif token.startswith("-"):
+            depth += 1
+        elif token.startswith("="):
+            depth -= 1
+        pieces.append(token)
+        if depth == 0:
+            return "".join(pieces).replace("\f", " ")
+    location = locate_offset(source, start, start + 4)
+    hint = "end it with a line `====`"
+    raise errors.error(errors.SYNTAX, "this module has no end", location, hint)
+
+
+class Code:
+    """What the parser reads of a source."""
+
+    def __init__(self, source: Source, text: str, before: str = "", after: str = "") -> None:
+        """`before` and `after` are whole lines that complete the text to a module."""
+        self.source = source
+        self._added_rows = before.count("\n")
+        self.text = text
+        self._columns: dict[int, list[int]] = {}
+        """For lines with tabs or Unicode: the column in the source of each byte."""
+        if "\t" in source.text or not source.text.isascii():
+            pairs = zip(text.split("\n"), source.text.split("\n"), strict=False)
+            text = "\n".join(self._align(row, *pair) for row, pair in enumerate(pairs))
+        self._origins: list[tuple[int, int]] = []
+        """If lines were wrapped, for each piece: its row, and what to add to its columns."""
+        lines = text.split("\n")
+        if max(map(len, lines)) > _LONGEST_LINE:
+            pieces = [(row, *piece) for row, line in enumerate(lines) for piece in _wrap(line)]
+            self._origins = [(row, shift) for row, shift, _ in pieces]
+            text = "\n".join(piece for _, _, piece in pieces)
+        self.data = f"{before}{text}{after}\n".encode(errors="replace")
+
+    def _align(self, row: int, line: str, written: str) -> str:
+        """`written` is the line in the source, which still has its comments."""
+        if "\t" not in line and written.isascii():
+            return line
+        strings = _STRING.finditer(line)
+        quoted = {column for match in strings for column in range(match.start(), match.end() - 1)}
+        aligned = ""
+        columns = []
+        width = 0
+        for column, character in enumerate(line):
+            if character == "\t":
+                width += TAB_WIDTH - width % TAB_WIDTH
+            else:
+                width += 2 if written[column] > _LAST_NARROW else 1
+            piece = character
+            if column not in quoted:
+                piece = piece.replace("\t", " ").ljust(width - len(aligned))
+            aligned += piece
+            columns += [column] * len(piece.encode(errors="replace"))
+        self._columns[row] = [*columns, len(line)]
+        return aligned
+
+    def span(self, start: tuple[int, int], end: tuple[int, int]) -> Span:
+        """The span between two of the parser's positions."""
+        return Span(*self._find_position(*start), *self._find_position(*end))
+
+    def _find_position(self, row: int, column: int) -> tuple[int, int]:
+        row = max(0, row - self._added_rows)
+        if self._origins:
+            row, shift = self._origins[min(row, len(self._origins) - 1)]
+            column += shift
+        if columns := self._columns.get(row):
+            column = columns[min(column, len(columns) - 1)]
+        return row + 1, column + 1
+
+
+def _wrap(line: str) -> Iterator[tuple[int, str]]:
+    """Breaks a long line at commas, since the parser's time is quadratic in its length.
+
+    Each piece is indented so that it stays in its bulleted list, and bullets keep their columns.
+    It comes with the difference between its columns and the line's, in bytes.
+    """
+    breaks = [(0, 0)]  # a position, and the indentation of the piece that starts there
+    first_comma = None  # since the last bullet
+    for token in _COMMA_OR_BULLET.finditer(line):
+        position = token.start()
+        start, indent = breaks[-1]
+        if token[2]:
+            first_comma = None
+            if start != indent:
+                breaks.append((position, position))
+        elif token[1] and first_comma is None:
+            first_comma = position
+        elif token[1] and first_comma and position - start > _LONGEST_LINE + 2 * first_comma:
+            breaks.append((position, first_comma))
+    offset = 0
+    for (start, indent), (end, _) in pairwise([*breaks, (len(line), 0)]):
+        yield offset - indent, " " * indent + line[start:end]
+        offset += len(line[start:end].encode(errors="replace"))

@@ -1,0 +1,141 @@
+"""TLA+ text of several lines, and operations on it that keep bulleted lists aligned."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple
+
+from spectrace.core.tla.pluscal.tokens import TOKEN, Token
+
+_BULLETS = ("/\\", "\\/", "\\land", "\\lor", "∧", "∨")
+
+
+class Line(NamedTuple):
+    text: str
+    origin: int | None = None
+    """The line of the algorithm that it comes from."""
+
+
+Text = tuple[Line, ...]
+
+
+def quote_tokens(tokens: Sequence[Token]) -> Text:
+    """The text of an expression as it was laid out, without comments and without its margin."""
+    if not tokens:
+        return ()
+    lines = dict.fromkeys(range(tokens[0].line, tokens[-1].line + 1), "")
+    columns = [token.column for token in tokens]
+    margin = min(columns)
+    for token, column in zip(tokens, columns, strict=True):
+        lines[token.line] = lines[token.line].ljust(column - margin) + token.text
+    return tuple(Line(text, origin) for origin, text in lines.items())
+
+
+def split_tokens(text: Text) -> list[str]:
+    return [token for line in text for token in TOKEN.findall(line.text)]
+
+
+def _to_text(part: Text | str) -> Text:
+    return (Line(part),) if isinstance(part, str) else part
+
+
+def join(*parts: Text | str) -> Text:
+    """Puts each part, as a block, at the end of the last line so far."""
+    lines = [Line("")]
+    for part in filter(None, parts):
+        first, *others = _to_text(part)
+        last = lines.pop()
+        margin = " " * len(last.text)
+        lines.append(Line(last.text + first.text, last.origin or first.origin))
+        lines += [Line(margin + line.text, line.origin) for line in others]
+    return tuple(lines)
+
+
+def stack(*parts: Text | str) -> Text:
+    """Puts the parts below each other."""
+    return tuple(line for part in parts for line in _to_text(part))
+
+
+def bullets(bullet: str, items: Iterable[Text | str]) -> Text:
+    return stack(*(join(f"{bullet} ", item) for item in items))
+
+
+def conjoin(items: Iterable[Text | str]) -> Text:
+    return bullets("/\\", items)
+
+
+def attribute(text: Text, origin: int) -> Text:
+    """Gives an origin to the lines that have none."""
+    return tuple(Line(line.text, line.origin or origin) for line in text)
+
+
+def fill(words: Iterable[str], separator: str, width: int, indent: int = 0) -> list[str]:
+    """Joins words into lines of a width. Lines after the first are shorter by `indent`."""
+    lines: list[str] = []
+    for word in words:
+        room = width - indent if len(lines) > 1 else width
+        if lines and len(lines[-1] + separator + word) <= room:
+            lines[-1] += separator + word
+        else:
+            lines.append(word)
+    return lines
+
+
+def list_names(names: Iterable[str], width: int) -> Text:
+    *lines, last = fill(names, ", ", width)
+    return stack(*(f"{line}, " for line in lines), last)
+
+
+def substitute(text: Text, replacements: Mapping[str, Text]) -> Text:
+    """Replaces names, except the fields of records. Bound names are replaced like any others.
+
+    A line moves to the right as far as the token above its start does. So it stays to the left of,
+    below, or to the right of each bullet, as it was.
+    """
+    words = ["", *split_tokens(text), ""]
+    if replacements.keys().isdisjoint(words):
+        return text
+    result: list[Line] = []
+    shifts: list[dict[int, int]] = []  # for each line, how far the token in each column has moved
+    indents = [len(line.text) - len(line.text.lstrip()) for line in text]
+    position = 0
+    for number, line in enumerate(text, 1):
+        end = indents[number - 1]
+        shift = _find_shift(shifts, end)
+        shifts.append({})
+        last_start = max(indents[number:], default=-1)
+        written: Text = (Line(" " * (end + shift), line.origin),)
+        for token in TOKEN.finditer(line.text):
+            position += 1
+            width = len(written[-1].text)
+            column = width + token.start() - end
+            if token.start() <= last_start or (token[0] in _BULLETS and number < len(text)):
+                # Later lines depend on it, so it must not move left after a shorter replacement.
+                column = max(column, token.start() + shift)
+                shift = shifts[-1][token.start()] = column - token.start()
+            is_field = _is_field(words[position - 1], words[position + 1])
+            new = token[0] if is_field else replacements.get(token[0], token[0])
+            written = join(written, " " * (column - width), new)
+            end = token.end()
+        result += written
+    return tuple(result)
+
+
+def find_names(text: Text) -> set[str]:
+    """The tokens that `substitute` could replace, except those with a prime."""
+    words = ["", *split_tokens(text), ""]
+    triples = zip(words, words[1:], words[2:], strict=False)
+    return {
+        word for before, word, after in triples if after != "'" and not _is_field(before, after)
+    }
+
+
+def _find_shift(shifts: list[dict[int, int]], column: int) -> int:
+    for line in reversed(shifts):
+        if starts := [start for start in line if start <= column]:
+            return line[starts[-1]]
+    return 0
+
+
+def _is_field(before: str, after: str) -> bool:
+    return before == "." or (before in ("[", ",") and after in (":", "|->", "↦"))

@@ -1,0 +1,206 @@
+"""Finds the places where the official translation does not mean what the algorithm says.
+
+The translation is kept, so that states and verdicts are those of the official tools. Name clashes
+that make it invalid TLA+ need no warning, since loading it fails.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+
+from spectrace.core.tla.pluscal import syntax
+from spectrace.core.tla.pluscal.fairness import find_callees
+from spectrace.core.tla.pluscal.layout import find_names, split_tokens
+from spectrace.core.tla.pluscal.options import Options
+from spectrace.core.tla.pluscal.syntax import Algorithm, Block, Call, Routine, Statement
+from spectrace.core.tla.pluscal.tokens import Token
+
+_TRANSLATION_OR_COMMENT = re.compile(r"\\\*\s*BEGIN TRANSLATION(?s:.*?)END TRANSLATION|\\\*.*")
+
+
+def _warn(token: Token, problem: str, remedy: str) -> str:
+    place = f"{Path(token.source.name).name}:{token.line}:{token.indent + 1}"
+    return f"{place}: PlusCal's translation changes the meaning: {problem}; {remedy}"
+
+
+def _find_reads(statement: Statement) -> set[str]:
+    """The names in its expressions, but not those in its blocks."""
+    match statement:
+        case syntax.Evaluation():
+            return find_names(statement.expression)
+        case syntax.Application():
+            return set().union(*map(find_names, statement.arguments))
+        case syntax.Assign():
+            return set().union(*(find_names(a.selector + a.value) for a in statement.assignments))
+    return set()
+
+
+def _find_writes(statement: Statement) -> set[str]:
+    if isinstance(statement, syntax.Assign):
+        return {assignment.variable for assignment in statement.assignments}
+    return set()
+
+
+def _find_target(statement: Statement) -> str | None:
+    if isinstance(statement, syntax.Goto):
+        return statement.target
+    return statement.name if isinstance(statement, Call) else None
+
+
+# ── before macros are expanded ──
+
+
+def list_captures(algorithm: Algorithm) -> list[str]:
+    """An argument replaces each name that is spelt like the parameter, whatever it stands for.
+
+    With `macro inner() { x := k }` and `macro outer(k) { inner() }`, `outer(1)` is `x := 1`.
+    """
+    macros = {macro.token.text: macro for macro in algorithm.macros}
+    other_names: dict[str, dict[str, Token]] = {}
+    warnings = []
+
+    def scan(block: Block, parameters: set[str]) -> dict[str, Token]:
+        """The names in the expansion of a block that do not stand for these parameters."""
+        names: dict[str, Token] = {}
+        for statement in block:
+            used = _find_reads(statement) | _find_writes(statement)
+            names |= dict.fromkeys(used - parameters, statement.token)
+            if (target := _find_target(statement)) in parameters:
+                problem = f"the macro's argument does not replace the target `{target}`"
+                warnings.append(_warn(statement.token, problem, "jump outside the macro"))
+            bound = {statement.name} if isinstance(statement, syntax.With) else set()
+            for inner in statement.blocks:
+                names |= scan(inner, parameters - bound)
+            if isinstance(statement, syntax.MacroCall) and statement.name in macros:
+                names |= scan_call(statement)
+        return names
+
+    def scan_call(call: syntax.MacroCall) -> dict[str, Token]:
+        macro = macros[call.name]
+        if call.name not in other_names:
+            other_names[call.name] = {}  # recursion is reported by the expansion
+            other_names[call.name] = scan(macro.body, set(macro.parameters))
+        names = dict(other_names[call.name])
+        for name, argument in zip(macro.parameters, call.arguments, strict=False):
+            if name in names and split_tokens(argument) != [name]:
+                problem = (
+                    f"this `{name}` is not the parameter of the macro `{call.name}`, "
+                    "but is replaced by its argument"
+                )
+                remedy = f"rename the parameter in line {macro.token.line}"
+                warnings.append(_warn(names.pop(name), problem, remedy))
+        return names
+
+    for routine in algorithm.routines if macros else ():
+        scan(routine.body, set())
+    return warnings
+
+
+# ── afterwards ──
+
+
+def list_mistranslations(algorithm: Algorithm, options: Options) -> Iterator[str]:
+    """The algorithm has its labels and its final names, and all its calls are valid."""
+    for procedure in algorithm.procedures:
+        yield from _check_tail_calls(algorithm, procedure)
+    for process in algorithm.processes:
+        if algorithm.is_multiprocess:
+            yield from _check_fairness(algorithm, process, options)
+        yield from _check_renamed_labels(process)
+        if process.is_set:
+            yield from _check_initial_sets(process)
+    for routine in algorithm.routines:
+        yield from _check_renamed_variables(algorithm, routine)
+
+
+def _list_calls(routine: Routine) -> list[Call]:
+    return [statement for statement in syntax.walk(routine.body) if isinstance(statement, Call)]
+
+
+def _find_reachable(algorithm: Algorithm, calls: Iterable[Call]) -> dict[str, Call]:
+    """The procedures that these calls can lead to, each with a call of it."""
+    procedures = {procedure.name: procedure for procedure in algorithm.procedures}
+    reached: dict[str, Call] = {}
+    pending = list(calls)
+    for call in pending:  # it grows during the loop
+        if call.name not in reached:
+            reached[call.name] = call
+            pending += _list_calls(procedures[call.name])
+    return reached
+
+
+def _check_tail_calls(algorithm: Algorithm, procedure: Routine) -> Iterator[str]:
+    """`call Q(); return` drops the frame of P without restoring its parameters.
+
+    That matters if an outer call of P continues afterwards.
+    """
+    calls = _list_calls(procedure)
+    continued = [call for call in calls if not isinstance(call.then, syntax.Return)]
+    if not procedure.parameters or procedure.name not in _find_reachable(algorithm, continued):
+        return
+    for call in calls:
+        if isinstance(call.then, syntax.Return) and call.name != procedure.name:
+            problem = (
+                f"this tail call of `{call.name}` does not restore the parameters of an outer "
+                f"call of `{procedure.name}`"
+            )
+            yield _warn(call.token, problem, "put a label before the `return`")
+
+
+def _check_fairness(algorithm: Algorithm, process: Routine, options: Options) -> Iterator[str]:
+    if options.fairness == "nof" or not (process.fairness or options.fairness in ("wf", "sf")):
+        return
+    fair = {procedure.name for procedure in find_callees(algorithm, process)}
+    for name, call in _find_reachable(algorithm, _list_calls(process)).items():
+        if name not in fair and call.macro_call:
+            problem = (
+                f"`{name}` is called in a macro, and so lacks the fairness of `{process.name}`"
+            )
+            yield _warn(call.place, problem, "write the `call` in place of the macro")
+
+
+def _check_initial_sets(process: Routine) -> Iterator[str]:
+    """In `variables a = self, b \\in 0..a`, all processes get the set of one of them."""
+    varying = {"self"}
+    for variable in process.variables:
+        used = find_names(variable.value) & varying
+        if used and variable.is_set:
+            problem = (
+                f"the set of initial values of `{variable.name}` is computed from the "
+                f"`{min(used)}` of a single process, for all of them"
+            )
+            yield _warn(variable.token, problem, "choose the value in a first step")
+        if used or variable.is_set:
+            varying.add(variable.name)
+
+
+def _check_renamed_variables(algorithm: Algorithm, routine: Routine) -> Iterator[str]:
+    """A variable is renamed in its own routine only, and not in the procedures that it calls."""
+    renamed = {v.token.text for v in routine.variables if v.name != v.token.text}
+    reached = _find_reachable(algorithm, _list_calls(routine)) if renamed else {}
+    for procedure in algorithm.procedures:
+        own = {variable.name for variable in procedure.parameters + procedure.variables}
+        for statement in syntax.walk(procedure.body) if procedure.name in reached else ():
+            if used := (_find_reads(statement) | _find_writes(statement)) & (renamed - own):
+                problem = (
+                    f"this `{min(used)}` is never the variable of its caller `{routine.name}`, "
+                    "but another of that name"
+                )
+                yield _warn(statement.token, problem, "pass it as an argument, or make it global")
+                break
+
+
+def _check_renamed_labels(routine: Routine) -> Iterator[str]:
+    """Of two labels `cs`, one becomes `cs_`, but `pc[p] = "cs"` stays as it is."""
+    renamed = [label for label in routine.labels if label.action != label.name]
+    text = _TRANSLATION_OR_COMMENT.sub("", routine.token.source.text) if renamed else ""
+    for label in renamed:
+        test = rf'\bpc(\[[^]]*\])?\s*([=#]|/=|\\(not)?in\s*\{{[^}}]*)\s*"{re.escape(label.name)}"'
+        if re.search(test, text) and f'"{label.action}"' not in text:
+            problem = (
+                f'this label is renamed to `{label.action}`, so `pc` is not "{label.name}" here, '
+                "which the module tests"
+            )
+            yield _warn(label.token, problem, "give the label a name of its own")

@@ -1,0 +1,331 @@
+"""Checks single states and steps of a TLA+ model with the reference evaluator.
+
+The rules are TLC's. A `level` is what `TLCGet("level")` gives: 1 for an initial state.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
+from itertools import pairwise
+from typing import Literal
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.tla.semantics.errors import EvaluationError, SetTooLarge
+from spectrace.core.tla.semantics.evaluator import Evaluator, Step
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.symmetry import Canonicalizer
+from spectrace.core.tla.semantics.terms import Kind, Term, string, walk
+from spectrace.core.tla.semantics.values import State, Value
+
+OUTPUT_OPERATORS = ("Print", "PrintT", "AssertEq", "TLCSet", "_Track")
+
+FailureKind = Literal[
+    "invariant",
+    "initial_property",
+    "action_property",
+    "temporal_property",
+    "postcondition",
+    "deadlock",
+    "error",
+]
+
+
+@dataclass(frozen=True)
+class Behaviour:
+    """An initial state and steps from it."""
+
+    initial: State
+    steps: tuple[Step, ...] = ()
+    loop: int | None = None
+    """For a lasso, the number of steps before the cycle; all of them if it ends by stuttering."""
+
+    @property
+    def states(self) -> list[State]:
+        return [self.initial, *(step.state for step in self.steps)]
+
+    @property
+    def last(self) -> State:
+        return self.steps[-1].state if self.steps else self.initial
+
+    @property
+    def level(self) -> int:
+        """The level of the last state."""
+        return len(self.steps) + 1
+
+    def then(self, step: Step) -> Behaviour:
+        return Behaviour(self.initial, (*self.steps, step))
+
+
+@dataclass(frozen=True)
+class Failure:
+    """What is wrong at the end of a behaviour."""
+
+    kind: FailureKind
+    behaviour: Behaviour | None = None
+    """None for a postcondition, and for an error in the initial predicate."""
+    formula: Formula | None = None
+    """What is false, or could not be evaluated."""
+    error: EvaluationError | None = None
+    bad_prefix: Behaviour | None = None
+    """The start of a lasso, if every behaviour with it is fair and violates the property."""
+
+
+class ReplayError(Exception):
+    """The reference evaluator does not confirm what an engine found."""
+
+
+def is_level(term: Term) -> bool:
+    """Is it `TLCGet("level")`?"""
+    is_get = term.kind is Kind.EFFECT and term.data == "TLC!TLCGet"
+    return is_get and term.operands[0] is string("level")
+
+
+def uses_register(effect: Term) -> bool:
+    """May it read or write a register, and not only a fact such as `TLCGet("duration")`?"""
+    if effect.data in ("TLC!TLCGet", "TLC!TLCSet"):
+        key = effect.operands[0]
+        return key.kind is not Kind.STRING or key.data.startswith(("s:", "-D", "all"))
+    return bool(effect.data.startswith(("TLCExt!TLCGet", "_Possible!")))
+
+
+def reads_history(effect: Term) -> bool:
+    """May its value depend on more than the state and its level?"""
+    name = effect.data.partition("!")[2]
+    return not (is_level(effect) or name in OUTPUT_OPERATORS or _writes_file(effect))
+
+
+def _writes_file(effect: Term) -> bool:
+    return "Serialize" in effect.data or "Write" in effect.data
+
+
+@contextmanager
+def rehearse(evaluator: Evaluator, first: dict[Value, Value] | None = None) -> Iterator[None]:
+    """Evaluates in a block without output, and then restores the registers of `TLCSet`.
+
+    first: the registers at the start of the block, if not the current ones.
+    """
+    context = evaluator.context
+    options = context.options
+    registers = dict(context.registers)
+    if first is not None:
+        context.registers = dict(first)
+    context.options = replace(options, quiet=True)
+    try:
+        with evaluator.session():
+            yield
+    finally:
+        context.options = options
+        context.registers = registers
+
+
+def silence(evaluator: Evaluator) -> Evaluator:
+    """Ends the output of an evaluator, which from now on only repeats what it has evaluated."""
+    evaluator.context.options = replace(evaluator.context.options, quiet=True)
+    return evaluator
+
+
+class Inspector:
+    """Evaluates the properties and constraints of a model along behaviours."""
+
+    def __init__(self, model: Model, evaluator: Evaluator) -> None:
+        self.model = model
+        self.evaluator = evaluator
+
+    def walk_terms(self) -> Iterator[Term]:
+        """The terms that a search evaluates."""
+        model = self.model
+        formulas = (
+            *model.invariants,
+            *model.initial_properties,
+            *model.action_properties,
+            *model.constraints,
+            *model.action_constraints,
+            model.view,
+        )
+        roots = [model.init, model.next, *(formula.term for formula in formulas if formula)]
+        return walk(filter(None, roots))
+
+    def is_repeatable(self) -> bool:
+        """Do a state and its level decide everything, and neither chance nor registers?"""
+        effects = (term for term in self.walk_terms() if term.kind is Kind.EFFECT)
+        return not any(map(reads_history, effects))
+
+    def name_effect(self, endings: str | tuple[str, ...] = "") -> str | None:
+        """The name and the place of an operator with an effect whose key has such an ending."""
+        for term in self.walk_terms():
+            if term.kind is Kind.EFFECT and term.data.endswith(endings):
+                place = f" at {term.location.place}" if term.location else ""
+                return f"`{term.data.partition('!')[2]}`{place}"
+        return None
+
+    def name_draw(self) -> str | None:
+        """Likewise for an operator that draws at random."""
+        return self.name_effect(("RandomElement", "RandomSubset", "RandomSetOfSubsets"))
+
+    def writes_files(self) -> bool:
+        return any(_writes_file(term) for term in self.walk_terms() if term.kind is Kind.EFFECT)
+
+    def list_initial(self) -> list[State]:
+        """All initial states, also those outside the constraints. Raises EvaluationError."""
+        return list(dict.fromkeys(self.evaluator.initial_states()))
+
+    def list_steps(self, state: State, level: int) -> list[Step]:
+        """All steps, also those that a constraint cuts. Raises EvaluationError."""
+        self.evaluator.level = level
+        return self.evaluator.successors(state)
+
+    def allows_state(self, state: State, level: int) -> bool:
+        """Does a state satisfy the constraints? Raises EvaluationError."""
+        self.evaluator.level = level
+        return all(self.evaluator.holds(each.term, state) for each in self.model.constraints)
+
+    def allows_step(self, before: State, after: State, level: int) -> bool:
+        """Does a step from this level satisfy all constraints? Raises EvaluationError."""
+        if not self.allows_state(after, level + 1):
+            return False
+        self.evaluator.level = level
+        constraints = self.model.action_constraints
+        return all(self.evaluator.holds(each.term, before, after) for each in constraints)
+
+    def check_last(self, behaviour: Behaviour) -> Failure | None:
+        """Checks the last state, and the steps from it."""
+        return self._check_state(behaviour) or self._check_steps(behaviour)
+
+    def _check_state(self, behaviour: Behaviour) -> Failure | None:
+        """Checks the last state."""
+        self.evaluator.level = level = behaviour.level
+        failure = self.check("invariant", self.model.invariants, behaviour.last)
+        if failure is None and level == 1:
+            failure = self.check("initial_property", self.model.initial_properties, behaviour.last)
+        return failure and replace(failure, behaviour=behaviour)
+
+    def _check_steps(self, behaviour: Behaviour) -> Failure | None:
+        """Checks the steps from the last state, and the invariants in states that are cut."""
+        level = behaviour.level
+        state = behaviour.last
+        allowed: list[Step] = []
+        is_deadlock = self.model.check_deadlock
+        try:
+            for step in self.iterate_steps(state, level):
+                is_deadlock = False
+                if is_allowed := self.allows_step(state, step.state, level):
+                    allowed.append(step)
+                if failure := self._check_step(state, step.state, level, is_allowed):
+                    return replace(failure, behaviour=behaviour.then(step))
+        except EvaluationError as error:
+            return Failure("error", behaviour, error=error)
+        if is_deadlock:
+            return Failure("deadlock", behaviour)
+        return self._check_views(map(behaviour.then, allowed))
+
+    def iterate_steps(self, state: State, level: int) -> Iterator[Step]:
+        """The steps before an error come first, since a search checks them before it gets there."""
+        steps: list[Step] = []
+        self.evaluator.level = level
+        try:
+            self.evaluator.visit_successors(state, steps.append)
+        except EvaluationError:
+            yield from steps
+            raise
+        yield from steps
+
+    def _check_step(
+        self, before: State, after: State, level: int, is_allowed: bool
+    ) -> Failure | None:
+        if not is_allowed:
+            self.evaluator.level = level + 1
+            if failure := self.check("invariant", self.model.invariants, after):
+                return failure
+        self.evaluator.level = level
+        return self.check("action_property", self.model.action_properties, before, after)
+
+    def check(
+        self,
+        kind: FailureKind,
+        formulas: Iterable[Formula],
+        state: State,
+        after: State | None = None,
+    ) -> Failure | None:
+        for formula in formulas:
+            try:
+                if not self.evaluator.holds(formula.term, state, after):
+                    return Failure(kind, formula=formula)
+            except EvaluationError as error:
+                return Failure("error", formula=formula, error=error)
+        return None
+
+    # ── replay ──
+
+    def replay(self, states: Sequence[State]) -> Behaviour:
+        """The behaviour with these states. Raises ReplayError and EvaluationError."""
+        if states[0] not in self.evaluator.initial_states():
+            raise ReplayError("its first state is not initial")
+        steps: list[Step] = []
+        for level, (before, after) in enumerate(pairwise(states), 1):
+            matches = (step for step in self.iterate_steps(before, level) if step.state == after)
+            if match := next(matches, None):
+                steps.append(match)
+            elif before != after:
+                raise ReplayError(f"no action takes its step {level}")
+        return Behaviour(states[0], tuple(steps))
+
+    def find_failure(self, states: Sequence[State]) -> Failure:
+        """What is wrong at the end of these states; without any, in the initial predicate.
+
+        Raises ReplayError if nothing is.
+        """
+        try:
+            failure = self._check_end(states) if states else self._check_start()
+        except SetTooLarge as error:
+            return Failure("error", error=error)
+        except EvaluationError as error:
+            raise ReplayError(f"one of its steps fails: {error.text}") from None
+        if failure is None:
+            raise ReplayError("nothing is wrong at its end")
+        return failure
+
+    def _check_end(self, states: Sequence[State]) -> Failure | None:
+        behaviour = self.replay(states)
+        cut = self._find_cut(states)
+        if cut is not None and cut < len(states) - 1:
+            raise ReplayError(f"a constraint excludes its state {cut + 1}")
+        # A state outside the constraints must satisfy the invariants, but it has no steps.
+        failure = self._check_state(behaviour)
+        if failure or cut is not None:
+            return failure
+        return self._check_steps(behaviour)
+
+    def _check_views(self, behaviours: Iterable[Behaviour]) -> Failure | None:
+        """The first error in the VIEW of a last state. Only a search evaluates the VIEW."""
+        if self.model.view is None:
+            return None
+        canonicalizer = Canonicalizer(self.evaluator)
+        for behaviour in behaviours:
+            self.evaluator.level = behaviour.level
+            try:
+                canonicalizer.key(behaviour.last)
+            except EvaluationError as error:
+                return Failure("error", behaviour, error=error)
+        return None
+
+    def _find_cut(self, states: Sequence[State]) -> int | None:
+        """The position of the first state that the constraints exclude."""
+        if not (self.model.bounds and self.is_repeatable()):
+            return None
+        if not self.allows_state(states[0], 1):
+            return 0
+        steps = enumerate(pairwise(states), 1)
+        return next((level for level, step in steps if not self.allows_step(*step, level)), None)
+
+    def _check_start(self) -> Failure | None:
+        try:
+            for state in self.evaluator.initial_states():
+                start = Behaviour(state)
+                stored = [start] if self.allows_state(state, 1) else []
+                if failure := self._check_views(stored) or self._check_state(start):
+                    return failure
+        except EvaluationError as error:
+            return Failure("error", error=error)
+        return None

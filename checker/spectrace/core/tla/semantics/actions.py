@@ -1,0 +1,396 @@
+"""The ways to make a formula true by giving values to variables, in TLC's order.
+
+Conjuncts are taken from left to right. `x' = e` and `x' \\in S` assign `x'` if it has no value
+yet, and are tests otherwise. While some variable has no value, every true disjunct and every
+witness of `\\E` is a way of its own, even if it assigns nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cache
+
+from spectrace.core.tla.semantics import sets
+from spectrace.core.tla.semantics.closures import (
+    FAILURES,
+    Environment,
+    Test,
+    blame_argument,
+    conjoin,
+    locate,
+)
+from spectrace.core.tla.semantics.comparison import equal
+from spectrace.core.tla.semantics.errors import IncompleteState
+from spectrace.core.tla.semantics.expressions import Expressions
+from spectrace.core.tla.semantics.operands import expand
+from spectrace.core.tla.semantics.terms import Kind, Term, conjuncts, make, new_bound, substitute
+from spectrace.core.tla.semantics.values import Function, Value
+
+Solver = Callable[[Environment], Iterable[Environment]]
+"""Gives one environment for each way. It may change the one that it gets, and so may its caller
+those that it gives."""
+
+TARGETS = "targets"
+"""The key of the set of names that need a value. Once all have one, formulas are only tested."""
+ACTION = "action"
+"""The key of the ACTION term of a step."""
+NEVER_COMPLETE = frozenset({None})
+"""The targets within ENABLED."""
+
+_DEPTH = "depth"
+_DEEPEST_CALL = 1000
+"""Nested generators use the stack of C, which would overflow before Python's limit is reached."""
+_PLAIN_TYPES = frozenset({int, str, tuple, frozenset, Function})
+
+
+class Actions:
+    """Translates formulas to solvers for the names of one kind: VARIABLE or NEXT."""
+
+    def __init__(self, expressions: Expressions, assigned: Kind) -> None:
+        self._expressions = expressions
+        self._context = expressions.context
+        self._assigned = assigned
+        self._solvers: dict[Term, Solver] = {}
+        self._steps: dict[Term, Test | None] = {}
+        self._pass_by_name = cache(_pass_by_name)
+
+    def solver(self, term: Term) -> Solver:
+        solver = self._solvers.get(term)
+        if solver is None:
+            step = self._step(term)
+            if step is None:
+                solver = getattr(self, f"_solve_{term.kind.name.lower()}")(term)
+            else:
+                solver = _after_steps([step], None)
+            self._solvers[term] = solver
+        return solver
+
+    # Formulas with at most one way: a step changes the environment, and says if there is a way
+
+    def _step(self, term: Term) -> Test | None:
+        """None if the formula may have several ways."""
+        if term not in self._steps:
+            self._steps[term] = self._translate_step(term)
+        return self._steps[term]
+
+    def _translate_step(self, term: Term) -> Test | None:
+        kind = term.kind
+        if kind in (Kind.OR, Kind.EXISTS, Kind.CALL, Kind.ACTION, Kind.COMPOSE):
+            return None
+        if kind in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ) and term.operands[0].kind is self._assigned:
+            return self._assignment(term) if kind is Kind.EQUAL else None
+        if kind is Kind.AND:
+            parts = term.operands
+        elif kind in (Kind.IF, Kind.IMPLIES, Kind.FORALL):
+            parts = term.operands[1:]
+        else:
+            return self._expressions.test(term)
+        steps = [step for step in map(self._step, parts) if step is not None]
+        if len(steps) < len(parts):
+            return None
+        if kind is Kind.FORALL:
+            return self._step_forall(term, steps[0])
+        if all(name.kind is not self._assigned for name in term.free):
+            return self._expressions.test(term)
+        if kind is Kind.AND:
+            return conjoin(steps)
+        condition = self._expressions.test(term.operands[0])
+        if kind is Kind.IMPLIES:
+            return lambda env: not condition(env) or steps[0](env)
+        return lambda env: steps[0](env) if condition(env) else steps[1](env)
+
+    def _condition(self, term: Term) -> Test:
+        """The test for a formula that has nothing left to assign."""
+        return self._expressions.test(term)
+
+    def _assignment(self, term: Term) -> Test:
+        name = term.operands[0]
+        code = self._expressions.value(term.operands[1])
+
+        def assign(env: Environment) -> bool:
+            try:
+                value = code(env)
+                if name in env:
+                    return equal(env[name], value)
+                env[name] = value if type(value) in _PLAIN_TYPES else expand(value)
+            except FAILURES as error:
+                raise locate(error, term) from None
+            return True
+
+        return assign
+
+    def _step_forall(self, term: Term, body: Test) -> Test:
+        name = term.data
+        elements = self._elements(term, term.operands[0])
+        test = self._condition(term)
+
+        def for_all(env: Environment) -> bool:
+            if env.keys() >= env[TARGETS]:
+                return test(env)
+            outer = env.get(name)
+            for element in _in_conjunct_order(elements(env)):
+                env[name] = element
+                if not body(env):
+                    return False
+            _restore(env, name, outer)
+            return True
+
+        return for_all
+
+    def _elements(self, term: Term, collection: Term) -> Callable[[Environment], Iterable[Value]]:
+        code = self._expressions.value(collection)
+        is_powerset = term.kind is Kind.SUBSETEQ
+        order = self._context.elements if term.kind is Kind.FORALL else self._order_choices
+
+        def elements(env: Environment) -> Iterable[Value]:
+            try:
+                value = code(env)
+                return order(sets.PowerSet(value) if is_powerset else value)
+            except FAILURES as error:
+                raise locate(error, term) from None
+
+        return elements
+
+    # Formulas that branch
+
+    def _order_choices(self, collection: Value) -> Iterable[Value]:
+        return self._context.elements(collection)
+
+    def _unless_complete(self, term: Term, solver: Solver) -> Solver:
+        test = None
+
+        def solve(env: Environment) -> Iterable[Environment]:
+            nonlocal test
+            if not env.keys() >= env[TARGETS]:
+                return solver(env)
+            test = test or self._condition(term)
+            return (env,) if test(env) else ()
+
+        return solve
+
+    def _solve_and(self, term: Term) -> Solver:
+        solver: Solver | None = None
+        steps: list[Test] = []
+        for part in reversed(conjuncts(term)):
+            step = self._step(part)
+            if step is not None:
+                steps.insert(0, step)
+                continue
+            rest = _after_steps(steps, solver) if steps else solver
+            solver = self.solver(part) if rest is None else _then(self.solver(part), rest)
+            steps = []
+        return _after_steps(steps, solver)
+
+    def _solve_or(self, term: Term) -> Solver:
+        solvers = [self.solver(part) for part in term.operands]
+
+        def solve(env: Environment) -> Iterator[Environment]:
+            for solver in solvers:
+                yield from solver(env.copy())
+
+        return self._unless_complete(term, solve)
+
+    def _solve_exists(self, term: Term) -> Solver:
+        name = term.data
+        elements = self._elements(term, term.operands[0])
+        body = self._solve_body(term)
+
+        def solve(env: Environment) -> Iterator[Environment]:
+            outer = env.get(name)
+            for element in elements(env):
+                inner = env.copy()
+                inner[name] = element
+                for solved in body(inner):
+                    if outer is not None:
+                        solved[name] = outer
+                    yield solved
+
+        return self._unless_complete(term, solve)
+
+    def _solve_body(self, quantifier: Term) -> Solver:
+        return self.solver(quantifier.operands[1])
+
+    def _solve_forall(self, term: Term) -> Solver:
+        name = term.data
+        elements = self._elements(term, term.operands[0])
+        body = self.solver(term.operands[1])
+
+        def solve(env: Environment) -> Iterator[Environment]:
+            outer = env.get(name)
+            pending = _in_conjunct_order(elements(env))
+            # ways[i] has the ways to satisfy the body for the first i elements
+            ways: list[Iterator[Environment]] = [iter((env,))]
+            while ways:
+                solved = next(ways[-1], None)
+                if solved is None:
+                    ways.pop()
+                elif len(ways) > len(pending):
+                    _restore(solved, name, outer)
+                    yield solved
+                else:
+                    solved[name] = pending[len(ways) - 1]
+                    ways.append(iter(body(solved)))
+
+        return self._unless_complete(term, solve)
+
+    def _solve_if(self, term: Term) -> Solver:
+        condition = self._expressions.test(term.operands[0])
+        then, otherwise = map(self.solver, term.operands[1:])
+        return lambda env: then(env) if condition(env) else otherwise(env)
+
+    def _solve_implies(self, term: Term) -> Solver:
+        premise = self._expressions.test(term.operands[0])
+        conclusion = self.solver(term.operands[1])
+        return lambda env: conclusion(env) if premise(env) else (env,)
+
+    def _solve_in(self, term: Term) -> Solver:
+        name = term.operands[0]
+        elements = self._elements(term, term.operands[1])
+        test = self._condition(term)
+
+        def solve(env: Environment) -> Iterator[Environment]:
+            if name not in env:
+                for element in elements(env):
+                    yield {**env, name: expand(element)}
+            elif test(env):
+                yield env
+
+        return solve
+
+    _solve_subseteq = _solve_in
+
+    def _solve_action(self, term: Term) -> Solver:
+        body = self.solver(term.operands[0])
+
+        def solve(env: Environment) -> Iterable[Environment]:
+            env[ACTION] = term
+            return body(env)
+
+        return solve
+
+    def _solve_call(self, term: Term) -> Solver:
+        bind = self._expressions.bind_arguments(term)
+        assigned = {name for name in term.free if name.kind is self._assigned}
+        arguments = list(zip(term.data.parameters, term.operands, strict=True))
+        assigning = [pair for pair in arguments if not assigned.isdisjoint(pair[1].free)]
+
+        def solve(env: Environment) -> Iterator[Environment]:
+            inner, errors = bind(env)
+            depth = inner[_DEPTH] = env.get(_DEPTH, 0) + 1
+            if depth > _DEEPEST_CALL:
+                raise RecursionError
+            body = term.data.body
+            for parameter, argument in assigning:
+                if not env.keys() >= assigned & argument.free:
+                    body, copies = self._pass_by_name(body, parameter, argument, depth)
+                    inner.update((copy, env[name]) for name, copy in copies.items() if name in env)
+            try:
+                for solved in self.solver(body)(inner):
+                    yield env | {name: solved[name] for name in assigned if name in solved}
+            except FAILURES as error:
+                raise blame_argument(error, errors, term) from None
+
+        return self._unless_complete(term, solve)
+
+    def _solve_compose(self, term: Term) -> Solver:
+        first, second = map(self.solver, term.operands)
+        variables = self._context.model.variables
+        current = [make(Kind.VARIABLE, data=variable) for variable in variables]
+        following = [make(Kind.NEXT, data=variable) for variable in variables]
+        pairs = list(zip(current, following, strict=True))
+
+        def solve(env: Environment) -> Iterator[Environment]:
+            start = {name: value for name, value in env.items() if name not in following}
+            start[TARGETS] = frozenset(following)
+            before = {name: env[name] for name in current}
+            for middle in list(first(start)):
+                self._context.intermediate_states += env[TARGETS] is not NEVER_COMPLETE
+                # a variable that only other conjuncts mention keeps its value in between
+                moved = {name: middle.get(primed, env[name]) for name, primed in pairs}
+                for solved in second(env | moved):
+                    yield solved | before
+
+        return solve
+
+    # The formulas that search for states while they are evaluated
+
+    def search_test(self, term: Term) -> Test:
+        """The test for an ENABLED; for any other action, whether it has a way."""
+        action = term.operands[0] if term.kind is Kind.ENABLED else term
+        unassigned = term.data if term.kind is Kind.ENABLED else ()
+        solver = self.solver(action)
+
+        def is_enabled(env: Environment) -> bool:
+            inner = env.copy()
+            for name in unassigned:
+                inner.pop(name, None)
+            inner[TARGETS] = NEVER_COMPLETE
+            try:
+                return next(iter(solver(inner)), None) is not None
+            except FAILURES as error:
+                raise locate(error, action) from None
+
+        return is_enabled
+
+
+def incomplete_state(names: Sequence[Term], env: Environment) -> IncompleteState:
+    """The error for a way that gives no value to some of the names."""
+    missing = [name for name in names if name not in env]
+    listed = ", ".join(name.data.name for name in missing)
+    action = env.get(ACTION)
+    if missing[0].kind is Kind.VARIABLE:
+        error = IncompleteState(
+            f"the initial predicate gives no value to {listed}",
+            f"add a conjunct such as `{missing[0]} = ...`",
+        )
+    else:
+        subject = f"the action {action.data}" if action else "the action"
+        error = IncompleteState(
+            f"{subject} gives no next value to {listed}",
+            f"add `UNCHANGED <<{listed}>>`, or a conjunct such as `{missing[0]} = ...`",
+        )
+    error.state = tuple(env.get(name) for name in names)
+    error.action = action
+    if action:
+        error.add_term(action)
+    return error
+
+
+def _pass_by_name(
+    body: Term, parameter: Term, argument: Term, _depth: int
+) -> tuple[Term, dict[Term, Term]]:
+    """The body of a recursive operator with an argument in it that it may have to assign.
+
+    The body may bind the argument's bound names again, so they get copies for each depth.
+    """
+    copies = {name: new_bound(name.data.text) for name in argument.free if name.kind is Kind.BOUND}
+    return substitute(body, {parameter: substitute(argument, copies)}), copies
+
+
+def _in_conjunct_order(elements: Iterable[Value]) -> list[Value]:
+    """TLC takes the first element of a `\\A`, and then the others from last to first."""
+    listed = list(elements)
+    return listed[:1] + listed[:0:-1]
+
+
+def _restore(env: Environment, name: Term, outer: Value) -> None:
+    if outer is not None:
+        env[name] = outer
+
+
+def _after_steps(steps: list[Test], rest: Solver | None) -> Solver:
+    def solve(env: Environment) -> Iterable[Environment]:
+        for step in steps:
+            if not step(env):
+                return ()
+        return (env,) if rest is None else rest(env)
+
+    return solve
+
+
+def _then(first: Solver, second: Solver) -> Solver:
+    def solve(env: Environment) -> Iterator[Environment]:
+        for solved in first(env):
+            yield from second(solved)
+
+    return solve

@@ -1,0 +1,538 @@
+"""The value of a term: each term becomes a Python closure over an environment.
+
+The environment maps VARIABLE, NEXT and BOUND terms to their values. A closure never changes the
+environment that it is given.
+
+Definitions are expanded by name, so a LET that is used twice would be evaluated twice. A costly
+term therefore remembers its results, by the values of its free names.
+"""
+
+from __future__ import annotations
+
+import operator
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+from spectrace.core.tla.semantics import operators, sets
+from spectrace.core.tla.semantics.closures import (
+    FAILURES,
+    Code,
+    Environment,
+    Test,
+    blame_argument,
+    conjoin,
+    delay,
+    locate,
+    memoize,
+    once,
+    strict,
+)
+from spectrace.core.tla.semantics.comparison import equal, make_set
+from spectrace.core.tla.semantics.context import Context
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.library import find_implementation
+from spectrace.core.tla.semantics.operands import as_number, as_set, as_truth, settle
+from spectrace.core.tla.semantics.printing import show_briefly
+from spectrace.core.tla.semantics.terms import BINDERS, LITERALS, NAMES, Kind, Term
+from spectrace.core.tla.semantics.values import (
+    FALSE,
+    TRUE,
+    Function,
+    LazyFunction,
+    ModelValue,
+    Value,
+    boolean,
+    is_set,
+    make_function,
+)
+
+_MEMO_COST = 24
+"""A term with this many operators has a memo. A loop counts as that many."""
+_LARGEST_EAGER_FUNCTION = 100_000
+_LONGEST_SEARCHED_LIST = 16
+
+_FORMULAS = frozenset(
+    {
+        *(Kind.NOT, Kind.AND, Kind.OR, Kind.IMPLIES, Kind.EQUIVALENT, Kind.EQUAL, Kind.IN),
+        *(Kind.SUBSETEQ, Kind.FORALL, Kind.EXISTS, Kind.ENABLED, Kind.COMPOSE),
+    }
+)
+_LOOPS = BINDERS | {Kind.ENABLED, Kind.COMPOSE}
+_NEVER_LAZY = frozenset(
+    {
+        *(_FORMULAS | LITERALS),
+        *(Kind.VARIABLE, Kind.NEXT, Kind.APPLY, Kind.SET, Kind.MAP, Kind.CHOOSE, Kind.TUPLE),
+        *(Kind.RECORD, Kind.EXCEPT, Kind.FUNCTION),
+    }
+)
+"""Terms whose value is no lazy set, or one that has been settled before."""
+_STRICT: dict[Kind, Callable[..., Any]] = {
+    Kind.EQUAL: equal,
+    Kind.SUBSETEQ: sets.is_subset,
+    Kind.CUP: sets.cup,
+    Kind.CAP: sets.cap,
+    Kind.DIFFERENCE: sets.difference,
+    Kind.POWERSET: sets.PowerSet,
+    Kind.FUNCTION_SET: sets.FunctionSet,
+    Kind.PRODUCT: lambda *factors: sets.Product(factors),
+    Kind.STRING_SET: lambda: sets.STRING,
+    Kind.DOMAIN: operators.domain,
+}
+"""The operators that are functions of the values of all their operands."""
+
+_COMPARISONS = {
+    "Naturals!<": operator.lt,
+    "Naturals!<=": operator.le,
+    "Naturals!>": operator.gt,
+    "Naturals!>=": operator.ge,
+}
+"""Guards are full of these, so they skip the library."""
+
+
+def literal_value(term: Term) -> Value:
+    if term.kind is Kind.BOOLEAN:
+        return boolean(term.data)
+    return ModelValue(term.data) if term.kind is Kind.MODEL_VALUE else term.data
+
+
+class Expressions:
+    """Translates terms to closures, each once."""
+
+    def __init__(self, context: Context, action_test: Callable[[Term], Test]) -> None:
+        """`action_test` translates ENABLED and `\\cdot`, which search for states."""
+        self.context = context
+        self.memos: list[dict[Any, Value]] = []
+        self._action_test = action_test
+        self._values: dict[Term, Code] = {}
+        self._tests: dict[Term, Test] = {}
+        self._applied: dict[Term, Code] = {}
+        self._bodies: dict[tuple[Term, bool], Code] = {}
+        self._costs: dict[Term, int] = {}
+
+    def value(self, term: Term) -> Code:
+        code = self._values.get(term)
+        if code is None:
+            if term.kind in _FORMULAS:
+                test = self.test(term)
+                code = lambda env: TRUE if test(env) else FALSE  # noqa: E731
+            else:
+                code = self._remember(term, self._translate(term))
+            self._values[term] = code
+        return code
+
+    def test(self, term: Term) -> Test:
+        """Like `value` for a formula, with Python's truth values."""
+        test = self._tests.get(term)
+        if test is None:
+            if term.kind in _FORMULAS:
+                test = self._remember(term, self._translate(term))
+            elif term.kind is Kind.BUILTIN and term.data in _COMPARISONS:
+                test = self._remember(term, self._compare_numbers(term))
+            else:
+                test = strict(term, as_truth, [self.value(term)])
+            self._tests[term] = test
+        return test
+
+    def item(self, term: Term) -> Code:
+        """Like `value`, for a part of a set or a function."""
+        code = self.value(term)
+        return code if term.kind in _NEVER_LAZY else strict(term, settle, [code])
+
+    def applied(self, term: Term) -> Code:
+        """Like `value`, for a function of which only one point is needed.
+
+        So a recursive `f[i] == [j \\in S |-> ...]` may use `f[i][j - 1]`, as in TLC.
+        """
+        if not _may_build_function(term):
+            return self.value(term)
+        code = self._applied.get(term)
+        if code is None:
+            if term.kind is Kind.IF:
+                code = self._conditional(term, self.applied)
+            elif term.kind is Kind.CALL:
+                code = self._translate_call(term, is_applied=True)
+            else:
+                code = self._lazy_function(term)
+            self._applied[term] = code
+        return code
+
+    def _translate(self, term: Term) -> Code:
+        kind = term.kind
+        if kind in NAMES:
+            return operator.itemgetter(term)
+        if kind in LITERALS:
+            literal = literal_value(term)
+            return lambda env: literal
+        if kind in _STRICT:
+            return strict(term, _STRICT[kind], [self.value(part) for part in term.operands])
+        if kind in (Kind.ENABLED, Kind.COMPOSE):
+            return self._action_test(term)
+        translate = getattr(self, f"_translate_{kind.name.lower()}", self._translate_temporal)
+        return translate(term)
+
+    def _remember(self, term: Term, code: Code) -> Code:
+        if term.data == "TLCExt!TLCCache" and not term.free:
+            return once(code)
+        if term.has_effects or not (term.operands or term.kind is Kind.BUILTIN):
+            return code
+        if not term.free:
+            return once(code)
+        cost = 1 + sum(self._costs.get(part, 0) for part in term.operands)
+        if term.kind in _LOOPS or any(part.kind is Kind.LAMBDA for part in term.operands):
+            cost = _MEMO_COST
+        if cost < _MEMO_COST:
+            self._costs[term] = cost
+            return code
+        self._costs[term] = 3
+        return memoize(term.free, code, self.make_memo())
+
+    def make_memo(self) -> dict[Any, Any]:
+        """A dict that `Evaluator.forget` empties."""
+        self.memos.append({})
+        return self.memos[-1]
+
+    # Logic
+
+    def _translate_not(self, term: Term) -> Test:
+        test = self.test(term.operands[0])
+        return lambda env: not test(env)
+
+    def _translate_and(self, term: Term) -> Test:
+        return conjoin([self.test(part) for part in term.operands])
+
+    def _translate_or(self, term: Term) -> Test:
+        tests = [self.test(part) for part in term.operands]
+
+        def disjunction(env: Environment) -> bool:
+            for test in tests:  # noqa: SIM110 (a generator is slower)
+                if test(env):
+                    return True
+            return False
+
+        return disjunction
+
+    def _translate_implies(self, term: Term) -> Test:
+        premise, conclusion = map(self.test, term.operands)
+        return lambda env: not premise(env) or conclusion(env)
+
+    def _translate_equivalent(self, term: Term) -> Test:
+        left, right = map(self.test, term.operands)
+        return lambda env: left(env) == right(env)
+
+    def _compare_numbers(self, term: Term) -> Test:
+        left_code, right_code = map(self.value, term.operands)
+        compare = _COMPARISONS[term.data]
+
+        def test(env: Environment) -> Any:
+            try:
+                left = left_code(env)
+                right = right_code(env)
+                if type(left) is int and type(right) is int:
+                    return compare(left, right)
+                return compare(as_number(left), as_number(right))
+            except FAILURES as error:
+                raise locate(error, term) from None
+
+        return test
+
+    def _translate_if(self, term: Term) -> Code:
+        return self._conditional(term, self.value)
+
+    def _conditional(self, term: Term, translate: Callable[[Term], Code]) -> Code:
+        condition = self.test(term.operands[0])
+        then, otherwise = map(translate, term.operands[1:])
+        return lambda env: then(env) if condition(env) else otherwise(env)
+
+    def _translate_fail(self, term: Term) -> Code:
+        def fail(*values: Value) -> Value:
+            raise EvaluationError(" ".join([term.data, *map(show_briefly, values)]))
+
+        return strict(term, fail, [self.value(part) for part in term.operands])
+
+    def _translate_temporal(self, term: Term) -> Code:
+        def fail() -> Value:
+            raise EvaluationError(
+                "a temporal formula has no value in a state or a step",
+                "list it under PROPERTY in the configuration",
+            )
+
+        return strict(term, fail, [])
+
+    def _translate_action(self, term: Term) -> Code:
+        return self.value(term.operands[0])
+
+    # Binders
+
+    def _search(self, term: Term, wanted: bool) -> Code:
+        """Finds the least element for which the formula has the wanted truth value, or None."""
+        name = term.data
+        collection = self.value(term.operands[0])
+        test = self.test(term.operands[1])
+        elements = self.context.elements
+
+        def search(env: Environment) -> Value:
+            try:
+                inner = env.copy()
+                for element in elements(collection(env)):
+                    inner[name] = element
+                    if test(inner) is wanted:
+                        return element
+            except FAILURES as error:
+                raise locate(error, term) from None
+            return None
+
+        return search
+
+    def _translate_forall(self, term: Term) -> Test:
+        search = self._search(term, False)
+        return lambda env: search(env) is None
+
+    def _translate_exists(self, term: Term) -> Test:
+        search = self._search(term, True)
+        return lambda env: search(env) is not None
+
+    def _translate_choose(self, term: Term) -> Code:
+        def require_found(element: Value) -> Value:
+            if element is None:
+                raise EvaluationError(
+                    "no element of the set satisfies the condition of this CHOOSE",
+                    "test with `\\E` first that there is one",
+                )
+            return element
+
+        return strict(term, require_found, [self._search(term, True)])
+
+    def _over_set(self, term: Term, body: Code, build: Callable[[Value, Any], Value]) -> Code:
+        """Calls `build` with the set of a binder, and its body as a function of the element."""
+        name = term.data
+        collection = self.value(term.operands[0])
+
+        def over_set(env: Environment) -> Value:
+            inner = env.copy()
+
+            def body_at(element: Value) -> Value:
+                inner[name] = element
+                return body(inner)
+
+            try:
+                return build(collection(env), body_at)
+            except FAILURES as error:
+                raise locate(error, term) from None
+
+        return over_set
+
+    def _translate_filter(self, term: Term) -> Code:
+        elements = self.context.elements
+
+        def build(base: Value, test: Callable[[Value], bool]) -> Value:
+            if type(base) is frozenset or not is_set(base):
+                return frozenset([element for element in elements(base) if test(element)])
+
+            def metered_test(element: Value) -> bool:
+                self.context.spend(1)
+                return test(element)
+
+            return sets.Filter(base, metered_test)
+
+        return self._over_set(term, self.test(term.operands[1]), build)
+
+    def _translate_map(self, term: Term) -> Code:
+        elements = self.context.elements
+
+        def build(base: Value, image: Callable[[Value], Value]) -> Value:
+            return make_set([image(element) for element in elements(base)])
+
+        return self._over_set(term, self.item(term.operands[1]), build)
+
+    def _translate_function(self, term: Term) -> Code:
+        elements = self.context.elements
+
+        def build(keys: Value, image: Callable[[Value], Value]) -> Value:
+            if sets.is_finite(keys) and sets.max_size(keys) <= _LARGEST_EAGER_FUNCTION:
+                return make_function({key: image(key) for key in elements(keys)})
+            return LazyFunction(keys, image)
+
+        return self._over_set(term, self.item(term.operands[1]), build)
+
+    def _lazy_function(self, term: Term) -> Code:
+        """Each point has its own environment, because it may need another point."""
+        keys = strict(term, as_set, [self.value(term.operands[0])])
+        image = self.item(term.operands[1])
+
+        def build(env: Environment) -> Value:
+            outer = env.copy()
+            return LazyFunction(keys(env), lambda key: image(outer | {term.data: key}))
+
+        return build
+
+    # Sets and functions
+
+    def _translate_set(self, term: Term) -> Code:
+        return strict(term, lambda *items: make_set(items), list(map(self.item, term.operands)))
+
+    def _translate_in(self, term: Term) -> Test:
+        """TLC does not sort a written set to look into it, so `1 \\in {1, "a"}` is true."""
+        element, collection = term.operands
+        items = collection.operands
+        if collection.kind is not Kind.SET or len(items) > _LONGEST_SEARCHED_LIST:
+            return strict(term, sets.member, [self.value(element), self.value(collection)])
+        listed = strict(collection, lambda *values: values, list(map(self.item, items)))
+        if not (collection.free or collection.has_effects):
+            listed = once(listed)
+        return strict(term, _is_listed, [self.value(element), listed])
+
+    def _translate_tuple(self, term: Term) -> Code:
+        return strict(term, lambda *items: items, list(map(self.item, term.operands)))
+
+    def _translate_record(self, term: Term) -> Code:
+        fields = term.data
+        items = list(map(self.item, term.operands))
+        return strict(term, lambda *values: Function(zip(fields, values, strict=True)), items)
+
+    def _translate_record_set(self, term: Term) -> Code:
+        parts = dict(zip(term.data, term.operands, strict=True))
+        fields = sorted(parts, key=self.context.order.rank)
+        factors = [self.value(parts[field]) for field in fields]
+        return strict(term, lambda *values: sets.RecordSet(fields, values), factors)
+
+    def _translate_union(self, term: Term) -> Code:
+        """The sets are not put into a set first, which would expand the lazy ones."""
+        family = term.operands[0]
+        elements = self.context.elements
+        if family.kind is Kind.SET:
+            parts = list(map(self.value, family.operands))
+            return strict(term, lambda *values: sets.union(values), parts)
+        if family.kind is Kind.MAP:
+            self._costs[family] = _MEMO_COST
+            return self._over_set(
+                family,
+                self.value(family.operands[1]),
+                lambda base, image: sets.union([image(element) for element in elements(base)]),
+            )
+        return strict(term, lambda value: sets.union(list(elements(value))), [self.value(family)])
+
+    def _translate_apply(self, term: Term) -> Code:
+        function_code = self.applied(term.operands[0])
+        key_code = self.value(term.operands[1])
+
+        def apply(env: Environment) -> Value:
+            try:
+                function = function_code(env)
+                key = key_code(env)
+                if type(function) is Function and key in function:
+                    return function[key]
+                if type(function) is tuple and type(key) is int and 0 < key <= len(function):
+                    return function[key - 1]
+                return operators.apply(function, key)
+            except FAILURES as error:
+                raise locate(error, term) from None
+
+        return apply
+
+    def _translate_except(self, term: Term) -> Code:
+        function_code, key_code = map(self.value, term.operands[:2])
+        item = self.item(term.operands[2])
+
+        def replace(env: Environment) -> Value:
+            try:
+                function = function_code(env)
+                key = key_code(env)
+                if operators.look_up(function, key) is None:
+                    return function
+                return operators.replace(function, key, item(env))
+            except FAILURES as error:
+                raise locate(error, term) from None
+
+        return replace
+
+    # Calls
+
+    def _translate_builtin(self, term: Term) -> Code:
+        implementation = find_implementation(term.data)
+        function = implementation.function
+        if implementation.needs_context:
+            function = partial(function, self.context)
+        arguments = []
+        for position, operand in enumerate(term.operands):
+            if position in implementation.delayed:
+                arguments.append(delay(self.value(operand)))
+            elif position in implementation.stored:
+                arguments.append(self.item(operand))
+            else:
+                arguments.append(self.value(operand))
+        return strict(term, function, arguments)
+
+    _translate_effect = _translate_builtin
+
+    def _translate_lambda(self, term: Term) -> Code:
+        names = term.data
+        body = self.item(term.operands[0])
+
+        def make_operator(env: Environment) -> Callable[..., Value]:
+            def call(*arguments: Value) -> Value:
+                inner = env.copy()
+                inner.update(zip(names, arguments, strict=True))
+                return body(inner)
+
+            return call
+
+        return lambda env: make_operator(env.copy())
+
+    def bind_arguments(self, call: Term) -> Callable[[Environment], tuple[Environment, Any]]:
+        """Gives the environment for the body of a call, and the errors in its arguments.
+
+        TLC evaluates an argument only when it is needed. Here a parameter whose argument fails has
+        no value, and `blame_argument` raises the error if the body reads it.
+        """
+        arguments = list(zip(call.data.parameters, map(self.value, call.operands), strict=True))
+
+        def bind(env: Environment) -> tuple[Environment, Any]:
+            self.context.spend(1)
+            inner = env.copy()
+            errors = {}
+            for parameter, argument in arguments:
+                try:
+                    inner[parameter] = argument(env)
+                except FAILURES as error:
+                    errors[parameter] = locate(error, None)
+                    inner.pop(parameter, None)
+            return inner, errors
+
+        return bind
+
+    def _translate_call(self, term: Term, is_applied: bool = False) -> Code:
+        bind = self.bind_arguments(term)
+        body = None
+
+        def call(env: Environment) -> Value:
+            nonlocal body
+            if body is None:  # only now, because the body contains calls
+                body = self._function_body(term.data.body, is_applied)
+            inner, errors = bind(env)
+            try:
+                return body(inner)
+            except FAILURES as error:
+                raise blame_argument(error, errors, term) from None
+
+        return call
+
+    def _function_body(self, body: Term, is_applied: bool) -> Code:
+        """With a memo, so that each point of a recursive function is computed once."""
+        is_applied = is_applied and _may_build_function(body)
+        if (body, is_applied) not in self._bodies:
+            code = self.applied(body) if is_applied else self.value(body)
+            if body.free and not body.has_effects:
+                code = memoize(body.free, code, self.make_memo(), is_required=True)
+            self._bodies[body, is_applied] = code
+        return self._bodies[body, is_applied]
+
+
+def _is_listed(value: Value, items: tuple[Value, ...]) -> bool:
+    return any(equal(item, value) for item in items)
+
+
+def _may_build_function(term: Term) -> bool:
+    if term.kind is Kind.IF:
+        return any(map(_may_build_function, term.operands[1:]))
+    return term.kind in (Kind.FUNCTION, Kind.CALL)

@@ -1,0 +1,105 @@
+r"""Tests an invariant along a behaviour, where most of it reads nothing that has changed.
+
+`\A i, j \in Node : Agree(log[i], log[j])` is split into one condition for each pair. Each keeps the
+values of `log[i]` and `log[j]` with which it was last true, and is evaluated only for others.
+"""
+
+from __future__ import annotations
+
+from spectrace.core.tla.semantics import sets
+from spectrace.core.tla.semantics.closures import FAILURES, Environment, Test, conjoin
+from spectrace.core.tla.semantics.expressions import Expressions
+from spectrace.core.tla.semantics.terms import Kind, Term, conjuncts, make
+from spectrace.core.tla.semantics.values import Function, Value
+
+MAX_INSTANCES = 10_000  # of one condition, whose values are kept
+
+
+def make_incremental(expressions: Expressions, term: Term) -> Test:
+    """The same as `expressions.test(term)`."""
+    if term.has_effects:
+        return expressions.test(term)
+    if term.kind in (Kind.IN, Kind.SUBSETEQ) and not term.operands[1].free:
+        return _test_new_parts(expressions, term)
+    if term.kind is not Kind.FORALL or term.operands[0].free:
+        return expressions.test(term)
+    collection = expressions.value(term.operands[0])
+    body = conjoin([_skip_unchanged(expressions, part) for part in conjuncts(term.operands[1])])
+    elements = expressions.context.elements
+    return lambda env: all(body(env | {term.data: x}) for x in elements(collection(env)))
+
+
+def _test_new_parts(expressions: Expressions, term: Term) -> Test:
+    """For a type such as `f \\in [S -> T]`, tests what differs from the last value that had it."""
+    get_value, get_type = map(expressions.value, term.operands)
+    is_subset = term.kind is Kind.SUBSETEQ
+    last = None
+
+    def test(env: Environment) -> bool:
+        nonlocal last
+        value = get_value(env)
+        collection = sets.PowerSet(get_type(env)) if is_subset else get_type(env)
+        if not _is_member(value, collection, last):
+            return False
+        last = value
+        return True
+
+    return test
+
+
+def _is_member(value: Value, collection: Value, member: Value) -> bool:
+    """Is a value in a set, of which `member` is an element, or None?"""
+    forms = type(collection), type(value), type(member)
+    if forms == (sets.PowerSet, frozenset, frozenset):
+        return sets.is_subset(value - member, collection.base)
+    if forms == (sets.SequenceSet, tuple, tuple) and value[: len(member)] == member:
+        return sets.member(value[len(member) :], collection)
+    if forms == (sets.FunctionSet, Function, Function) and value.keys() == member.keys():
+        changed = [(new, old) for key, new in value.items() if new is not (old := member[key])]
+    elif forms == (sets.FunctionSet, tuple, tuple) and len(value) == len(member):
+        changed = [(new, old) for new, old in zip(value, member) if new is not old]
+    else:
+        return sets.member(value, collection)
+    return all(_is_member(new, collection.target, old) for new, old in changed)
+
+
+def _skip_unchanged(expressions: Expressions, term: Term) -> Test:
+    test = make_incremental(expressions, term)
+    names = [name for name in term.free if name.kind is Kind.BOUND]
+    reads = [expressions.value(part) for part in _list_reads(term)]
+    passed: dict[tuple[Value, ...], list[Value]] = {}
+
+    def test_if_changed(env: Environment) -> bool:
+        instance = tuple([env[name] for name in names]) if names else ()
+        try:
+            values = [read(env) for read in reads]
+        except FAILURES:  # a key is outside the domain, which the condition may test first
+            return test(env)
+        if passed.get(instance) != values:
+            if not test(env):
+                return False
+            if len(passed) < MAX_INSTANCES or instance in passed:
+                passed[instance] = values
+        return True
+
+    return test_if_changed
+
+
+def _list_reads(root: Term) -> set[Term]:
+    """Variables and their entries, which with the free bound names decide the value of a term."""
+    reads: set[Term] = set()
+    seen = set()
+    pending = [root]
+    while pending:
+        term = pending.pop()
+        if term in seen:
+            continue
+        seen.add(term)
+        kinds = (term.kind, *(operand.kind for operand in term.operands))
+        if kinds == (Kind.APPLY, Kind.VARIABLE, Kind.BOUND) and term.free <= root.free:
+            reads.add(make(Kind.APPLY, *term.operands))
+        elif term.kind in (Kind.VARIABLE, Kind.NEXT) and term in root.free:
+            reads.add(term)
+        else:
+            pending += [*term.operands, *(term.data.free if term.kind is Kind.CALL else ())]
+    return reads

@@ -1,0 +1,50 @@
+"""The table of the implementations of built-in operators."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TypeVar
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.tla.semantics.errors import UnsupportedOperator
+from spectrace.core.tla.semantics.values import Value
+
+F = TypeVar("F", bound=Callable[..., Value])
+Operator = Callable[..., Value]
+"""An operator that is passed as an argument."""
+
+
+@dataclass(frozen=True)
+class Implementation:
+    function: Callable[..., Value]
+    needs_context: bool
+    """Is its first parameter the `Context`?"""
+    stored: tuple[int, ...]
+    """The arguments that become a part of the result, so that small lazy sets are expanded."""
+    delayed: tuple[int, ...]
+    """The arguments that arrive unevaluated, as functions without parameters."""
+
+
+IMPLEMENTATIONS: dict[str, Implementation] = {}
+
+
+def define(
+    key: str, stored: tuple[int, ...] = (), delayed: tuple[int, ...] = ()
+) -> Callable[[F], F]:
+    """Registers a function. If its first parameter is called `context`, it gets the `Context`."""
+
+    def register(function: F) -> F:
+        code = function.__code__
+        needs_context = code.co_varnames[: code.co_argcount][:1] == ("context",)
+        IMPLEMENTATIONS[key] = Implementation(function, needs_context, stored, delayed)
+        return function
+
+    return register
+
+
+def refuse(key: str, reason: str) -> None:
+    """Registers an operator whose evaluation is an error."""
+
+    @define(key)
+    def fail(*_: Value) -> Value:
+        raise UnsupportedOperator(f"{key.partition('!')[2]} is not supported", reason)

@@ -1,0 +1,174 @@
+"""A TLA+ module together with its configuration: everything that a check needs, as terms."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import field
+from typing import TYPE_CHECKING, Literal, NamedTuple
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.source import Source
+from spectrace.core.tla.semantics.terms import FALSE, Location, Term, Variable
+
+if TYPE_CHECKING:
+    from spectrace.core.tla.pluscal.translate import ActionLabel
+
+
+@dataclass(frozen=True)
+class Formula:
+    """A term with the name that the user knows it by."""
+
+    name: str
+    """The name in the configuration. The parts of one PROPERTY have the same name."""
+    term: Term
+    location: Location
+    """Where the formula, or this part of it, is written."""
+    is_possibility: bool = False
+    """Is it a constraint or a postcondition that only serves a predicate of `_POSSIBLE`?"""
+
+
+@dataclass(frozen=True)
+class Action:
+    """One ACTION term of the next-state relation, with the quantifiers around it."""
+
+    name: str
+    binders: tuple[tuple[Term, Term], ...]
+    """The BOUND term and the set of each quantifier, outermost first."""
+    parameters: tuple[str, ...]
+    """The name of each argument."""
+    arguments: tuple[Term, ...]
+    term: Term
+    """The ACTION term. Its first operand is the formula."""
+    location: Location
+    definition: Location | None = None
+    """In TLC's division: the body of the definition that names it, if there is one."""
+
+
+class Definition(NamedTuple):
+    """The data of an ACTION term that marks the use of a definition in `Model.mark_definitions`."""
+
+    names: tuple[str, ...]
+    """Its own, then others such as `Instance!Name`."""
+    parameters: tuple[str, ...]
+    is_target: bool = False
+    """Is it the one that a route leads to?"""
+
+
+@dataclass(frozen=True)
+class Algorithm:
+    """The PlusCal algorithm of a module."""
+
+    location: Location
+    translation: Literal["matches", "stale", "missing"]
+    """The state of the translation in the file."""
+    problem: str = ""
+    """Why that is stale."""
+    flags: tuple[str, ...] = ()
+    """Those with which the translator makes the matching translation that is checked."""
+    labels: Mapping[str, ActionLabel] = field(default_factory=dict)
+    """By the names of their actions; none unless the algorithm is checked."""
+    text: str = ""
+    """The translation that is checked, if it was made in memory."""
+    warnings: tuple[str, ...] = ()
+    """Where the translation that is checked does not mean what the algorithm says."""
+
+    @property
+    def added_fairness(self) -> str | None:
+        """The flag that explains fairness which only the translation has."""
+        return next((flag for flag in self.flags if flag in ("-wf", "-sf", "-wfNext")), None)
+
+    @property
+    def is_checked(self) -> bool:
+        return bool(self.text) or self.translation == "matches"
+
+
+@dataclass(frozen=True)
+class Model:
+    """What to explore and what to check."""
+
+    name: str
+    """The name of the root module."""
+    sources: tuple[Source, ...]
+    """Every file that was read: the root module, the configuration, then other modules."""
+    variables: tuple[Variable, ...]
+    """In the order of their declarations."""
+    strings: tuple[str, ...]
+    """Strings, fields and names of model values, in TLC's order. It may contain unused ones."""
+    comparison_order: tuple[int, ...] = ()
+    """The indices of the variables, in the order in which TLC compares permuted states."""
+    model_values: tuple[str, ...] = ()
+    """In the order of the configuration."""
+    constants: tuple[Formula, ...] = ()
+    """The values of the declared constants that have no parameters."""
+    assumptions: tuple[Formula, ...] = ()
+    """The name of an unnamed one is empty."""
+    constant_conditions: tuple[Formula, ...] = ()
+    """What the configuration requires that does not depend on a state. TLC refuses a false one."""
+    init: Term | None = None
+    """None if the configuration names no behaviour, so that only assumptions are checked."""
+    next: Term | None = None
+    """A tree of OR and EXISTS whose leaves are ACTION terms."""
+    actions: tuple[Action, ...] = ()
+    """The leaves of `next`, from left to right."""
+    fairness: tuple[Formula, ...] = ()
+    """The temporal conjuncts of the specification, other than `[][Next]_v`."""
+    invariants: tuple[Formula, ...] = ()
+    """Each INVARIANT, and P for each conjunct `[]P` of a PROPERTY."""
+    initial_properties: tuple[Formula, ...] = ()
+    """The conjuncts of a PROPERTY that are state predicates: true in each initial state."""
+    action_properties: tuple[Formula, ...] = ()
+    """`A \\/ UNCHANGED v` for each conjunct `[][A]_v` of a PROPERTY: true of each step."""
+    temporal_properties: tuple[Formula, ...] = ()
+    """The remaining conjuncts of a PROPERTY."""
+    constraints: tuple[Formula, ...] = ()
+    action_constraints: tuple[Formula, ...] = ()
+    view: Formula | None = None
+    symmetry: Formula | None = None
+    """A constant set of permutations of model values."""
+    alias: Formula | None = None
+    """A record to show in place of each state. It may read the next state."""
+    postconditions: tuple[Formula, ...] = ()
+    check_deadlock: bool = True
+    warnings: tuple[str, ...] = ()
+    """What the user should know about the files, each with its location."""
+    intended: tuple[str, ...] = ()
+    """What the configuration declares as `not_checked`."""
+    periodic: Formula | None = None
+    """Is evaluated now and then during a long run, and must not be false."""
+    algorithms: tuple[Algorithm, ...] = ()
+    data_hashes: dict[str, str] = field(default_factory=dict, compare=False)
+    """Of the files and environment variables that have been read so far. Copies share it."""
+    mark_definitions: Callable[[], Term] = lambda: FALSE
+    """Gives `next` with an ACTION term for every `Definition`. In place of each leaf of `next`, it
+    has an ACTION term whose data is that leaf."""
+    find_definition: Callable[[str, tuple[int, ...]], Term | None] = lambda _key, _arities: None
+    """Gives a LAMBDA for a built-in operator, if that has a definition to compile. Its body applies
+    a parameter that is an operator to the tuple of the arguments."""
+
+    def find_label(self, location: Location | None) -> ActionLabel | None:
+        """The PlusCal label whose action contains a location."""
+        if location is None:
+            return None
+        here = [x for x in self.algorithms if x.location.source.name == location.source.name]
+        if here[1:]:  # in a file with several modules, it is the last one above the action
+            above = [each for each in here if each.location.span.line <= location.span.line]
+            here = sorted(above, key=lambda each: -each.location.span.line)
+        return here[0].labels.get(location.definition) if here else None
+
+    @property
+    def texts(self) -> list[str]:
+        """Those of the files, and the translations that were made in memory."""
+        translations = [algorithm.text for algorithm in self.algorithms if algorithm.text]
+        return [*(source.text for source in self.sources), *translations]
+
+    @property
+    def may_read_data(self) -> bool:
+        """Does it mention an operator that reads a file or the environment?"""
+        words = ("Deserialize", "CSVRead", "CSVRecords", "IOEnv")
+        return any(word in source.text for source in self.sources for word in words)
+
+    @property
+    def bounds(self) -> tuple[Formula, ...]:
+        """The constraints and action constraints that can cut something."""
+        formulas = (*self.constraints, *self.action_constraints)
+        return tuple(formula for formula in formulas if not formula.is_possibility)

@@ -1,0 +1,159 @@
+r"""Restricts the next-state relation to the steps that use one definition.
+
+A *route* is the relation without the alternatives to one use of the definition. In
+
+    Next == \E n \in Node : up[n] /\ (Send(n) \/ IF full THEN Drop(n) ELSE Send(Peer(n)))
+
+there are two routes to `Send`:
+
+    \E n \in Node : up[n] /\ Send(n)
+    \E n \in Node : up[n] /\ ~full /\ Send(Peer(n))
+
+Each route implies `Next`. Solving only the body of `Send` would lose `Node` and the guards.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from functools import cache
+from typing import NamedTuple
+
+from spectrace.core.tla.semantics.model import Definition, Model
+from spectrace.core.tla.semantics.terms import (
+    Kind,
+    Level,
+    Term,
+    conjuncts,
+    make,
+    number,
+    with_operands,
+)
+
+
+class Route(NamedTuple):
+    formula: Term
+    arguments: dict[str, Term]
+    """Those of the definition, by the names of its parameters."""
+    binders: dict[Term, Term]
+    """The BOUND terms of the `\\E` around the definition and inside it, with their sets."""
+
+    def list_choices(self) -> Iterator[tuple[str, Term, Term]]:
+        """The bound names that are no arguments, each with its BOUND term and its value."""
+        for binder in self.binders:
+            text = binder.data.text
+            for position, name in enumerate(text.strip("<>").split(", "), 1):
+                value = binder if name == text else make(Kind.APPLY, binder, number(position))
+                if name not in self.arguments and value not in self.arguments.values():
+                    yield name, binder, value
+
+    def require_choices(self, names: Collection[str]) -> Route:
+        """The route without disjuncts that do not bind these names, and may be infinite."""
+        formula = self.formula
+        for name in names:
+            if binders := {binder for each, binder, _ in self.list_choices() if each == name}:
+                formula = _keep_binders(formula, binders) or formula
+        return self._replace(formula=formula)
+
+
+def _keep_binders(term: Term, binders: set[Term]) -> Term | None:
+    """None if no step of the formula binds one of them."""
+    if term.kind is Kind.EXISTS and term.data in binders:
+        return term
+    kept = {n: x for n, part in list_subactions(term) if (x := _keep_binders(part, binders))}
+    if not kept:
+        return None
+    if term.kind is Kind.OR:
+        first, *others = kept.values()
+        return with_operands(term, [first, *others]) if others else first
+    if term.kind is Kind.AND and len(kept) > 1:  # any of them may do it
+        return term
+    return with_operands(term, [kept.get(n, part) for n, part in enumerate(term.operands)])
+
+
+def list_subactions(term: Term) -> list[tuple[int, Term]]:
+    """The operands that a step may satisfy as a part of this formula, with their positions."""
+    operands = list(enumerate(term.operands))
+    if term.kind in (Kind.EXISTS, Kind.IF, Kind.IMPLIES):
+        return operands[1:]
+    if term.kind is Kind.ACTION:
+        return operands[:1]
+    return operands if term.kind in (Kind.AND, Kind.OR) else []
+
+
+def is_definition(term: Term) -> bool:
+    return type(term.data) is Definition
+
+
+class Routes:
+    """Finds the routes of one model."""
+
+    def __init__(self, model: Model) -> None:
+        self._model = model
+        self._relation = model.mark_definitions()
+        self._names_within = cache(self._collect_names)
+        self._binders_within = cache(self._collect_binders)
+        self.names = list(self._names_within(self._relation))
+        """Of all definitions and PlusCal labels. The first is that of the whole relation."""
+
+    def find(self, name: str) -> list[Route]:
+        return list(self._restrict(self._relation, name))
+
+    def _list_names(self, term: Term) -> tuple[str, ...]:
+        if not is_definition(term):
+            return ()
+        label = self._model.find_label(term.location)
+        return (*term.data.names, label.label) if label else term.data.names
+
+    def _collect_names(self, term: Term) -> dict[str, None]:
+        names = dict.fromkeys(self._list_names(term))
+        for _, part in list_subactions(term):
+            names |= self._names_within(part)
+        return names
+
+    def _collect_binders(self, term: Term) -> dict[Term, Term]:
+        is_choice = term.kind is Kind.EXISTS and term.level is Level.ACTION
+        binders = {term.data: term.operands[0]} if is_choice else {}
+        for _, part in list_subactions(term):
+            binders |= self._binders_within(part)
+        return binders
+
+    def _restrict(self, term: Term, name: str) -> Iterator[Route]:
+        if name in self._list_names(term):
+            yield self._make_target(term)
+            return
+        own = {term.data: term.operands[0]} if term.kind is Kind.EXISTS else {}
+        for position, part in list_subactions(term):
+            if name in self._names_within(part):
+                for formula, arguments, binders in self._restrict(part, name):
+                    yield Route(_require(term, position, formula), arguments, own | binders)
+
+    def _make_target(self, term: Term) -> Route:
+        arguments = dict(zip(term.data.parameters, term.operands[1:], strict=True))
+        label = self._model.find_label(term.location)
+        if label and label.process and not arguments:
+            arguments = _find_process(term)
+        data = term.data._replace(is_target=True)
+        target = make(Kind.ACTION, *term.operands, data=data, location=term.location)
+        return Route(target, arguments, self._binders_within(term))
+
+
+def _require(term: Term, position: int, part: Term) -> Term:
+    """A formula in which `part` replaces an operand, and must be true."""
+    operands = term.operands
+    if term.kind is Kind.OR:
+        return part
+    if term.kind in (Kind.IF, Kind.IMPLIES):
+        return make(Kind.AND, operands[0] if position == 1 else make(Kind.NOT, operands[0]), part)
+    return with_operands(term, [*operands[:position], part, *operands[position + 1 :]])
+
+
+def _find_process(action: Term) -> dict[str, Term]:
+    """The action of a single PlusCal process has no parameter, but begins with `pc[id] = "a"`."""
+    while action.kind is Kind.ACTION:
+        action = action.operands[0]
+    guard = conjuncts(action)[0]
+    if guard.kind is Kind.EQUAL and guard.operands[0].kind is Kind.APPLY:
+        variable, process = guard.operands[0].operands
+        if variable.kind is Kind.VARIABLE and variable.data.name == "pc":
+            return {"self": process}
+    return {}

@@ -1,0 +1,517 @@
+"""The lazy sets, and the operators on sets."""
+
+from __future__ import annotations
+
+import itertools
+import math
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import lru_cache
+
+from spectrace.core.tla.semantics.comparison import (
+    equal,
+    has_no_fields,
+    make_set,
+    reject_element,
+    require_insertable,
+)
+from spectrace.core.tla.semantics.errors import SetTooLarge
+from spectrace.core.tla.semantics.operands import as_number, as_set, wrong_operand
+from spectrace.core.tla.semantics.order import Order, active_order
+from spectrace.core.tla.semantics.values import (
+    Function,
+    LazyFunction,
+    LazySet,
+    Value,
+    is_set,
+)
+
+Show = Callable[[Value], str]
+
+_LONGEST_LISTED_INTERVAL = 1024
+_LARGEST_LISTED_AT_ONCE = 20_000
+_LARGEST_SORTED_AGAIN = 64
+_LARGEST_KEPT = 200_000
+_LARGEST_FACTOR = 1 << 22  # its elements are in memory while their combinations are listed
+_LARGEST_EXPONENT = 256
+"""Bounds of sizes need not be exact above this power of two."""
+
+
+def member(value: Value, collection: Value) -> bool:
+    if type(collection) is not frozenset:
+        if not isinstance(collection, LazySet):
+            raise wrong_operand("a set", collection)
+        return collection.contains(value)
+    if value in collection:
+        return True
+    require_insertable(value, collection)
+    return False
+
+
+def elements(collection: Value, order: Order) -> Iterable[Value]:
+    """The elements of a set, least first."""
+    if type(collection) is frozenset:
+        return order.sort(collection)
+    as_set(collection).require_finite()
+    if isinstance(collection, OrderedSet):
+        return collection.ordered(order)
+    return order.sort(collection.expand())
+
+
+def is_finite(collection: Value) -> bool:
+    return type(collection) is frozenset or bool(as_set(collection).is_finite())
+
+
+def is_infinite(collection: Value) -> bool:
+    return type(collection) is not frozenset and bool(as_set(collection).is_infinite())
+
+
+def _is_nonempty(collection: Value) -> bool:
+    """False if that is unknown."""
+    return is_infinite(collection) or (is_finite(collection) and cardinality(collection) > 0)
+
+
+def cardinality(collection: Value) -> int:
+    if type(collection) is frozenset:
+        return len(collection)
+    as_set(collection).require_finite()
+    return int(collection.size())
+
+
+def max_size(collection: Value) -> int:
+    return len(collection) if type(collection) is frozenset else int(collection.max_size())
+
+
+def _members(collection: Value) -> Iterable[Value]:
+    """The elements of a set, in any order."""
+    if type(collection) is frozenset:
+        return collection
+    collection.require_finite()
+    return collection.members()  # type: ignore[no-any-return]
+
+
+def is_subset(left: Value, right: Value) -> bool:
+    if type(left) is frozenset and type(right) is frozenset and left <= right:
+        return True
+    if type(left) is PowerSet and type(right) is PowerSet:
+        return is_subset(left.base, right.base)
+    if type(left) is Interval and type(right) is Interval:
+        return right.low <= left.low and left.high <= right.high
+    return all(member(element, right) for element in elements(left, active_order()))
+
+
+def cup(left: Value, right: Value) -> Value:
+    if type(left) is not frozenset or type(right) is not frozenset:
+        return union([left, right])
+    if len(left) < len(right):
+        left, right = right, left
+    if len(right) > 1:
+        return make_set(left | right)
+    for element in right - left:
+        require_insertable(element, left)
+        if len(left) > _LARGEST_SORTED_AGAIN:
+            return active_order().insert(element, left)
+    return left | right
+
+
+def union(sets: Sequence[Value]) -> Value:
+    if all(type(as_set(part)) is frozenset for part in sets):
+        return make_set(frozenset().union(*sets))
+    # TLC looks into a listed set first, so `1 \in Nat \cup {"none"}` is an error
+    return Union(tuple(sorted(map(as_set, sets), key=lambda part: type(part) is not frozenset)))
+
+
+def cap(left: Value, right: Value) -> Value:
+    if type(left) is frozenset:
+        return frozenset([element for element in left if member(element, right)])
+    if type(right) is frozenset:
+        return cap(right, left)
+    if not is_finite(left):
+        left, right = right, left
+    return Filter(as_set(left), as_set(right).contains)
+
+
+def difference(left: Value, right: Value) -> Value:
+    if type(left) is frozenset:
+        return frozenset([element for element in left if not member(element, right)])
+    return Difference(as_set(left), as_set(right))
+
+
+def interval(low: Value, high: Value) -> Value:
+    if as_number(high) - as_number(low) < _LONGEST_LISTED_INTERVAL:
+        return _list_interval(low, high)
+    return Interval(low, high)
+
+
+@lru_cache(maxsize=512)
+def _list_interval(low: int, high: int) -> frozenset[int]:
+    return frozenset(range(low, high + 1))
+
+
+class OrderedSet(LazySet):
+    """A lazy set that can list its elements in order, one at a time."""
+
+    _ordered: tuple[Value, ...] | None = None
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        """Its elements: in order, if `listing` gives those of its parts in order."""
+        raise NotImplementedError
+
+    def members(self) -> Iterable[Value]:
+        return self._expanded or self._ordered or self.generate(_members)
+
+    def ordered(self, order: Order) -> Iterable[Value]:
+        if self._ordered is not None:
+            return self._ordered
+        generated = self.generate(lambda part: elements(part, order))
+        if self.max_size() > _LARGEST_LISTED_AT_ONCE:
+            return self._keep_if_finished(generated)
+        self._ordered = tuple(generated)
+        return self._ordered
+
+    def _keep_if_finished(self, generated: Iterable[Value]) -> Iterator[Value]:
+        kept: list[Value] = []
+        for element in generated:
+            if len(kept) <= _LARGEST_KEPT:
+                kept.append(element)
+            yield element
+        if len(kept) <= _LARGEST_KEPT:
+            self._ordered = tuple(kept)
+
+
+class Interval(OrderedSet):
+    """`low..high`, if it is long."""
+
+    def __init__(self, low: int, high: int) -> None:
+        self.low = low
+        self.high = high
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is not int:
+            return reject_element(value, self)
+        return self.low <= value <= self.high
+
+    def is_finite(self) -> bool:
+        return True
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        return range(self.low, self.high + 1)
+
+    def size(self) -> int:
+        return self.high - self.low + 1
+
+    def parts(self) -> object:
+        return self.low, self.high
+
+    def describe(self, show: Show) -> str:
+        return f"{self.low}..{self.high}"
+
+
+class InfiniteSet(LazySet):
+    """`Nat`, `Int`, `STRING` or `Any`."""
+
+    has_unique_form = True
+
+    def __init__(self, name: str, kind: type | None, least: int | None = None) -> None:
+        self.name = name
+        self.kind = kind
+        self.least = least
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is not self.kind:
+            return self.kind is None or reject_element(value, self)
+        return self.least is None or as_number(value) >= self.least
+
+    def is_finite(self) -> bool:
+        return False
+
+    def parts(self) -> object:
+        return self.name
+
+    def is_infinite(self) -> bool:
+        return True
+
+    def describe(self, show: Show) -> str:
+        return self.name
+
+
+NAT = InfiniteSet("Nat", int, least=0)
+INT = InfiniteSet("Int", int)
+STRING = InfiniteSet("STRING", str)
+ANY = InfiniteSet("Any", None)
+
+
+class SequenceSet(LazySet):
+    """`Seq(base)`."""
+
+    has_unique_form = True
+
+    def __init__(self, base: Value) -> None:
+        self.base = base
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is LazyFunction:
+            value = value.expand()
+        if type(value) is not tuple:
+            return reject_element(value, self)
+        base = self.base
+        return all(member(item, base) for item in value)
+
+    def is_finite(self) -> bool:
+        return False
+
+    def parts(self) -> object:
+        return self.base
+
+    def is_infinite(self) -> bool:
+        return _is_nonempty(self.base)
+
+    def describe(self, show: Show) -> str:
+        return f"Seq({show(self.base)})"
+
+
+def _list_factor(factor: Value, listing: Callable[[Value], Iterable[Value]]) -> list[Value]:
+    if max_size(factor) > _LARGEST_FACTOR and cardinality(factor) > _LARGEST_FACTOR:
+        raise SetTooLarge(
+            f"cannot enumerate a set that is built from one with more than {_LARGEST_FACTOR:,} "
+            "elements",
+            "make the constants smaller, or only test for membership in this set",
+        )
+    return list(listing(factor))
+
+
+class PowerSet(OrderedSet):
+    """`SUBSET base`."""
+
+    has_unique_form = True
+
+    def __init__(self, base: Value) -> None:
+        self.base = as_set(base)
+
+    def contains(self, value: Value) -> bool:
+        if not is_set(value):
+            raise wrong_operand("a set, to look for it in a SUBSET", value)
+        return is_subset(value, self.base)
+
+    def is_finite(self) -> bool:
+        return is_finite(self.base)
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        items = _list_factor(self.base, listing)
+        for count in range(len(items) + 1):
+            yield from map(frozenset, itertools.combinations(items, count))
+
+    def size(self) -> int:
+        return 1 << min(cardinality(self.base), _LARGEST_EXPONENT)
+
+    def max_size(self) -> int:
+        return 1 << min(max_size(self.base), _LARGEST_EXPONENT)
+
+    def parts(self) -> object:
+        return self.base
+
+    def is_infinite(self) -> bool:
+        return is_infinite(self.base)
+
+    def describe(self, show: Show) -> str:
+        return f"SUBSET ({show(self.base)})"
+
+
+class FunctionSet(OrderedSet):
+    """`[domain -> target]`."""
+
+    def __init__(self, domain: Value, target: Value) -> None:
+        self.domain = as_set(domain)
+        self.target = as_set(target)
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is LazyFunction:
+            value = value.expand()
+        if type(value) is tuple:
+            keys = interval(1, len(value))
+            items: Iterable[Value] = value
+        elif type(value) is Function:
+            keys = frozenset(value)
+            items = map(value.get, active_order().sort(keys))
+        else:
+            return reject_element(value, self)
+        target = self.target
+        return equal(keys, self.domain) and all(member(item, target) for item in items)
+
+    def is_finite(self) -> bool:
+        return is_finite(self.domain) and (is_finite(self.target) or self.domain == frozenset())
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        keys = _list_factor(self.domain, listing)
+        targets = _list_factor(self.target, listing) if keys else []
+        rows = itertools.product(targets, repeat=len(keys))
+        if self.domain == interval(1, len(keys)):
+            return rows
+        return (Function(zip(keys, row, strict=True)) for row in rows)
+
+    def size(self) -> int:
+        return self._count(cardinality)
+
+    def max_size(self) -> int:
+        return self._count(max_size)
+
+    def _count(self, measure: Callable[[Value], int]) -> int:
+        exponent = min(measure(self.domain), _LARGEST_EXPONENT)
+        return int(measure(self.target) ** exponent) if exponent else 1
+
+    def parts(self) -> object:
+        return self.domain, self.target
+
+    def is_infinite(self) -> bool:
+        return is_infinite(self.target) and _is_nonempty(self.domain)
+
+    def describe(self, show: Show) -> str:
+        return f"[{show(self.domain)} -> {show(self.target)}]"
+
+
+class Product(OrderedSet):
+    """`A \\X B \\X ...`."""
+
+    def __init__(self, factors: Iterable[Value]) -> None:
+        self.factors = tuple(map(as_set, factors))
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is LazyFunction:
+            value = value.expand()
+        if type(value) is tuple:
+            return len(value) == len(self.factors) and all(map(member, value, self.factors))
+        if type(value) is Function and all(type(key) is int for key in value):
+            return False
+        return reject_element(value, self)
+
+    def is_finite(self) -> bool:
+        return all(map(is_finite, self.factors))
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        return itertools.product(*(_list_factor(factor, listing) for factor in self.factors))
+
+    def size(self) -> int:
+        return math.prod(map(cardinality, self.factors))
+
+    def max_size(self) -> int:
+        return math.prod(map(max_size, self.factors))
+
+    def parts(self) -> object:
+        return self.factors
+
+    def is_infinite(self) -> bool:
+        return any(map(is_infinite, self.factors)) and all(map(_is_nonempty, self.factors))
+
+    def describe(self, show: Show) -> str:
+        return "(" + " \\X ".join(map(show, self.factors)) + ")"
+
+
+class RecordSet(Product):
+    """`[a : A, b : B]`. The fields are given in TLC's order."""
+
+    def __init__(self, fields: Sequence[str], factors: Iterable[Value]) -> None:
+        super().__init__(factors)
+        self.fields = dict(zip(fields, self.factors, strict=True))
+
+    def contains(self, value: Value) -> bool:
+        if type(value) is LazyFunction:
+            value = value.expand()
+        if type(value) is not Function or has_no_fields(value):
+            return value != () and reject_element(value, self)
+        if len(value) != len(self.fields):
+            return False
+        keys = active_order().sort(frozenset(value))
+        for key, (field, allowed) in zip(keys, self.fields.items(), strict=True):
+            if key != field or not member(value[field], allowed):
+                return False
+        return True
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        for items in super().generate(listing):
+            yield Function(zip(self.fields, items, strict=True))
+
+    def parts(self) -> object:
+        return self.fields
+
+    def describe(self, show: Show) -> str:
+        return f"[{', '.join(f'{name}: {show(part)}' for name, part in self.fields.items())}]"
+
+
+class Union(LazySet):
+    """The union of sets of which some are lazy."""
+
+    def __init__(self, sets: tuple[Value, ...]) -> None:
+        self.sets = sets
+
+    def contains(self, value: Value) -> bool:
+        return any(member(value, part) for part in self.sets)
+
+    def is_finite(self) -> bool:
+        return all(map(is_finite, self.sets))
+
+    def members(self) -> Iterable[Value]:
+        return dict.fromkeys(itertools.chain.from_iterable(map(_members, self.sets)))
+
+    def expand(self) -> frozenset[Value]:
+        if self._expanded is None:
+            self.require_finite()
+            self._expanded = make_set(self.collect(self.members()))
+        return self._expanded
+
+    def max_size(self) -> int:
+        return sum(map(max_size, self.sets))
+
+    def parts(self) -> object:
+        return self.sets
+
+    def is_infinite(self) -> bool:
+        return any(map(is_infinite, self.sets))
+
+    def describe(self, show: Show) -> str:
+        return "(" + " \\cup ".join(map(show, self.sets)) + ")"
+
+
+class Filter(OrderedSet):
+    """The elements of a lazy set that pass a test."""
+
+    has_condition = True
+
+    def __init__(self, base: Value, test: Callable[[Value], bool]) -> None:
+        self.base = base
+        self.test = test
+
+    def contains(self, value: Value) -> bool:
+        return member(value, self.base) and self.test(value)
+
+    def is_finite(self) -> bool:
+        return is_finite(self.base)
+
+    def generate(self, listing: Callable[[Value], Iterable[Value]]) -> Iterable[Value]:
+        return filter(self.test, listing(self.base))
+
+    def ordered(self, order: Order) -> Iterable[Value]:
+        if isinstance(self.base, OrderedSet):
+            return super().ordered(order)
+        return order.sort(self.expand())
+
+    def max_size(self) -> int:
+        return max_size(self.base) if self._expanded is None else len(self._expanded)
+
+    def describe(self, show: Show) -> str:
+        return f"{{x \\in {show(self.base)} : ...}}"
+
+
+class Difference(Filter):
+    """`base \\ removed`, for a lazy `base`."""
+
+    def __init__(self, base: Value, removed: Value) -> None:
+        super().__init__(base, lambda value: not member(value, removed))
+        self.removed = removed
+
+    def parts(self) -> object:
+        return self.base, self.removed
+
+    def is_infinite(self) -> bool:
+        return is_infinite(self.base) and is_finite(self.removed)
+
+    def describe(self, show: Show) -> str:
+        return f"({show(self.base)} \\ {show(self.removed)})"

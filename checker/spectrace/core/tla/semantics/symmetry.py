@@ -1,0 +1,116 @@
+"""When two states count as one: SYMMETRY and VIEW, as in TLC."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.operands import expand
+from spectrace.core.tla.semantics.printing import describe
+from spectrace.core.tla.semantics.values import Function, ModelValue, State, Value, is_set
+
+Permutation = dict[ModelValue, ModelValue]
+"""It has only the model values that it moves."""
+
+_CACHE_SIZE = 500_000
+
+
+class Canonicalizer:
+    """Gives each state the key by which the search recognises it."""
+
+    def __init__(self, evaluator: Evaluator) -> None:
+        self._evaluator = evaluator
+        self.permutations = _close_group(_read_permutations(evaluator))
+        """The group that SYMMETRY generates, without the identity."""
+        self._renamed: list[dict[Value, Value]] = [{} for _ in self.permutations]
+
+    def key(self, state: State) -> Hashable:
+        """The VIEW of the least permutation of the state."""
+        least = self.least(state) if self.permutations else state
+        view = self._evaluator.model.view
+        return least if view is None else (expand(self._evaluator.evaluate(view.term, least)),)
+
+    def least(self, state: State) -> State:
+        least = state
+        for permutation, renamed in zip(self.permutations, self._renamed, strict=True):
+            if len(renamed) * len(self.permutations) > _CACHE_SIZE:
+                renamed.clear()
+            if self._is_less(state, least, permutation, renamed):
+                least = tuple([permute(value, permutation, renamed) for value in state])
+        return least
+
+    def _is_less(
+        self, state: State, least: State, permutation: Permutation, renamed: dict[Value, Value]
+    ) -> bool:
+        """Does the permuted state come before `least`?"""
+        order_key = self._evaluator.order.key
+        for index in self._evaluator.model.comparison_order or range(len(state)):
+            image = permute(state[index], permutation, renamed)
+            if image != least[index]:
+                return bool(order_key(image) < order_key(least[index]))
+        return False
+
+
+def permute(value: Value, permutation: Permutation, renamed: dict[Value, Value]) -> Value:
+    """A value with its model values renamed. `renamed` holds earlier results."""
+    value = expand(value)
+    kind = type(value)
+    if kind is ModelValue:
+        return permutation.get(value, value)
+    if kind is not tuple and kind is not frozenset and kind is not Function:
+        return value
+    image = renamed.get(value)
+    if image is None:
+        parts = value.items() if kind is Function else value
+        image = renamed[value] = kind([permute(part, permutation, renamed) for part in parts])
+    return image
+
+
+def _read_permutations(evaluator: Evaluator) -> list[Permutation]:
+    symmetry = evaluator.model.symmetry
+    if symmetry is None:
+        return []
+    functions = evaluator.evaluate(symmetry.term)
+    permutations = []
+    for function in evaluator.elements(functions) if is_set(functions) else [None]:
+        if function == ():
+            continue
+        if function is None or not _is_permutation(function):
+            error = EvaluationError(
+                "SYMMETRY needs a set of permutations of model values, but found "
+                + describe(functions if function is None else function),
+                "define it as `Permutations(S)`, where the configuration gives S model values",
+            )
+            error.add_term(symmetry.term)
+            raise error
+        permutations.append({old: new for old, new in function.items() if old is not new})
+    return permutations
+
+
+def _is_permutation(function: Value) -> bool:
+    if type(function) is not Function or any(type(key) is not ModelValue for key in function):
+        return False
+    return set(function.values()) == function.keys()
+
+
+def _close_group(generators: list[Permutation]) -> list[Permutation]:
+    group: list[Permutation] = [{}]
+    seen: set[frozenset[tuple[ModelValue, ModelValue]]] = {frozenset()}
+    needed: list[Permutation] = []
+    for generator in generators:
+        if frozenset(generator.items()) in seen:
+            continue
+        needed.append(generator)
+        for element in group:  # it grows during the loop
+            for factor in needed:
+                product = _compose(element, factor)
+                if frozenset(product.items()) not in seen:
+                    seen.add(frozenset(product.items()))
+                    group.append(product)
+    return group[1:]
+
+
+def _compose(first: Permutation, second: Permutation) -> Permutation:
+    images = second | {old: second.get(new, new) for old, new in first.items()}
+    return {old: new for old, new in images.items() if old is not new}

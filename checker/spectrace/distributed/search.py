@@ -1,0 +1,380 @@
+"""Coordinates a search whose states are partitioned among machines.
+
+It is independent of the transport and of specs. It starts from the levels of an in-memory search.
+If a share is lost, all roll back to the last level that all had saved.
+
+Invariant: counts, events and path lengths equal those of a search on one machine.
+"""
+
+from __future__ import annotations
+
+import copy
+import time
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Any, Protocol
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.base.limits import Limits, Progress
+from spectrace.core.engines.native.kernels import fields as k
+from spectrace.core.engines.native.searching.blockfile import pack_rows, sort
+from spectrace.core.engines.native.searching.external import LimitReached, SearchClock
+from spectrace.core.engines.native.searching.findings import Findings, SearchCounters
+from spectrace.core.engines.native.searching.running import PROGRESS_SECONDS
+from spectrace.core.engines.native.searching.sampling import sample_rows
+from spectrace.core.engines.native.searching.search import (
+    SearchOutcome,
+    memory_budget,
+    path_backwards,
+)
+from spectrace.core.engines.native.searching.states import StateStore
+from spectrace.core.engines.native.searching.worker import Cells, Kernel, Rows
+from spectrace.core.system.clocks import perf_counter
+from spectrace.distributed.share import LevelFindings, ShareLoad, split_by_owner
+
+OWN_MEMORY = 64 << 20  # bytes for the kernels that the coordinator calls; it stores no states
+ATTEMPTS = 3  # retries of a level in which shares are lost
+CHECKPOINT_SHARE = 0.08  # fraction of the time that may be spent on checkpoints
+MAX_FETCHED = 1 << 20  # states that `thin_out` takes from the workers
+
+
+class ShareLost(Exception):
+    """A share has died, and its unsaved states are lost."""
+
+
+class Shares(Protocol):
+    """The shares of all machines (share.py)."""
+
+    @property
+    def count(self) -> int: ...
+
+    def all(self, step: str, *args: Any, meanwhile: Callable[[], None] | None = None) -> list[Any]:
+        """Calls a method on all shares in parallel, and returns the results. Raises ShareLost."""
+
+    def one(self, owner: int, step: str, *args: Any) -> Any:
+        """Calls a method on one share. Raises ShareLost."""
+
+    def restore(self, levels: int) -> None:
+        """Replaces the lost shares, and rolls all back to their first `levels` levels."""
+
+    def close(self) -> None: ...
+
+
+@dataclass
+class Totals:
+    """The coordinator's counts at the end of a level. A copy is kept to roll back to."""
+
+    sizes: list[int] = field(default_factory=list)
+    transitions: int = 0
+    cut: int = 0
+    outside: int = 0
+    stats: Cells = field(default_factory=lambda: np.zeros(0, np.int64))
+    witnesses: dict[int, tuple[int, int]] = field(default_factory=dict)
+
+
+class DistributedSearch(StateStore):
+    """A distributed search. Call `run` once; then the states can be read until `close`.
+
+    sizes: those of the levels that the shares have already.
+    record: called after a checkpoint with the level sizes and counters, to store them for resuming.
+    """
+
+    def __init__(
+        self,
+        kernel: Kernel,
+        limits: Limits,
+        shares: Shares,
+        counters: SearchCounters,
+        clock: SearchClock,
+        progress: Callable[[Progress], None] | None = None,
+        sizes: Iterable[int] = (),
+        record: Callable[[list[int], SearchCounters], None] | None = None,
+    ) -> None:
+        super().__init__(kernel, OWN_MEMORY)
+        self.limits = limits
+        self.shares = shares
+        self.clock = clock
+        self.progress = progress
+        self._end = clock.end
+        self._findings = Findings(kernel.stop, kernel.watch)
+        self._rows_by_id: list[tuple[Rows, int]] = []  # states that have an id, with their depths
+        witnesses = {
+            which: (self._new_id(row, depth), depth)
+            for which, (row, depth) in counters.witnesses.items()
+        }
+        self._findings.restore(witnesses)
+        self._current = Totals(
+            list(sizes),
+            counters.transitions,
+            counters.cut,
+            counters.outside,
+            np.array(counters.stats, np.int64),
+            witnesses,
+        )
+        self._saved = copy.deepcopy(self._current)
+        self._exhausted = False
+        self._loads: list[ShareLoad] = []
+        self._reported = self._last_saved = perf_counter()
+        self._save_interval = 0.0
+        self.record = record
+        self.recorded = False
+        self.lost = 0  # how often the search had to roll back because a share was lost
+        self._losses: list[int] = []  # the levels of the most recent losses
+
+    # -- running
+
+    def run(self, first: Iterable[Iterable[Rows]]) -> SearchOutcome:
+        """Explores. first: levels to begin with; their rows may be sorted in place."""
+        try:
+            for level in first:
+                self._distribute(level)
+            self._save()
+            stopped = self._explore_levels()
+        except LimitReached as limit:
+            stopped = limit.kind
+            with suppress(ShareLost, OSError):  # what was saved before is still valid
+                if self._current.sizes:
+                    self._collect_events(
+                        self.shares.all("pending_events"), len(self._current.sizes) - 1
+                    )
+                self._save()
+        except KeyboardInterrupt:
+            stopped = "interrupt"
+        except OSError:
+            stopped = "disk"
+        return self._make_outcome(stopped)
+
+    def _distribute(self, level: Iterable[Rows]) -> None:
+        """Distributes an already explored level to the owners of its states."""
+        for rows in level:
+            sort(rows)
+            for owner, owned in enumerate(split_by_owner(rows, self.shares.count)):
+                if len(owned):
+                    self.shares.one(owner, "receive", pack_rows(owned))
+        self._current.sizes.append(sum(reply.new for reply in self._run_phase("end_level")))
+
+    def _explore_levels(self) -> str:
+        while True:
+            try:
+                stopped = self._reached_limit() or self._explore_level()
+                if stopped or perf_counter() - self._last_saved > self._save_interval:
+                    self._save()
+            except ShareLost:
+                self._roll_back()
+            else:
+                if stopped:
+                    return stopped
+
+    def _reached_limit(self) -> str | None:
+        if len(self._current.sizes) - 1 == self.limits.max_depth:
+            return "depth"
+        if self.limits.max_states is not None and self._distinct > self.limits.max_states:
+            return "states"
+        return None
+
+    def _explore_level(self) -> str | None:
+        """Explores a level. Returns the reason to stop, or None."""
+        findings = self._run_level()
+        now = self._current
+        level = len(self._current.sizes) - 1
+        now.transitions += sum(one.transitions for one in findings)
+        now.cut += sum(one.cut for one in findings)
+        now.stats = now.stats + np.sum([one.stats for one in findings], axis=0)
+        self._collect_events(findings, level)
+        now.witnesses = dict(self._findings.witnesses)
+        new = sum(one.new for one in findings)
+        self._exhausted = not new
+        if new:
+            now.sizes.append(new)
+        if self._findings.events:
+            return "event"
+        return "done" if self._exhausted else None
+
+    def _run_level(self) -> list[LevelFindings]:
+        self._run_phase("expand", self._findings.want)
+        self._run_phase("exchange")
+        return self._run_phase("end_level")
+
+    def _run_phase(self, step: str, *args: Any) -> list[Any]:
+        """Calls a method of all shares, with the seconds left as its last argument.
+
+        Raises LimitReached if a limit ends any call.
+        """
+        left = None if self._end is None else self._end - perf_counter()
+        if left is not None and left <= 0:
+            raise LimitReached("time")
+        replies = self.shares.all(step, *args, left, meanwhile=self._report_progress)
+        limits_hit = [one.stopped if isinstance(one, LevelFindings) else one for one in replies]
+        if any(limits_hit):
+            raise LimitReached(next(filter(None, limits_hit)))
+        return replies
+
+    def _collect_events(self, findings: list[LevelFindings], level: int) -> None:
+        """Turns what the shares recorded in this level into events and witnesses."""
+        for index in sorted({index for one in findings for index in one.events}):
+            row = min(one.events[index] for one in findings if index in one.events)
+            # A predicate is evaluated in a successor; the other events name their source.
+            depth = level + 1 if index < k.STEPS else level
+            self._findings.add(index, self._new_id(row, depth), level)
+
+    def _new_id(self, row: Iterable[int], depth: int) -> int:
+        self._rows_by_id.append((np.array(tuple(row), np.uint64), depth))
+        return len(self._rows_by_id) - 1
+
+    # -- checkpoints and recovery
+
+    def _save(self) -> None:
+        began = perf_counter()
+        self.shares.all("save")
+        self._saved = copy.deepcopy(self._current)
+        if self.record and not self._findings.events and not self._exhausted:
+            self.record(list(self._current.sizes), self._make_counters())
+            self.recorded = True
+        self._last_saved = perf_counter()
+        self._save_interval = (self._last_saved - began) / CHECKPOINT_SHARE
+
+    def _make_counters(self) -> SearchCounters:
+        now = self._current
+        witnesses = {
+            which: ([int(w) for w in self._rows_by_id[i][0]], depth)
+            for which, (i, depth) in now.witnesses.items()
+        }
+        return SearchCounters(
+            now.transitions, [int(n) for n in now.stats], now.cut, now.outside, witnesses
+        )
+
+    def _roll_back(self) -> None:
+        """Rolls back to the last saved level.
+
+        Raises ShareLost if this level has failed too often.
+        """
+        self.lost += 1
+        level = len(self._current.sizes)
+        self._losses = [*self._losses[-ATTEMPTS:], level]
+        if self._losses.count(level) > ATTEMPTS:
+            raise ShareLost(f"workers keep dying in level {level}")
+        self._current = copy.deepcopy(self._saved)
+        self._findings = Findings(self.kernel.stop, self.kernel.watch)
+        self._exhausted = False
+        self._findings.restore(self._current.witnesses)
+        self._restore()
+
+    def _restore(self) -> None:
+        self.shares.restore(len(self._current.sizes))
+
+    # -- what was found
+
+    def _make_outcome(self, stopped: str) -> SearchOutcome:
+        now = self._current
+        distinct = self._distinct
+        max_states = self.limits.max_states
+        if stopped != "interrupt":
+            self._loads = self._query("load")
+        worker_seconds = sum(load.cpu_seconds for load in self._loads)
+        return SearchOutcome(
+            distinct=distinct if max_states is None else min(distinct, max_states),
+            transitions=now.transitions,
+            cut=now.cut,
+            outside=now.outside,
+            depth=max(0, len(now.sizes) - 1),
+            stats=now.stats,
+            exhausted=self._exhausted,
+            stopped_by=None if stopped == "done" else stopped,
+            events=self._findings.events,
+            witnesses=self._findings.witnesses,
+            seconds=perf_counter() - self.clock.began,
+            cpu_seconds=time.process_time() - self.clock.cpu + worker_seconds,
+            peak_memory_bytes=sum(load.memory for load in self._loads),
+            bytes_per_state=sum(load.disk for load in self._loads) / max(1, distinct),
+        )
+
+    def _report_progress(self) -> None:
+        now = perf_counter()
+        if now - self._reported < PROGRESS_SECONDS:
+            return
+        self._reported = now
+        self._loads = self.shares.all("load")
+        if not self.progress:
+            return
+        sizes = self._current.sizes
+        snapshot = Progress(
+            distinct=self._distinct + sum(load.new for load in self._loads),
+            transitions=self._current.transitions + sum(load.transitions for load in self._loads),
+            frontier=sum(load.left for load in self._loads),
+            depth=max(0, len(sizes) - 1),
+            seconds=now - self.clock.began,
+            memory=sum(load.memory for load in self._loads),
+            levels=tuple(sizes[-3:]),
+        )
+        self.progress(snapshot)
+
+    # -- the states
+
+    @property
+    def _distinct(self) -> int:
+        return sum(self._current.sizes)
+
+    @property
+    def level_sizes(self) -> list[int]:
+        return list(self._current.sizes)
+
+    @property
+    def finished_levels(self) -> list[int]:
+        return list(self._current.sizes)
+
+    def path(self, state_id: int) -> Rows:
+        def least(level: int, row: Rows) -> Rows:
+            replies: list[Rows | None] = self._query("source", level, row)
+            return min((reply for reply in replies if reply is not None), key=tuple)
+
+        self._halt.clear()
+        return path_backwards(
+            self.kernel,
+            memory_budget(self.limits),
+            self.level_sizes,
+            *self._rows_by_id[state_id],
+            least,
+        )
+
+    def row(self, state_id: int) -> Rows:
+        return self._rows_by_id[state_id][0]
+
+    def _query(self, method: str, *args: Any) -> list[Any]:
+        """Queries all shares.
+
+        All levels are saved by now, so a lost share can be restored and asked again.
+        """
+        while True:
+            try:
+                return self.shares.all(method, *args)
+            except ShareLost:
+                self._restore()
+
+    def find(self, row: Rows) -> int | None:
+        wanted = self._canonical(np.array(row, np.uint64).reshape(1, -1))[0]
+        depths = [depth for depth in self._query("depth", wanted) if depth is not None]
+        return self._new_id(wanted, depths[0]) if depths else None
+
+    def contains(self, rows: Rows) -> NDArray[np.bool_]:
+        return np.asarray(np.logical_or.reduce(self._query("contains", rows)))
+
+    def sample(self, count: int) -> Rows:
+        return sample_rows(self._query("sample", count), self.kernel.words, count)
+
+    def thin_out(self, stride: int) -> Iterator[Rows]:
+        """A sample, since fetching all states would take long."""
+        yield self.sample(min(MAX_FETCHED, -(-sum(self.level_sizes) // stride)))
+
+    def states(self) -> Iterator[Rows]:
+        for owner in range(self.shares.count):
+            number = 0
+            while (rows := self.shares.one(owner, "piece", number)) is not None:
+                yield rows
+                number += 1
+
+    def close(self) -> None:
+        self.shares.close()
+        super().close()

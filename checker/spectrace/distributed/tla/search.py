@@ -1,0 +1,139 @@
+"""Coordinates the shares of a TLA+ search, and reads their states afterwards."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+import numpy as np
+from numpy.typing import NDArray
+
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.engines.native.kernels import fields as k
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching.external import LimitReached
+from spectrace.core.engines.native.searching.records import Records
+from spectrace.core.engines.native.searching.worker import Cells, Rows
+from spectrace.core.engines.native.tla.disk import TlaDiskSearch
+from spectrace.core.engines.native.tla.heap import Context
+from spectrace.core.engines.native.tla.machine import Machine
+from spectrace.core.engines.native.tla.saving import adopt_atoms, list_atoms
+from spectrace.distributed.search import ATTEMPTS, DistributedSearch, ShareLost
+from spectrace.distributed.share import LevelFindings
+from spectrace.distributed.tla.levels import Counts, SharedRecords
+from spectrace.distributed.tla.share import SHARE_SHIFT, find_owners
+from spectrace.distributed.worker import StatesLost
+
+MAX_FETCHED = 1 << 16  # states that `thin_out` takes from the shares
+
+
+class TlaCoordinator(DistributedSearch):
+    """The shares have the levels `counts` already. `machine` decides the ids of atoms."""
+
+    def __init__(
+        self, machine: Machine, counts: Counts, dictionary: tuple[str, int], *settings: Any
+    ) -> None:
+        super().__init__(*settings)
+        self.counts = counts
+        self.dictionary = dictionary
+        self._machine = machine
+        self._has_keys = False
+
+    def _run_level(self) -> list[LevelFindings]:
+        self._distribute_keys()
+        findings = self._run_phases("expand")
+        if any(one.new for one in findings):
+            self.counts.append([one.new for one in findings])
+        return findings
+
+    def _distribute_keys(self) -> None:
+        """Keys are not saved, but computed again at the start and after a loss."""
+        if not self._has_keys:
+            self._run_phases("list_keys", self.dictionary)
+            self._has_keys = True
+
+    def _run_phases(self, first: str, *args: Any) -> list[LevelFindings]:
+        agreed = [False]
+        while not all(agreed):
+            self._run_phase(first, self.counts, list_atoms(self._machine), *args)
+            agreed = [adopt_atoms(self._machine, x) for x in self.shares.all("list_atoms")]
+        self._run_phase("exchange")
+        return self._run_phase("end_level")
+
+    def _collect_events(self, findings: list[LevelFindings], level: int) -> None:
+        for index in sorted({index for one in findings for index in one.events}):
+            share = next(n for n, one in enumerate(findings) if index in one.events)
+            (state,) = findings[share].events[index]
+            if index == k.PREDICATES:
+                state = self.records.find_id(share, state)
+            self._findings.add(index, state, level)
+
+    def _restore(self) -> None:
+        del self.counts[len(self._current.sizes) :]
+        self._has_keys = False
+        super()._restore()
+
+    @property
+    def records(self) -> SharedRecords:
+        return SharedRecords(self.counts, self.ask)
+
+    def ask(self, owner: int, method: str, *args: Any) -> Any:
+        """Queries a share after the search, and replaces lost ones."""
+        for _ in range(ATTEMPTS):
+            try:
+                if method != "read":
+                    self._distribute_keys()
+                return self.shares.one(owner, method, *args)
+            except ShareLost:
+                self._restore()
+            except LimitReached as limit:
+                raise TimeLimitExceeded if limit.kind == "time" else MemoryLimitExceeded from None
+        raise StatesLost("workers keep dying after the search")
+
+
+class SharedStates(TlaDiskSearch):
+    """The states of all shares: it hands the first ones over, and serves traces and the audit."""
+
+    sample_runs = 64
+    coordinator: TlaCoordinator
+
+    def _write_states(self, rows: Rows, context: Context) -> Records:
+        if self._machine.key_words:
+            self._write_keys(rows, context)  # so that the dictionary shortens keys too
+        return super()._write_states(rows, context)
+
+    def update(self) -> None:
+        """Takes note of the levels that the shares have added."""
+        self.levels.states = self.coordinator.records
+        self._ends[:] = np.cumsum(self.coordinator.level_sizes).tolist()
+        self._machine.heap.words[h.EXACT_ORDER] = 1  # or keys under a SYMMETRY would depend on ids
+        self._start_afresh()
+
+    def _find_numbers(self, rows: Rows) -> tuple[Cells, Cells]:
+        """The owner of each key, and its number there."""
+        with self._machine.borrow() as context:
+            keys = self._write_keys(rows, context)
+        owners = find_owners(keys, self.coordinator.shares.count)
+        numbers = np.empty(len(keys), np.int64)
+        for owner in set(owners.tolist()):
+            owned = np.flatnonzero(owners == owner)
+            numbers[owned] = self.coordinator.ask(owner, "find", keys.select(owned))
+        return owners, numbers
+
+    def contains(self, rows: Rows) -> NDArray[np.bool_]:
+        return self._find_numbers(rows)[1] >= 0
+
+    def find(self, row: Rows) -> int | None:
+        (owner,), (number,) = self._find_numbers(row[None])
+        if number < 0:
+            return None
+        share, serial = divmod(int(number), 1 << SHARE_SHIFT)
+        position = self.coordinator.ask(share, "find_position", int(owner), serial)
+        return self.coordinator.records.find_id(share, position)
+
+    def thin_out(self, stride: int) -> Iterator[Rows]:
+        """A sample, since fetching all states would take long."""
+        yield self.sample(min(MAX_FETCHED, -(-self._distinct // stride)))
+
+    def states(self) -> Iterator[Rows]:
+        return super().thin_out(1)

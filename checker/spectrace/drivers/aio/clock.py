@@ -1,0 +1,56 @@
+"""Makes the functions of the module `time` follow the virtual clock."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from functools import partial
+from threading import get_ident
+from typing import Any
+
+from spectrace.drivers.aio.loop import VirtualLoop
+from spectrace.drivers.aio.patches import SharedContext, wrapping
+
+EPOCH = 1_700_000_000.0  # what `time.time()` returns when the virtual clock shows 0
+
+_clocks: dict[int, tuple[VirtualLoop, Callable[[], bool]]] = {}  # by thread
+
+
+@contextmanager
+def virtual_time(loop: VirtualLoop, is_in_code: Callable[[], bool]) -> Iterator[None]:
+    """Other threads, and this one while `is_in_code` is false, still get the real time."""
+    _clocks[get_ident()] = (loop, is_in_code)
+    try:
+        with _PATCHED:
+            yield
+    finally:
+        _clocks.pop(get_ident(), None)
+
+
+def _sleep(loop: VirtualLoop, seconds: float) -> None:
+    loop.now += seconds
+
+
+def _choose(virtual: Callable[..., Any], real: Callable[..., Any], *args: Any) -> Any:
+    clock = _clocks.get(get_ident())
+    if clock is not None and clock[1]():
+        return virtual(clock[0], *args)
+    return real(*args)
+
+
+def _patch() -> ExitStack:
+    functions: dict[str, Callable[..., Any]] = {
+        "monotonic": VirtualLoop.time,
+        "monotonic_ns": lambda loop: round(loop.now * 1e9),
+        "time": lambda loop: EPOCH + loop.now,
+        "time_ns": lambda loop: int(EPOCH) * 10**9 + round(loop.now * 1e9),
+        "sleep": _sleep,
+    }
+    stack = ExitStack()
+    for name, virtual in functions.items():
+        stack.enter_context(wrapping(time, name, partial(_choose, virtual)))
+    return stack
+
+
+_PATCHED = SharedContext(_patch)

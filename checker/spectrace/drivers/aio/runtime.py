@@ -1,0 +1,388 @@
+"""Calls the methods of a driver, and runs the tasks that they start.
+
+Two questions have no public answer in asyncio, so private attributes are read where they exist.
+Without the one that says whether a task's exception was retrieved, it is reported when the task is
+freed. Without the one that says what a step awaits, time passes only while the step itself sleeps,
+and other calls are reported as unfinished.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+from collections.abc import Callable, Hashable, Iterator
+from contextlib import contextmanager, nullcontext
+from functools import partial
+from types import AsyncGeneratorType, CoroutineType, FrameType, GeneratorType
+from typing import Any, TypeVar
+
+from spectrace.drivers.aio.background import Background, Scope, find_loop_error
+from spectrace.drivers.aio.controls import AsyncControls, Scheduler
+from spectrace.drivers.aio.loop import INCARNATION, VirtualLoop, without_running_loop
+from spectrace.drivers.aio.watchdog import Interrupted, Watchdog
+from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
+
+T = TypeVar("T")
+
+CANCEL_ROUNDS = 10  # a task may wait again while it cleans up
+CLEANUP_TURNS = 100
+
+
+class Runtime:
+    """Runs behaviours one after another. Every call of the code under test goes through it.
+
+    step_timeout: the real seconds after which a call counts as hanging; None for no limit.
+    """
+
+    _driver: AsyncControls
+    _scheduler: Scheduler
+    _loop: VirtualLoop
+    scope: Scope
+
+    def __init__(self, step_timeout: float | None = 10.0) -> None:
+        self.watchdog = Watchdog(step_timeout)
+        self._calls = 0
+        self.background = Background(self._is_in_code)
+
+    def __enter__(self) -> Runtime:
+        self.watchdog.__enter__()
+        self.background.__enter__()
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.background.__exit__()
+        self.watchdog.__exit__()
+
+    def _is_in_code(self) -> bool:
+        return self.watchdog.call != 0
+
+    def _has_cancelled(self) -> bool:
+        return self._dropped_cancelled or any(map(_is_cancelled, self._loop.tasks))
+
+    @contextmanager
+    def behaviour(self, driver: AsyncControls) -> Iterator[None]:
+        """Gives the driver a new event loop, and cancels what is left on it afterwards."""
+        self._driver = driver
+        self.scope = self.background.begin(partial(getattr, driver, "allowed_errors"))
+        self._loop = VirtualLoop(partial(_add_loop_error, self.scope))
+        self.scope.has_cancelled = self._has_cancelled
+        self._dropped_cancelled = False
+        self._scheduler = Scheduler(self._loop, self._is_in_code)
+        driver._scheduler = self._scheduler
+        token = INCARNATION.set(None)
+        try:
+            with self._loop.as_running_loop():
+                try:
+                    with nullcontext() if driver.event_loop else without_running_loop():
+                        yield
+                finally:
+                    self.scope.is_over = True
+                    if self._loop.tasks or self._loop.has_generators:
+                        self._clean_up()
+        finally:
+            INCARNATION.reset(token)
+            self._scheduler.restore_time()
+            self._loop.close()
+            self.scope.list_allowed = partial(tuple, driver.allowed_errors)
+            del self._driver, self._scheduler  # so the code's finalizers run now
+
+    @property
+    def now(self) -> float:
+        return self._loop.now
+
+    @property
+    def holds_calls(self) -> bool:
+        """Does the code wait in a gate?"""
+        return self._scheduler.gates.has_waiting
+
+    @property
+    def has_timers(self) -> bool:
+        return self._loop.next_timer() is not None
+
+    def is_being_cancelled(self, task: asyncio.Future[Any]) -> bool:
+        """Has a cancellation ended a task, or is one on its way to it?"""
+        if task.done():
+            return task.cancelled()
+        return self._loop.has_ready and _is_cancelled(task)
+
+    @property
+    def at_rest(self) -> bool:
+        """Nothing runs until a step or a timer wakes it."""
+        return not self._loop.has_ready
+
+    @property
+    def idle(self) -> bool:
+        """Nothing runs until a step wakes it."""
+        return self.at_rest and not self.has_timers
+
+    def act_as(self, process: Hashable | None) -> None:
+        """Makes the tasks that the next calls start belong to a process, or to none."""
+        incarnation = None if process is None else self._loop.incarnation(process)
+        if INCARNATION.get() is not incarnation:  # much faster than setting it
+            INCARNATION.set(incarnation)
+
+    def evaluate(self, function: Callable[..., Any], /, *args: Any) -> Any:
+        """Calls `setup`, `observe` or `teardown`, waits for it, and returns its result."""
+        return self._watch(self._evaluate, function, args)
+
+    def step(self, method: Callable[..., Any], /, *args: Any) -> asyncio.Future[Any] | None:
+        """Calls the method of a step. If it is async, returns its task, which may go on waiting.
+
+        Raises what the method, a task or a callback has raised.
+        """
+        return self._watch(self._step, method, args)
+
+    def settle(self) -> None:
+        """Runs the loop until it is at rest."""
+        self._watch(self._run_and_check, self._settle)
+
+    def turn(self) -> None:
+        """Runs one turn of the loop."""
+        self._watch(self._run_and_check, self._loop.turn)
+
+    def fire_next_timer(self) -> None:
+        """Moves the clock to the next timer, and runs the loop until it is at rest."""
+        self._watch(self._run_and_check, self._fire_next_timer)
+
+    def _watch(self, run: Callable[[Any, Any], T], function: Any, args: tuple[Any, ...] = ()) -> T:
+        """Calls `run(function, args)` under the watchdog. A fixed arity makes that faster."""
+        watchdog = self.watchdog
+        self._calls += 1
+        try:
+            try:
+                watchdog.call = self._calls
+                result = run(function, args)
+            finally:
+                watchdog.call = 0
+        except Interrupted as interruption:
+            watchdog.call = 0
+            raise self.describe_hang() from interruption
+        if watchdog.late_call == self._calls:
+            raise self.describe_hang()
+        return result
+
+    def describe_hang(self) -> Mismatch:
+        return Malfunction(
+            f"the code hangs: it has not returned within {self.watchdog.seconds:g} s"
+            " (the limit is `step_timeout`)"
+        )
+
+    def _evaluate(self, function: Callable[..., Any], args: tuple[Any, ...]) -> Any:
+        result = function(*args)
+        if type(result) is CoroutineType:
+            result = self._await_result(result)
+        if result is not None and type(result) is not dict:
+            refuse_generator(result)
+        loop = self._loop
+        if (loop.callbacks or loop.timers) and self._driver.settle:
+            self._settle()
+        if loop.tasks or self.scope.errors:
+            self._raise_background_error()
+        return result
+
+    def _await_result(self, coroutine: CoroutineType[Any, Any, Any]) -> Any:
+        task = self._start(coroutine)
+        for _ in range(self._driver.max_turns):
+            if task.done():
+                return _result_of(task)
+            if not self._loop.has_ready:
+                when = self._loop.next_timer()
+                if when is None:
+                    break
+                self._loop.now = when
+            self._loop.turn()
+        self._raise_background_error()
+        raise DriverError(
+            f"`{coroutine.__name__}` waits for something that never happens",
+            "start what has to wait with `self.spawn(...)`; the driver does not wait for threads",
+        )
+
+    def _step(
+        self, method: Callable[..., Any], args: tuple[Any, ...]
+    ) -> asyncio.Future[Any] | None:
+        result = method(*args)
+        loop = self._loop
+        task: asyncio.Future[Any] | None = None
+        if result is not None and type(result) is not CoroutineType:
+            refuse_generator(result)
+            if asyncio.isfuture(result):
+                task = self._adopt(result)
+            elif inspect.isawaitable(result):
+                result = _await(result)
+        if type(result) is CoroutineType:
+            name = self._name_of(result)
+            task = self._start(result)
+            self._scheduler.name_task(task, name)
+            if self._driver.settle:
+                self._run_through_sleeps(task)
+            if task.done() and not task.cancelling():
+                refuse_generator(_result_of(task))
+        elif (loop.callbacks or loop.timers) and self._driver.settle:
+            self._settle()
+        if loop.tasks or self.scope.errors:
+            self._raise_background_error()
+        return task
+
+    def _adopt(self, future: asyncio.Future[Any]) -> asyncio.Future[Any] | None:
+        """A future that a method returns stands for its call, unless it comes from `spawn`."""
+        if future.get_loop() is not self._loop or self._scheduler.is_named(future):
+            return None
+        if future not in self._loop.tasks:
+            self._loop.tasks.append(future)
+        return future
+
+    def _name_of(self, coroutine: CoroutineType[Any, Any, Any]) -> tuple[Any, ...]:
+        """The name of a coroutine that has not started, followed by its arguments."""
+        assert coroutine.cr_frame is not None
+        names, rest, keywords, values = inspect.getargvalues(coroutine.cr_frame)
+        arguments = [values[name] for name in names]
+        if rest:
+            arguments += values[rest]
+        if keywords:
+            arguments += values[keywords].values()
+        return (coroutine.__name__, *(x for x in arguments if x is not self._driver))
+
+    def _start(self, coroutine: CoroutineType[Any, Any, Any]) -> asyncio.Task[Any]:
+        if not self._driver.event_loop:
+            coroutine.close()
+            raise DriverError(f"`{coroutine.__name__}` is async, but `event_loop` is False")
+        return self._loop.start_at_once(coroutine)
+
+    def _run_through_sleeps(self, task: asyncio.Task[Any]) -> None:
+        """Lets time pass while the task of the current step is in `asyncio.sleep`."""
+        self._settle()
+        for _ in range(self._driver.max_turns):
+            if not _is_sleeping(task) or self._loop.next_timer() is None:
+                return
+            self._fire_next_timer()
+        raise Malfunction(
+            "the step never stops sleeping; start an endless coroutine with `self.spawn(...)`"
+        )
+
+    def _fire_next_timer(self) -> None:
+        self._scheduler.move_clock(None, self._driver.max_turns)
+        self._settle()
+
+    def _settle(self) -> None:
+        self._scheduler.settle(self._driver.max_turns)
+
+    def _run_and_check(self, function: Callable[..., None], args: tuple[Any, ...]) -> None:
+        function(*args)
+        self._raise_background_error()
+
+    def _raise_background_error(self) -> None:
+        """Raises the first error that the code has not handled."""
+        # While callbacks are ready, one of them may be about to take the error of a task.
+        if self._loop.tasks and not self._loop.has_ready:
+            self._collect_finished()
+        if self.scope.errors:
+            raise self.scope.errors.pop(0)
+
+    def _collect_finished(self) -> None:
+        loop = self._loop
+        finished = [task for task in loop.tasks if task.done()]
+        if finished:
+            loop.tasks = [task for task in loop.tasks if not task.done()]
+        for task in finished:
+            self._dropped_cancelled |= task.cancelled()
+            # Without this attribute, a task reports an unretrieved error only when it is freed.
+            if _peek(task, "_log_traceback"):
+                loop.on_error({"exception": task.exception()})
+
+    def _clean_up(self) -> None:
+        """Cancels the tasks. The spec has no step for that, so their errors are no failures."""
+        loop = self._loop
+        if not loop.has_ready:
+            self._collect_finished()
+        if not loop.tasks and not loop.has_generators:
+            return
+        # After a crash, the `finally` blocks of a process run only here.
+        loop.on_error = partial(_warn_of_cleanup, None if loop.has_killed else self.scope)
+        try:
+            self._watch(lambda cancel, _: cancel(), self._cancel_tasks)
+        except Mismatch as hang:
+            loop.on_error({"exception": hang})
+
+    def _cancel_tasks(self) -> None:
+        loop = self._loop
+        loop.revive()
+        for _ in range(CANCEL_ROUNDS):
+            for task in loop.tasks:
+                task.cancel()
+            if not loop.tasks:
+                if not loop.has_generators:
+                    return
+                loop.close_generators()
+            for _ in range(CLEANUP_TURNS):
+                if not loop.has_ready:
+                    break
+                loop.turn()
+            self._collect_finished()
+
+
+def _add_loop_error(scope: Scope, context: dict[str, Any]) -> None:
+    if (error := find_loop_error(scope, context)) is not None:
+        scope.add(error, is_timely="future" not in context)
+
+
+def _warn_of_cleanup(scope: Scope | None, context: dict[str, Any]) -> None:
+    if scope and (error := find_loop_error(scope, context)) is not None:
+        scope.warn("a task fails when it is cancelled at the end of a behaviour", error)
+
+
+def _is_cancelled(task: asyncio.Future[Any]) -> bool:
+    return task.cancelled() or (isinstance(task, asyncio.Task) and task.cancelling() > 0)
+
+
+def _peek(owner: object, name: str) -> Any:
+    """A private attribute of asyncio's objects; None if this version of Python lacks it."""
+    return getattr(owner, name, None)
+
+
+async def _await(awaitable: Any) -> Any:
+    return await awaitable
+
+
+def refuse_generator(result: Any) -> None:
+    is_context = type(result).__module__ == "contextlib"
+    generator = getattr(result, "gen", None) if is_context else result
+    is_new = type(generator) is GeneratorType and not generator.gi_suspended and generator.gi_frame
+    if is_new or type(generator) is AsyncGeneratorType:
+        name = getattr(generator, "__qualname__", "")
+        raise DriverError(f"a method returns the generator `{name}`, whose body would never run")
+
+
+def _result_of(task: asyncio.Task[Any]) -> Any:
+    try:
+        return task.result()
+    except asyncio.CancelledError as error:
+        raise Malfunction("the code raises CancelledError, but nothing has cancelled it") from error
+
+
+def _is_sleeping(future: Any, waiters: tuple[Any, ...] = ()) -> bool:
+    """Does a task wait in `asyncio.sleep`, or only for other tasks that do?"""
+    if future in waiters:  # a deadlock
+        return False
+    parts = [part for part in _peek(future, "_children") or () if not part.done()]  # of `gather`
+    if isinstance(future, asyncio.Task):
+        frame = innermost_frame(future)
+        if frame is None:
+            return False
+        if frame.f_code is asyncio.sleep.__code__:
+            return True
+        if frame.f_code is asyncio.wait_for.__code__:
+            parts = [frame.f_locals.get("fut")]
+        elif isinstance(group := frame.f_locals.get("self"), asyncio.TaskGroup):
+            parts = list(_peek(group, "_tasks") or ())
+        else:
+            parts = [_peek(future, "_fut_waiter")]
+    return bool(parts) and all(_is_sleeping(part, (*waiters, future)) for part in parts)
+
+
+def innermost_frame(task: asyncio.Task[Any]) -> FrameType | None:
+    frame = None
+    awaited: Any = task.get_coro()
+    while type(awaited) is CoroutineType:
+        frame = awaited.cr_frame
+        awaited = awaited.cr_await
+    return frame

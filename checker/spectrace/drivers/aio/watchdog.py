@@ -1,0 +1,128 @@
+"""Interrupts a call of the code under test that does not return."""
+
+from __future__ import annotations
+
+import ctypes
+import sys
+import threading
+import traceback
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from types import FrameType
+
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.signals import WAKE_UP, handle_signal, wake_main_thread
+from spectrace.drivers.aio.background import OWN_MARK
+
+POLL_SECONDS = 0.05
+DEFER_SECONDS = 5.0
+DEBUGGERS = ("bdb", "pdb", "_pydevd_bundle")
+
+
+class Interrupted(BaseException):
+    """Raised in the code that hangs. `except Exception` does not catch it."""
+
+
+class _Deferral(threading.local):
+    end = 0.0
+    is_pending = False
+
+
+_deferral = _Deferral()
+
+
+@contextmanager
+def deferring_interrupt() -> Iterator[None]:
+    """The main thread is interrupted only after this block, unless the block itself hangs."""
+    _deferral.is_pending = False
+    _deferral.end = perf_counter() + DEFER_SECONDS
+    try:
+        yield
+    finally:
+        _deferral.end = 0.0
+    if _deferral.is_pending:
+        raise Interrupted
+
+
+class Watchdog:
+    """Watches the thread that enters it. That thread sets `call` around each call that may hang.
+
+    Only the main thread can be interrupted while it blocks in a system call. Other threads are
+    interrupted when they next run Python code.
+    """
+
+    def __init__(self, seconds: float | None) -> None:
+        self.seconds = seconds
+        # a number that identifies the running call; 0 between calls
+        self.call = 0
+        # the number of the last call that ran out of time
+        self.late_call = -1
+        # where that call was; the code may swallow or replace the exception
+        self.late_stack = traceback.StackSummary()
+        self._limit = seconds or 0.0
+        self._slowest = 0.0
+        self._stopped = threading.Event()
+        self._thread: threading.Thread | None = None
+        self._handling = ExitStack()
+
+    def __enter__(self) -> Watchdog:
+        if self.seconds is None:
+            return self
+        watched = threading.current_thread()
+        self._handling.enter_context(handle_signal(WAKE_UP, self._on_signal))
+        self._stopped.clear()
+        self._thread = threading.Thread(target=self._watch, args=[watched], daemon=True)
+        setattr(self._thread, OWN_MARK, True)
+        self._thread.start()
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self._stopped.set()
+        if self._thread is not None:
+            self._thread.join()
+        self._handling.close()
+
+    def _watch(self, watched: threading.Thread) -> None:
+        assert self.seconds is not None
+        seen = 0
+        since = perf_counter()
+        while not self._stopped.wait(POLL_SECONDS):
+            call = self.call
+            if call != seen or not call:
+                if seen and seen != self.late_call:
+                    self._slowest = max(self._slowest, perf_counter() - since)
+                seen = call
+                since = perf_counter()
+            elif perf_counter() - since >= self._limit:
+                self._interrupt(watched, call)
+                # Shrinking repeats the hang many times, so it waits less.
+                self._limit = min(self.seconds, max(self.seconds / 20, 10 * self._slowest, 0.25))
+
+    def _interrupt(self, watched: threading.Thread, call: int) -> None:
+        assert watched.ident is not None
+        if _is_debugged(watched.ident):
+            return
+        if call != self.late_call:
+            self.late_stack = traceback.extract_stack(sys._current_frames().get(watched.ident))
+        self.late_call = call
+        if watched is threading.main_thread():
+            wake_main_thread()
+        else:
+            ctypes.pythonapi.PyThreadState_SetAsyncExc(
+                ctypes.c_ulong(watched.ident), ctypes.py_object(Interrupted)
+            )
+
+    def _on_signal(self, number: int, frame: FrameType | None) -> None:
+        if self.call == self.late_call:
+            if perf_counter() >= _deferral.end:
+                raise Interrupted
+            _deferral.is_pending = True
+
+
+def _is_debugged(thread_id: int) -> bool:
+    """Is the thread stopped in a debugger?"""
+    frame = sys._current_frames().get(thread_id)
+    if frame is None:
+        return False
+    modules = (outer.f_globals.get("__name__", "") for outer, _ in traceback.walk_stack(frame))
+    return any(name.partition(".")[0] in DEBUGGERS for name in modules)

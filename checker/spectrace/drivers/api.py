@@ -1,0 +1,220 @@
+"""`spectrace.drive`: tests code with a spec."""
+
+from __future__ import annotations
+
+import inspect
+import random
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base import arguments
+from spectrace.core.base.command_result import CommandResult
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import require_posix
+from spectrace.core.engines.results import Trace
+from spectrace.core.system.clocks import perf_counter
+from spectrace.drivers.aio.runtime import Runtime
+from spectrace.drivers.driver import Driver
+from spectrace.drivers.errors import DriverError
+from spectrace.drivers.graph import InputGraph
+from spectrace.drivers.methods import VARIADIC, DriverMethods, read_signature
+from spectrace.drivers.models.machine import DrivenModel
+from spectrace.drivers.models.opening import open_driven, open_origin
+from spectrace.drivers.models.shapes import SCALARS
+from spectrace.drivers.player import Player
+from spectrace.drivers.process.opening import open_driver
+from spectrace.drivers.replay import read_script
+from spectrace.drivers.result import DriveResult
+from spectrace.drivers.runner import DriveOptions, Runner
+from spectrace.drivers.saved import DEFAULT_FOLDER, FailureStore
+
+
+@arguments.validate_arguments
+def drive(
+    driver: type[Driver] | str | Path,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    command: Sequence[str | Path] | None = None,
+    faults: str | Sequence[str] = "",
+    seed: int = 0,
+    steps: int = 20_000,
+    depth: int = 200,
+    tour: bool = True,
+    max_transitions: int = 250_000,
+    time_limit: float | None = None,
+    step_timeout: float | None = 10.0,
+    shrink: bool = True,
+    saved: bool | str | Path = True,
+    replay: CommandResult | Trace | str | Path | Sequence[str] | None = None,
+    fixtures: Mapping[str, object] | None = None,
+    echo: Callable[[str], None] | None = None,
+    threads: int | None = None,
+    schedules: int | None = None,
+    strict: bool = False,
+) -> DriveResult:
+    """Takes the steps of a spec in real code, and compares the two after each step.
+
+        from spectrace.testing import Driver, action
+
+        class Commit(Driver, spec="two_phase_commit"):
+            skip = ["Prepared", "Commit", "Abort", "Prepare", "ChooseToAbort", "DecideCommit"]
+            state = "init"
+
+            @action
+            def DecideAbort(self):
+                self.state = "done_abort"
+
+            def observe(self):
+                return {"tm": self.state}
+
+        assert spectrace.drive(Commit, steps=100).verdict == "accept"
+
+    It plays the saved failures, then random walks, then every transition. A failure is shrunk.
+
+    Args:
+        driver: A subclass of `spectrace.testing.Driver`, or "FILE.py[:Class]"; or, with `command`,
+            a spec.
+        instance: The name of an instance, instead of the driver's.
+        sizes: Overrides for sort sizes and parameters, besides the driver's.
+        command: A program that speaks the JSON-lines protocol, and its arguments.
+        faults: Faults to add to the instance.
+        seed: Equal seeds give equal runs.
+        steps: The length of all random walks together.
+        depth: The length of the longest walk.
+        tour: Take every transition after the walks.
+        max_transitions: With more, walks that prefer what is new take the place of the tour.
+        time_limit: The seconds of search after which no further behaviour begins.
+        step_timeout: The real seconds after which a step counts as hanging.
+        shrink: Look for a shorter failure.
+        saved: The folder for failures; True for `.spectrace`, False for none.
+        replay: Take only these steps: a result of `check`, a trace, an ITF file or a scenario.
+        fixtures: The values for the parameters of `setup`.
+        echo: Gets the conversation with the program, and what it writes to stderr.
+        threads: Let this many callers overlap. Random schedules replace the walks and the tour.
+        schedules: How many to try with `threads`; by default 2,000.
+        strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    Raises what `bind` does, and UsageError if the driver does not fit the spec or compares nothing.
+    """
+    started = perf_counter()
+    arguments.check_numbers(0, steps=steps, max_transitions=max_transitions)
+    arguments.check_numbers(1, depth=depth, schedules=schedules)
+    arguments.check_numbers(2, arguments.MAX_THREADS, threads=threads)
+    _check_threads(threads, schedules, command, replay)
+    options = DriveOptions(seed, steps, depth, tour, max_transitions, time_limit, shrink)
+    warnings: list[str] = []
+    with open_driver(driver, warnings, command, step_timeout, echo) as driver:
+        _check_driver(driver)
+        spec = _load_spec(driver, instance, sizes, faults, replay)
+        graph = InputGraph(DriverMethods(driver, spec, is_concurrent=bool(threads)))
+        script = None if replay is None else read_script(spec, replay)
+        fixtures = _select_fixtures(driver, fixtures or {})
+        store = None
+        if saved is not False:
+            plain = {name: x for name, x in fixtures.items() if type(x) in SCALARS}
+            folder = Path(DEFAULT_FOLDER if saved is True else saved)
+            store = FailureStore(folder, driver, spec, (spec.title, plain))
+        runtime = Runtime(None if command else step_timeout)
+        player = Player(graph, runtime, fixtures)
+        with _keeping_random_state():
+            if threads:
+                require_posix("drive --threads")
+                from spectrace.races.runner import ConcurrentRunner
+
+                result = ConcurrentRunner(player, options, started, threads, schedules).search(
+                    store
+                )
+            else:
+                warnings += _warn_of_missing_threads(driver) if script is None else []
+                with runtime:
+                    runner = Runner(player, options, started)
+                    result = runner.replay(script) if script else runner.search(store)
+    result.warnings += warnings
+    result.declare_intended(graph.methods.intended)
+    return result
+
+
+def _check_threads(threads: object, schedules: object, command: object, replay: object) -> None:
+    if schedules and not threads:
+        raise UsageError("`schedules` needs `threads`")
+    if threads and command:
+        raise UsageError("`threads` needs a Python driver, not a command")
+    if threads and replay is not None:
+        raise UsageError("`threads` cannot be combined with `replay`")
+
+
+def _warn_of_missing_threads(driver: type[Driver]) -> list[str]:
+    for name in ("switch_in", "clients", "aborts", "blocking", "preconditions"):
+        if isinstance(value := getattr(driver, name), list | tuple) and value:
+            return [f"`{name}` needs `threads`: no calls have overlapped, so no race could show"]
+    return []
+
+
+def _check_driver(driver: object) -> None:
+    if isinstance(driver, Driver):
+        name = type(driver).__name__
+        raise DriverError("`drive` takes the class of a driver", f"write `{name}`, not `{name}()`")
+    if not isinstance(driver, type) or not issubclass(driver, Driver):
+        raise DriverError(f"{driver!r} is no subclass of `spectrace.testing.Driver`")
+    if driver._target.spec is None:
+        hint = f'write `class {driver.__name__}(Driver, spec="my.spec")`'
+        raise DriverError(f"{driver.__name__} names no spec", hint)
+    if driver.__init__ is not object.__init__ and _list_required(driver.__init__):
+        hint = "let `setup` take them, and pass them as `fixtures`"
+        raise DriverError(f"{driver.__name__}: `__init__` cannot have parameters", hint)
+
+
+def _load_spec(
+    driver: type[Driver],
+    instance: str | None,
+    sizes: Mapping[str, int | bool | str] | None,
+    faults: str | Sequence[str],
+    replay: object,
+) -> DrivenModel:
+    target = driver._target
+    if not (instance or sizes or faults) and (origin := open_origin(replay)):
+        return origin
+    every_fault = [x if isinstance(x, str) else ",".join(x) for x in (target.faults, faults) if x]
+    every_size = {**(target.sizes or {}), **(sizes or {})}
+    return open_driven(target.spec, instance or target.instance, every_size, every_fault)
+
+
+def _list_parameters(method: Callable[..., Any]) -> list[inspect.Parameter]:
+    parameters = list(read_signature(method).parameters.values())[1:]
+    return [parameter for parameter in parameters if parameter.kind not in VARIADIC]
+
+
+def _list_required(method: Callable[..., Any]) -> list[str]:
+    return [p.name for p in _list_parameters(method) if p.default is inspect.Parameter.empty]
+
+
+def list_fixtures(driver: type[Driver]) -> list[str]:
+    """The names of the fixtures that `setup` needs."""
+    return _list_required(driver.setup)
+
+
+def _select_fixtures(driver: type[Driver], given: Mapping[str, Any]) -> dict[str, Any]:
+    for name in list_fixtures(driver):
+        if name not in given:
+            raise DriverError(
+                f"{driver.__name__}: `setup` needs `{name}`",
+                f"use the pytest fixture `spectrace`, or pass `fixtures={{{name!r}: ...}}`",
+            )
+    try:
+        read_signature(driver.setup).bind(None, **given)
+    except TypeError as error:
+        raise DriverError(f"{driver.__name__}: `setup` {error}") from None
+    return dict(given)
+
+
+@contextmanager
+def _keeping_random_state() -> Iterator[None]:
+    """Each behaviour seeds the module `random`, which the caller may be using."""
+    state = random.getstate()
+    try:
+        yield
+    finally:
+        random.setstate(state)

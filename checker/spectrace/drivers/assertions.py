@@ -1,0 +1,77 @@
+"""Guesses from its bytecode whether a driver that compares nothing has assertions instead."""
+
+from __future__ import annotations
+
+import dis
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from types import CodeType, FunctionType
+
+from spectrace.drivers.driver import Driver
+from spectrace.drivers.errors import DriverError
+from spectrace.drivers.methods import list_members
+
+# The usual names of functions that fail a test, as `assertEqual`, `pytest.raises` or `check_order`.
+CHECKING_NAME = re.compile(r"_*(assert|(check|verify|expect|validate)(_|$))|raises$")
+
+Code = tuple[CodeType, FunctionType]  # with the function that it is, or is nested in
+
+
+def has_assertions(driver: type[Driver]) -> bool:
+    """Does the driver assert or raise after `setup`: itself, or in a helper that it names?"""
+    todo = list(_list_methods(driver))
+    seen = set()
+    while todo:
+        code, function = todo.pop()
+        if code in seen or _is_annotation(code):
+            continue
+        seen.add(code)
+        if any(map(CHECKING_NAME.match, code.co_names)):
+            return True
+        if any(step.opname == "RAISE_VARARGS" for step in dis.get_instructions(code)):
+            return True
+        todo += _list_nested(code, function)
+        todo += _list_helpers(code, function)
+    if "RAISE_VARARGS" not in dis.opmap:
+        raise DriverError(
+            f"{driver.__name__} compares nothing, and its assertions cannot be found, since this "
+            "version of Python has no opcode `RAISE_VARARGS`",
+            "define `observe`, or set `checks_itself = True`",
+        )
+    return False
+
+
+def _is_annotation(code: CodeType) -> bool:
+    """Python 3.14 compiles annotations and type aliases to hidden functions with a `raise`."""
+    return code.co_name == "__annotate__" or ".format" in code.co_varnames
+
+
+def _list_methods(driver: type[Driver]) -> Iterator[Code]:
+    for name, member in list_members(driver):
+        for code, function in _unwrap(getattr(member, "__func__", member)):
+            if name in ("setup", "__init__"):  # only its callbacks run later
+                yield from _list_nested(code, function)
+            else:
+                yield code, function
+
+
+def _list_nested(code: CodeType, function: FunctionType) -> Iterator[Code]:
+    return ((constant, function) for constant in code.co_consts if isinstance(constant, CodeType))
+
+
+def _list_helpers(code: CodeType, function: FunctionType) -> Iterator[Code]:
+    """The functions of the same file that the code names."""
+    values = [function.__globals__.get(name) for name in code.co_names]
+    for cell in function.__closure__ or ():
+        with suppress(ValueError):  # it is empty
+            values.append(cell.cell_contents)
+    for value in values:
+        if isinstance(value, FunctionType) and value.__globals__ is function.__globals__:
+            yield from _unwrap(value)
+
+
+def _unwrap(function: object) -> Iterator[Code]:
+    while isinstance(function, FunctionType):
+        yield function.__code__, function
+        function = getattr(function, "__wrapped__", None)

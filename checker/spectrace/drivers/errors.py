@@ -1,0 +1,48 @@
+"""The ways in which driving goes wrong: the code differs, or the driver is mistaken."""
+
+from __future__ import annotations
+
+import traceback
+from collections.abc import Iterable
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+
+
+class Mismatch(AssertionError):
+    """The code does something that the spec does not allow. The behaviour is shrunk and reported.
+
+    `expected` and `actual` are what the spec and the code have, as they are printed.
+    """
+
+    def __init__(self, text: str, expected: str | None = None, actual: str | None = None) -> None:
+        super().__init__(text)
+        self.text = text
+        self.expected = expected
+        self.actual = actual
+
+
+class Malfunction(Mismatch):
+    """The code hangs or breaks down. Unlike a difference, that is wrong whatever the spec says."""
+
+
+class DriveWarning(UserWarning):
+    """In pytest: the code agrees with the spec, but the test may have missed something."""
+
+
+class DriverError(UsageError):
+    """The driver does not fit its spec: a missing method, a wrong name, a value's wrong shape."""
+
+    def __str__(self) -> str:
+        return f"{self.text}\nhint: {self.hint}" if self.hint else self.text
+
+
+def describe_exception(error: BaseException) -> str:
+    """The class and the first line of the message."""
+    return traceback.format_exception_only(error)[0].strip().partition("\n")[0]
+
+
+def suggest(name: object, known: Iterable[str]) -> str:
+    """The hint for an unknown name: a similar one, or else all of them."""
+    names = list(dict.fromkeys(known))
+    return suggest_name(str(name), names) or f"it has {', '.join(names) or 'none'}"

@@ -1,0 +1,248 @@
+"""The state graph of a spec as a driver meets it. It is built as far as the behaviours go.
+
+The test chooses an *input*, such as a call of `Take(w1)`. That stands for several steps if the
+code decides the rest, such as which job it takes. So the test may know only a set of states in
+which the code can be, which is a *situation*.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Sequence
+from dataclasses import dataclass
+from itertools import islice
+from typing import Any
+
+from spectrace.core.base.errors import UnsupportedError, UsageError
+from spectrace.core.models.search import search_breadth_first
+from spectrace.core.models.step_table import Key
+from spectrace.drivers.methods import DriverMethods
+from spectrace.drivers.models.machine import Label, Signature
+
+MAX_INITIAL_STATES = 100_000
+
+Edge = tuple[Label, Key]
+
+
+@dataclass(eq=False, slots=True)
+class AbstractInput:
+    """The steps that differ only in what the code decides.
+
+    Each time that it is taken, the driver gets an `Input` with values of its own.
+    """
+
+    label: Label | None
+    """One of its outcomes; None for a turn of the event loop."""
+    choices: tuple[str, ...]
+    """The choices that the test makes."""
+    text: str
+    signature: Signature | None = None
+    call: tuple[str, tuple[Any, ...]] | None = None
+    """The driver's method and its arguments, if they are the same each time."""
+
+    @property
+    def name(self) -> str:
+        return self.signature.name if self.signature else self.text
+
+
+TURN = AbstractInput(None, (), "a turn of the event loop")
+
+
+@dataclass(eq=False, slots=True)
+class Node:
+    """A state of the spec that the code may have reached."""
+
+    key: Key
+    inputs: dict[AbstractInput, tuple[Edge, ...]] | None = None
+    """The outcomes of each input; None until the state is expanded."""
+    outputs: Sequence[Edge] = ()
+    due: Sequence[Label] = ()
+    """The fair outputs."""
+    offered: tuple[AbstractInput, ...] = ()
+    """The inputs that can stay within the bound."""
+    situation: Situation | None = None
+    """That of this state alone."""
+    taken: tuple[Label, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """All that is needed to repeat a behaviour."""
+
+    start: int
+    """The position of the initial state."""
+    seed: int
+    """For the module `random`, which the code may use."""
+    inputs: Sequence[AbstractInput] = ()
+
+
+@dataclass(eq=False, slots=True)
+class Situation:
+    """The states in which the code may be between two steps."""
+
+    nodes: tuple[Node, ...]
+    inputs: tuple[AbstractInput, ...]
+    """Those that are possible in all of the states."""
+    is_restricted: bool
+    """Are there others, which only some of the states allow?"""
+    results: dict[AbstractInput, Situation | None]
+    """What each input that was tried has led to last; None if it ended the behaviour."""
+    groups: list[list[AbstractInput]] | None = None
+    """The inputs by their signatures, once a walk has needed them."""
+    origin: tuple[Plan, int] | None = None
+    """The behaviour that reached it first, and after how many inputs."""
+
+    def offers(self, input: AbstractInput, is_busy: bool) -> bool:
+        """is_busy: does the event loop have work for a turn?"""
+        return is_busy if input is TURN else input in self.inputs
+
+    @property
+    def untried(self) -> list[AbstractInput]:
+        if len(self.results) == len(self.inputs):
+            return []
+        return [input for input in self.inputs if input not in self.results]
+
+
+class InputGraph:
+    """The nodes and situations so far."""
+
+    def __init__(self, methods: DriverMethods) -> None:
+        self.spec = spec = methods.spec
+        self.methods = methods
+        self.starts = list(dict.fromkeys(islice(spec.table.initial(), MAX_INITIAL_STATES + 1)))
+        if not self.starts:
+            raise UsageError(f"{spec.name} has no initial state")
+        if len(self.starts) > MAX_INITIAL_STATES:
+            text = f"{spec.name} has more than {MAX_INITIAL_STATES:,} initial states"
+            raise UnsupportedError(text, "drive a smaller instance")
+        self.nodes: dict[Key, Node] = {}
+        self.situations: dict[Hashable, Situation] = {}
+        self.stored_edges = 0
+        self.has_bound = False
+        """Is there a label so far that leads outside the bound?"""
+        self.taken = 0
+        """The number of different transitions that the code has taken."""
+        self._roles: dict[int, tuple[Label, AbstractInput | None]] = {}
+        self._inputs: dict[Hashable, AbstractInput] = {}
+
+    def node(self, key: Key) -> Node:
+        node = self.nodes.get(key)
+        if node is None:
+            node = self.nodes[key] = Node(key)
+        return node
+
+    def classify(self, number: int) -> tuple[Label, AbstractInput | None]:
+        """The label with a number, and its input unless it is an output or skipped."""
+        if number not in self._roles:
+            label = self.spec.make_label(number)
+            self.has_bound |= label.is_beyond
+            self._roles[number] = (label, self._find_input(label))
+        return self._roles[number]
+
+    def _find_input(self, label: Label) -> AbstractInput | None:
+        signature = label.signature
+        is_skipped = signature in self.methods.skipped
+        is_skipped |= label.is_forged and "byzantine" in self.methods.driver.skip
+        if is_skipped or signature in self.methods.outputs:
+            return None
+        choices = self.methods.list_dictated(signature)
+        names = (*self.methods.list_given(signature), *choices)
+        given = [name for name in names if name in label.values]
+        values = tuple((name, label.values[name].value) for name in given)
+        key = (signature, label.actor, values, label.message, label.sender, label.is_forged)
+        if key not in self._inputs:
+            if signature in self.methods.returning:
+                text = _describe_call(label, given)
+            else:
+                text = self.spec.describe(label, choices)
+            self._inputs[key] = AbstractInput(label, choices, text, signature)
+        return self._inputs[key]
+
+    def expand(self, node: Node) -> dict[AbstractInput, tuple[Edge, ...]]:
+        """Lists the steps of a node, if that is not done yet, and returns its inputs."""
+        if node.inputs is not None:
+            return node.inputs
+        inputs: dict[AbstractInput, tuple[Edge, ...]] = {}
+        outputs = []
+        roles = self._roles
+        edges = self.spec.table.expand(node.key)
+        for number, target in edges:
+            label, input = roles.get(number) or self.classify(number)
+            if input is None:
+                if label.signature in self.methods.outputs:
+                    outputs.append((label, target))
+            elif input in inputs:
+                inputs[input] += ((label, target),)
+            else:
+                inputs[input] = ((label, target),)
+        self.stored_edges += len(edges)
+        node.inputs = inputs
+        node.offered = tuple(inputs)
+        if self.has_bound:
+            node.offered = tuple(i for i in inputs if not all(e[0].is_beyond for e in inputs[i]))
+        if outputs:
+            node.outputs = outputs
+            node.due = [label for label, _ in outputs if label.is_fair and not label.is_beyond]
+        return inputs
+
+    def situation(self, nodes: tuple[Node, ...]) -> Situation:
+        if len(nodes) == 1:
+            (node,) = nodes
+            if node.situation is None:
+                self.expand(node)
+                node.situation = Situation(nodes, node.offered, False, {})
+            return node.situation
+        key = frozenset(nodes)
+        situation = self.situations.get(key)
+        if situation is None:
+            for node in nodes:
+                self.expand(node)
+            common = set(nodes[0].offered).intersection(*(node.offered for node in nodes[1:]))
+            inputs = tuple(input for input in nodes[0].offered if input in common)
+            is_restricted = any(len(node.offered) > len(inputs) for node in nodes)
+            situation = self.situations[key] = Situation(nodes, inputs, is_restricted, {})
+        return situation
+
+    def mark(self, source: Node, label: Label) -> None:
+        """Notes that the code has taken a transition for the first time."""
+        source.taken += (label,)
+        self.taken += not label.is_beyond
+        self.spec.record(source.key, label.number)
+
+    def has_untried(self) -> bool:
+        """Is there an initial state, or an input in a known situation, that was never tried?"""
+        if any(key not in self.nodes or self.nodes[key].inputs is None for key in self.starts):
+            return True
+        certain = (node.situation for node in self.nodes.values() if node.situation)
+        return any(situation.untried for situation in (*certain, *self.situations.values()))
+
+    def count_transitions(self, limit: int) -> int | None:
+        """The number of transitions of the spec within the bound; None if it exceeds `limit`."""
+        count = 0
+        roles = self._roles
+
+        def expand(key: Key) -> list[Key]:
+            nonlocal count
+            edges = self.spec.table.expand(key) if count <= limit else ()
+            targets = [to for n, to in edges if not (roles.get(n) or self.classify(n))[0].is_beyond]
+            count += len(targets)
+            return targets
+
+        for _ in search_breadth_first(self.starts, expand):
+            if count > limit:
+                break
+        return count if count <= limit else None
+
+    def forget_steps(self) -> None:
+        """Frees most of the memory. Only the transitions that were taken are remembered."""
+        self.situations.clear()
+        self.stored_edges = 0
+        for node in self.nodes.values():
+            node.inputs = node.situation = None
+            node.outputs = node.due = node.offered = ()
+
+
+def _describe_call(label: Label, names: Sequence[str]) -> str:
+    """A step with only these arguments."""
+    arguments = ", ".join(label.values[name].shape.show(label.values[name].value) for name in names)
+    call = f"{label.signature.name}({arguments})" if arguments else label.signature.name
+    return f"{label.actor}: {call}" if label.signature.process else call

@@ -1,0 +1,162 @@
+"""Decides what a run without a failure has shown: ACCEPT, with or without warnings, or less.
+
+docs/reference/drivers.md states the rules.
+"""
+
+from __future__ import annotations
+
+from spectrace.core.base.errors import Error
+from spectrace.core.report.units import format_count
+from spectrace.drivers.assertions import has_assertions
+from spectrace.drivers.errors import DriverError
+from spectrace.drivers.player import Player
+from spectrace.drivers.result import DriveResult
+
+FEW_TRANSITIONS = 20  # as a part of many, they say next to nothing
+MANY_TRANSITIONS = 10_000  # these are worth a pass, however many there are
+MIN_COMPARED_SHARE = 0.25  # of the steps
+
+
+def add_evidence(result: DriveResult, player: Player) -> None:
+    evidence = player.evidence
+    observer = player.observer
+    visible = [name for name, x in player.graph.spec.variables.items() if not x.is_hidden]
+    result.compared = [name for name in observer.observed if name in observer.compared]
+    result.not_compared = [name for name in visible if name not in observer.compared]
+    result.unchanged = [name for name in result.compared if name not in observer.changed]
+    result.compared_messages = evidence.compares_messages and bool(_list_messages(player))
+    result.message_count = evidence.messages
+    result.output_count = evidence.outputs + evidence.initial_outputs
+    # Code that takes all its steps by itself reports them before any step of the test.
+    result.compared_outputs = bool(evidence.outputs if player.steps else result.output_count)
+    is_each_step = result.compared_messages or result.compared_outputs
+    result.compared_steps = evidence.steps if is_each_step else evidence.observed_steps
+    result.result_count = evidence.results
+    if evidence.results:
+        result.compared_steps = max(result.compared_steps, min(evidence.results, evidence.steps))
+    result.unfinished_calls = player.calls.count_unfinished()
+
+
+def _list_messages(player: Player) -> set[str]:
+    return player.graph.spec.messages.keys() - player.graph.methods.ignored_messages
+
+
+class Judge:
+    """Adds warnings to a result, and may make it inconclusive."""
+
+    def __init__(self, result: DriveResult, player: Player) -> None:
+        self.result = result
+        self.player = player
+        self.graph = player.graph
+        self.warn = result.warnings.append
+
+    def judge_search(self) -> None:
+        """Raises DriverError if nothing was compared."""
+        if not self.graph.taken:
+            self._doubt("has taken no step")
+        else:
+            self._judge_extent()
+        for name in self.player.calls.list_endless():
+            self._doubt(f"never finishes a call of `{name}`")
+        self._judge_steps()
+
+    def judge_replay(self) -> None:
+        """Raises DriverError if nothing was compared."""
+        if self.result.steps or self.result.output_count:
+            self._judge_steps()
+        elif self.result.verdict == "accept":
+            self.warn("the trace has no step, so at most the initial state was compared")
+
+    def _doubt(self, reason: str) -> None:
+        if self.result.verdict != "inconclusive":
+            self.result.verdict = "inconclusive"
+            self.result.reason = reason
+
+    def _judge_extent(self) -> None:
+        result = self.result
+        taken = self.graph.taken
+        if taken >= (MANY_TRANSITIONS if result.stopped_by else FEW_TRANSITIONS):
+            return
+        has_tried_all = "tour" in result.phases and not result.stopped_by
+        if has_tried_all or not self.graph.has_untried():
+            return
+        if not self._has_more_transitions(2 * taken):
+            return
+        extent = f"{format_count(taken, 'different transition')}, less than half of the spec's"
+        if not result.stopped_by:
+            self.warn(f"the test has taken only {extent}; allow the tour, or more `steps`")
+            return
+        self.warn(f"the time limit has ended the test after {extent}")
+        if taken < FEW_TRANSITIONS:
+            self._doubt("has run out of time with next to nothing covered")
+
+    def _has_more_transitions(self, count: int) -> bool:
+        try:
+            return self.graph.count_transitions(count) is None
+        except Error:  # an evaluation error in a state that the test has not reached
+            return True
+
+    def _judge_steps(self) -> None:
+        player = self.player
+        self.result.warnings += player.calls.list_warnings()
+        for name in player.runtime.background.list_endless():
+            self.warn(f"no thread or job that `{name}` starts has ended, so it may yet fail")
+        self.result.warnings += player.runtime.background.warnings.values()
+        if self.result.verdict != "inconclusive":
+            self._judge_comparisons()
+        for name, (actual, expected) in player.evidence.ignored_results.items():
+            self.warn(
+                f"`{name}` has returned {actual} where its `result` is {expected}, but that is "
+                "not compared, since the driver gets `result` as an argument; write an `@action` "
+                "method without a parameter for it, or assert it"
+            )
+        if mismatch := player.evidence.late_mismatch:
+            self.warn(f"while timers fire after the last step, {mismatch}; this was not judged")
+        if player.evidence.was_uncertain:
+            self.warn(
+                "some steps were not tried, since it was unknown what the code had chosen; let "
+                "`observe` return more, or let the test choose: name a `choose` in the method, "
+                "read initial values from `self.initial`"
+            )
+
+    def _judge_comparisons(self) -> None:
+        result = self.result
+        evidence = self.player.evidence
+        methods = self.graph.methods
+        if methods.driver.checks_itself:
+            return
+        # A short trace may have no output, and then it is a check that none came.
+        awaits_outputs = methods.outputs and result.reproduced is not None
+        if not (result.compared_steps or result.compared_outputs or awaits_outputs):
+            self._judge_blind()
+            return
+        has_output = result.message_count or result.compared_outputs or evidence.results
+        if not (self.player.observer.changed or has_output):
+            self.warn(
+                "nothing that is compared has ever changed, so code that does nothing would pass; "
+                "let `observe` return what the steps change"
+            )
+        elif result.compared_steps < MIN_COMPARED_SHARE * result.steps:
+            self.warn(
+                f"only {result.compared_steps:,} of {result.steps:,} steps were compared; "
+                "after the others, `observe` has returned no value"
+            )
+        if evidence.was_output_enabled and not result.output_count and result.reproduced is None:
+            self.warn("the code has never reported one of the `outputs` with `self.did`")
+        if _list_messages(self.player) and not result.compared_messages:
+            self.warn("messages are not compared, since the driver does not use `self.network`")
+
+    def _judge_blind(self) -> None:
+        driver = self.graph.methods.driver
+        if driver.checks_itself is None and has_assertions(driver):
+            self.warn(
+                "nothing is compared, so only an exception can fail this test; define `observe`, "
+                "or set `checks_itself = True` if the driver's assertions are the test"
+            )
+            return
+        cause = "no variable, message or output came after any step"
+        if self.graph.methods.outputs:
+            cause += ", although the driver has `outputs`"
+        raise DriverError(
+            f"{driver.__name__}: nothing was checked: {cause}", driver._advice_on_comparing
+        )

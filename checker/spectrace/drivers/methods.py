@@ -1,0 +1,356 @@
+"""Finds the driver's method for each step of the spec, and checks that the two fit."""
+
+from __future__ import annotations
+
+import inspect
+import sys
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from difflib import get_close_matches
+from inspect import Parameter
+from keyword import iskeyword
+from typing import Any
+
+from spectrace.drivers.driver import MARKS, Driver, Input
+from spectrace.drivers.errors import DriverError, suggest
+from spectrace.drivers.models.machine import DrivenModel, Signature
+from spectrace.drivers.models.shapes import SCALARS
+
+WRITTEN = ("action", "handler")
+FAULTS = ("crash", "stop", "loss", "duplication", "byzantine")
+VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
+HOOKS = ("setup", "teardown", "observe", "perform", "crash", "restart", "stop", "lose", "duplicate")
+FAULT_HOOKS = {"crash": "restart", "stop": "stop", "loss": "lose", "duplication": "duplicate"}
+ACTOR = "#actor"  # sources of arguments that are no names in the spec
+MESSAGE = "#message"
+SENDER = "#sender"
+RESULT = "result"  # the parameter of an action that stands for what its call returns
+
+
+@dataclass(frozen=True)
+class _Binding:
+    """How a method is called: the source of each argument."""
+
+    method: str
+    positional: tuple[str, ...]
+    named: Mapping[str, str]
+
+
+class DriverMethods:
+    """The roles of a spec's steps for one class of driver. Raises DriverError.
+
+    is_concurrent: calls overlap, so no method can be told its `result`.
+    """
+
+    def __init__(
+        self, driver: type[Driver], spec: DrivenModel, is_concurrent: bool = False
+    ) -> None:
+        self.driver = driver
+        self.spec = spec
+        self.outputs = self.select("outputs", [s for s in spec.actions if s.kind in WRITTEN])
+        self.skipped = self.select("skip", spec.actions, also=FAULTS)
+        self.ignored_messages = frozenset(self._list_names("ignored_messages"))
+        self.intended = self._list_names("not_checked")
+        self.returning = {s for s in spec.actions if is_concurrent and _has_result(s)}
+        """The actions whose methods return the parameter `result`, instead of getting it."""
+        self._bindings: dict[tuple[str, str, str | None], _Binding] = {}
+        choices = [choice for signature in spec.actions for choice in signature.choices]
+        self._check_names("choices", "`choose`", choices)
+        self._check_names("ignored_messages", "message", list(spec.messages))
+        self._check_hooks()
+        for method, signature in self._find_marked():
+            self._bind(method, signature)
+        if driver.perform is Driver.perform:
+            self._check_complete()
+
+    def _error(self, text: str, hint: str | None = None) -> DriverError:
+        return DriverError(f"{self.driver.__name__}: {text}", hint)
+
+    def _list_names(self, attribute: str) -> list[str]:
+        names = getattr(self.driver, attribute)
+        is_list = isinstance(names, Collection) and not isinstance(names, str)
+        if not is_list or not all(isinstance(name, str) for name in names):
+            raise self._error(f"`{attribute}` must be a list of names, but it is {names!r}")
+        return list(names)
+
+    def select(
+        self, attribute: str, among: Sequence[Signature], also: Collection[str] = ()
+    ) -> set[Signature]:
+        selected = set()
+        for name in self._list_names(attribute):
+            found = find_signatures(name, among)
+            if not found and name not in also:
+                text = f"`{attribute}` has `{name}`, but {self.spec.name} has no such step"
+                raise self._error(text, suggest(name, [s.name for s in among]))
+            selected.update(found)
+        return selected
+
+    def _check_names(self, attribute: str, kind: str, known: Sequence[str]) -> None:
+        for name in self._list_names(attribute):
+            if name not in known:
+                text = f"`{attribute}` has `{name}`, but {self.spec.name} has no such {kind}"
+                raise self._error(text, suggest(name, known))
+
+    def _check_hooks(self) -> None:
+        for name in HOOKS:
+            self._refuse_generator(name)
+        # A misspelt `observe` would compare nothing.
+        has_observe = self._overrides("observe")
+        for name, member in list_members(self.driver):
+            is_spare = callable(member) and not hasattr(member, MARKS) and name not in HOOKS
+            is_similar = get_close_matches(name.lower(), ["observe"], cutoff=0.85)
+            if is_spare and is_similar and not name.startswith("_") and not has_observe:
+                raise self._error(f"`{name}` is never called", "did you mean `observe`?")
+
+    def _refuse_generator(self, name: str) -> None:
+        method = getattr(self.driver, name)
+        if inspect.isgeneratorfunction(method) or inspect.isasyncgenfunction(method):
+            hint = "clean up in `teardown`" if name == "setup" else None
+            raise self._error(f"`{name}` has a `yield`, so its body would never run", hint)
+
+    def _overrides(self, name: str) -> bool:
+        method = getattr(self.driver, name)
+        return method is not getattr(Driver, name) and not hasattr(method, MARKS)
+
+    def _find_marked(self) -> Iterator[tuple[str, Signature]]:
+        """Each method with a step that it is for. An override inherits the mark of its base."""
+        methods: dict[Signature, tuple[str, type]] = {}
+        for cls in reversed(self.driver.__mro__):
+            for method, member in vars(cls).items():
+                marks = getattr(member, MARKS, ()) if callable(member) else ()
+                for kind, name in marks:
+                    for signature in self._find_steps(method, kind, name):
+                        other, owner = methods.get(signature, (method, cls))
+                        if other != method and owner is cls:
+                            raise self._error(f"`{other}` and `{method}` are both for `{name}`")
+                        methods[signature] = (method, cls)
+        return ((method, signature) for signature, (method, _) in methods.items())
+
+    def _find_steps(self, method: str, kind: str, name: str) -> list[Signature]:
+        candidates = [s for s in self.spec.actions if s.kind == kind]
+        if found := find_signatures(name, candidates):
+            return found
+        what = "action" if kind == "action" else "handler for"
+        hint = suggest(name, [s.name for s in candidates])
+        if others := find_signatures(name, [s for s in self.spec.actions if s.kind in WRITTEN]):
+            hint = f"use `{_decorator(others[0])}`"
+        raise self._error(f"`{method}`: {self.spec.name} has no {what} `{name}`", hint)
+
+    def _check_complete(self) -> None:
+        others = self.outputs | self.skipped
+        wanted = [s for s in self.spec.actions if s not in others and not s.is_switched_off]
+        missing = [s for s in wanted if s.kind in WRITTEN and _key(s) not in self._bindings]
+        if missing:
+            names = ", ".join(dict.fromkeys(f"`{s.name}`" for s in missing))
+            first = missing[0]
+            hint = (
+                f"add `{_decorator(first)} {format_definition(first)}`, "
+                "or list the step in `outputs` or `skip`"
+            )
+            if first.name in dict(list_members(self.driver)):
+                hint = f"the method `{first.name}` lacks `{_decorator(first)}`"
+            raise self._error(f"there is no method for {names} of {self.spec.name}", hint)
+        crashes = [s for s in wanted if s.kind == "crash"]
+        if crashes and not (self._overrides("crash") or self._overrides("restart")):
+            raise self._error(
+                f"a {crashes[0].process} may crash in this instance, but there is no `restart`",
+                'add `def restart(self, process)`, or `skip = ["crash"]`',
+            )
+
+    # parameters
+
+    def _bind(self, method: str, signature: Signature) -> None:
+        if signature in self.outputs:
+            raise self._error(
+                f"`{signature.name}` has the method `{method}`, but is also in `outputs`",
+                "either the test takes a step, or the code takes it by itself",
+            )
+        self._refuse_generator(method)
+        parameters = list(read_signature(getattr(self.driver, method)).parameters.values())
+        if not isinstance(inspect.getattr_static(self.driver, method), staticmethod | classmethod):
+            parameters = parameters[1:]
+        binding = None
+        if signature not in self.returning:
+            binding = _match_parameters(method, parameters, signature)
+        if binding is None and _has_result(signature):
+            self.returning.add(signature)
+            signature = replace(signature, parameters=self.list_given(signature))
+            binding = _match_parameters(method, parameters, signature)
+        if binding is None:
+            listed = ", ".join(["self", *(str(p.replace(annotation=p.empty)) for p in parameters)])
+            hint = f"write `{format_definition(signature, method)}`"
+            if signature.choices:
+                hint += f"; it may also name the choices {', '.join(signature.choices)}"
+            raise self._error(f"`{method}({listed})` does not fit `{signature.name}`", hint)
+        self._bindings[_key(signature)] = binding
+
+    def locate(self, signature: Signature | None) -> str | None:
+        """`file:line` of the method for a step; without a step, of `setup`."""
+        name = "setup"
+        if signature:
+            binding = self._bindings.get(_key(signature))
+            name = binding.method if binding else FAULT_HOOKS.get(signature.kind, "perform")
+        is_own = any(name == own for own, _ in list_members(self.driver))
+        code = getattr(inspect.unwrap(getattr(self.driver, name)), "__code__", None)
+        return f"{code.co_filename}:{code.co_firstlineno}" if is_own and code else None
+
+    def list_given(self, signature: Signature) -> tuple[str, ...]:
+        """The parameters of a step that the test chooses."""
+        if signature in self.returning:
+            return tuple(name for name in signature.parameters if name != RESULT)
+        return signature.parameters
+
+    def list_dictated(self, signature: Signature) -> tuple[str, ...]:
+        """The choices of a step that the test makes. The others are left to the code."""
+        if signature.kind in ("loss", "duplication"):
+            return signature.choices
+        named = set(self.driver.choices)
+        if binding := self._bindings.get(_key(signature)):
+            named.update(binding.positional, binding.named.values())
+        return tuple(choice for choice in signature.choices if choice in named)
+
+    def dispatch(self, driver: Driver, step: Input) -> Any:
+        """Calls the method for a step."""
+        binding = self._bindings.get((step.kind, step.action, step.process))
+        if binding is None:
+            return self._dispatch_fault(driver, step)
+        values = {ACTOR: step.actor, MESSAGE: step.message, SENDER: step.sender, **step.arguments}
+        args = map(values.get, binding.positional)
+        if not binding.named:
+            return getattr(driver, binding.method)(*args)
+        kwargs = {name: values.get(source) for name, source in binding.named.items()}
+        return getattr(driver, binding.method)(*args, **kwargs)
+
+    def find_constant_call(self, step: Input) -> tuple[str, tuple[Any, ...]] | None:
+        """What `perform` calls for this step, if the same arguments can be used again."""
+        binding = self._bindings.get((step.kind, step.action, step.process))
+        if step.kind != "action" or binding is None or binding.named:
+            return None
+        values = {ACTOR: step.actor, **step.arguments}
+        args = tuple(map(values.get, binding.positional))
+        if self.driver.perform is Driver.perform and SCALARS.issuperset(map(type, args)):
+            return binding.method, args
+        return None
+
+    def _dispatch_fault(self, driver: Driver, step: Input) -> Any:
+        def hook(name: str) -> Callable[..., Any]:
+            # A method of this name may be that of an action.
+            cls = self.driver if self._overrides(name) else Driver
+            method: Callable[..., Any] = getattr(cls, name).__get__(driver, self.driver)
+            return method
+
+        if step.kind not in FAULT_HOOKS:
+            raise self._error(f"there is no method for `{step.action}` of {self.spec.name}")
+        method = hook(FAULT_HOOKS[step.kind])
+        if step.kind in ("loss", "duplication"):
+            return method(step.actor, step.message)
+        if step.kind == "crash" and inspect.iscoroutine(crashing := hook("crash")(step.actor)):
+            return _restart_after(crashing, method, step.actor)
+        return method(step.actor)
+
+
+def read_signature(function: Callable[..., Any]) -> inspect.Signature:
+    """Does not evaluate the annotations, whose names may exist only for a type checker."""
+    if sys.version_info >= (3, 14):
+        from annotationlib import Format
+
+        return inspect.signature(function, annotation_format=Format.STRING)
+    return inspect.signature(function)
+
+
+def list_members(driver: type[Driver]) -> Iterator[tuple[str, Any]]:
+    """The members that subclasses of `Driver` and their mixins define, the base first."""
+    for cls in reversed(driver.__mro__):
+        if cls not in Driver.__mro__:
+            yield from vars(cls).items()
+
+
+async def _restart_after(crashing: Any, restart: Callable[..., Any], process: Any) -> None:
+    await crashing
+    restarting = restart(process)
+    if inspect.iscoroutine(restarting):
+        await restarting
+
+
+def _match_parameters(
+    method: str, parameters: Sequence[Parameter], signature: Signature
+) -> _Binding | None:
+    """Parameters get the values of their names, and the others the remaining values in order."""
+    by_name = {name: name for name in (*signature.parameters, *signature.choices)}
+    if signature.kind == "handler":
+        by_name = {"sender": SENDER, **by_name, "message": MESSAGE, "to": ACTOR}
+        required = [ACTOR, MESSAGE]
+    else:
+        required = [ACTOR] * signature.has_identity + list(signature.parameters)
+    plain = [p for p in parameters if p.kind not in VARIADIC]
+    sources = {p.name: by_name[p.name] for p in plain if p.name in by_name}
+    remaining = [source for source in required if source not in sources.values()]
+    for parameter in plain:
+        if parameter.name in sources:
+            continue
+        if remaining and parameter.kind is not Parameter.KEYWORD_ONLY:
+            sources[parameter.name] = remaining.pop(0)
+        elif parameter.default is Parameter.empty:
+            return None
+
+    positional = []
+    for parameter in plain:
+        if parameter.name not in sources or parameter.kind is Parameter.KEYWORD_ONLY:
+            break
+        positional.append(sources.pop(parameter.name))
+    kinds = {parameter.kind for parameter in parameters}
+    if Parameter.VAR_POSITIONAL in kinds:
+        positional += remaining
+    elif Parameter.VAR_KEYWORD in kinds and ACTOR not in remaining:
+        sources |= {source.removeprefix("#"): source for source in remaining}
+    elif remaining and not _may_omit(remaining, signature, [*positional, *sources.values()]):
+        return None
+    return _Binding(method, tuple(positional), sources)
+
+
+def _may_omit(omitted: Sequence[str], signature: Signature, taken: Sequence[str]) -> bool:
+    """A handler may take all fields instead of the message, and needs no `to` if it is single."""
+    if signature.kind != "handler":
+        return False
+    has_fields = all(field in taken for field in signature.parameters)
+    return all(
+        has_fields if source == MESSAGE else not signature.has_identity for source in omitted
+    )
+
+
+def find_signatures(name: str, among: Collection[Signature]) -> list[Signature]:
+    """The steps with this name, which may be qualified (`Worker.Grant`) or a kind of fault."""
+    if name in FAULTS:
+        return [s for s in among if name in (s.name, s.kind)]
+    return [s for s in among if name in (s.name, f"{s.process}.{s.name}")]
+
+
+def _has_result(signature: Signature) -> bool:
+    return signature.kind == "action" and RESULT in signature.parameters
+
+
+def _key(signature: Signature) -> tuple[str, str, str | None]:
+    return signature.kind, signature.name, signature.process
+
+
+def _decorator(signature: Signature) -> str:
+    return "@action" if signature.kind == "action" else f'@on("{signature.name}")'
+
+
+def format_definition(signature: Signature, method: str | None = None) -> str:
+    """The head of the usual method for a step, such as `def Write(self, worker, value)`."""
+    if signature.kind == "handler":
+        return f"def {method or 'deliver'}(self, to, message)"
+    names = [python_name(name) for name in signature.parameters]
+    if signature.has_identity:
+        actor = python_name((signature.process or "").lower())
+        while actor in names or actor in signature.choices:
+            actor += "_"
+        names.insert(0, actor)
+    return f"def {method or python_name(signature.name)}({', '.join(['self', *names])})"
+
+
+def python_name(name: str) -> str:
+    """A name of the spec as an identifier."""
+    name = "".join(c if c.isalnum() else "_" for c in name)
+    return f"{name}_" if iskeyword(name) or name == "self" else name

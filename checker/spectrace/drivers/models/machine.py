@@ -1,0 +1,180 @@
+"""A model as a driver sees it: its names, and the shapes that convert its values for the code.
+
+The steps come from a `StepTable`. `make_label` describes each of its labels once.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Hashable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+from spectrace.core.engines.results import State, Trace
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.models.presenter import Coverage, Presenter
+from spectrace.core.models.search import Path
+from spectrace.core.models.step_table import Key, StepTable
+from spectrace.core.spec.typed.values import Rec
+from spectrace.drivers.models.shapes import Shape, Value
+
+KeyPath = tuple[Key, Sequence[tuple[int, Key]]]  # the start, then numbers of labels and targets
+Message = Rec  # its values are the fields, then the receiver and the sender if the spec has them
+
+
+class Argument(NamedTuple):
+    value: Value
+    shape: Shape
+
+
+@dataclass(frozen=True)
+class Variable:
+    read: Callable[[Key], Value]
+    """Its value in a state."""
+    shape: Shape
+    is_hidden: bool = False
+    """Does it belong to the network or to a fault, which no code has?"""
+    is_ghost: bool = False
+    is_chosen: bool = False
+    """Does the spec say that it starts with any of several values?"""
+    type: str = ""
+    """As the spec would write it, if the language has types."""
+
+
+@dataclass(frozen=True)
+class MessageKind:
+    name: str
+    fields: Mapping[str, Shape]
+    receiver: Shape | None
+    """None if the spec does not address the message."""
+    sender: Shape | None
+    """None if the spec does not keep the sender."""
+    receivers: tuple[Value, ...]
+    """All that can be addressed."""
+    channel: str
+    """In a fifo network, messages can overtake those of another channel."""
+
+
+@dataclass(frozen=True, eq=False)
+class Signature:
+    """An action, the handlers of one process for one message, or a kind of fault."""
+
+    kind: str
+    """"action", "handler", "crash", "stop", "loss", "duplication" or "byzantine"."""
+    name: str
+    """That of the action or the message; for a fault, its kind."""
+    process: str | None = None
+    has_identity: bool = False
+    """Are there several processes of this kind?"""
+    parameters: tuple[str, ...] = ()
+    """For a handler, the fields of the message."""
+    choices: tuple[str, ...] = ()
+    is_switched_off: bool = False
+    """Do the parameters of the instance rule it out?"""
+
+
+@dataclass(eq=False, slots=True)
+class Label:
+    """A step of the spec without its two states: an entry of the step table, with shapes."""
+
+    number: int
+    signature: Signature
+    values: Mapping[str, Argument]
+    """The parameters and choices, and the process as `self` if it has an identity."""
+    effect: Hashable
+    """Equal for the labels that take the same way through an action."""
+    actor: Any = None
+    """The plain identity or the name of the process; for a lost message, of its receiver."""
+    message: Message | None = None
+    """The message that is received, lost or duplicated."""
+    sender: Any = None
+    """The plain identity of that message's sender, if the spec has it."""
+    is_forged: bool = False
+    """Does the message come from a Byzantine process?"""
+    sent: tuple[Message, ...] = ()
+    is_fair: bool = False
+    is_beyond: bool = False
+    """Does it lead outside the bound?"""
+
+
+class DrivenModel(ABC):
+    """Drivers read its attributes as `self.spec`."""
+
+    actions: Sequence[Signature]
+    variables: Mapping[str, Variable]
+    messages: Mapping[str, MessageKind]
+    params: Mapping[str, Any]
+    sorts: Mapping[str, Sequence[Any]]
+    """The plain identities of each sort and each kind of process."""
+    network: str
+    """One of "set", "bag" and "fifo"."""
+    selection: Mapping[str, str]
+    """The keyword that selects this model in the head of a driver's class, if one is needed."""
+
+    def __init__(self, presenter: Presenter, table: StepTable, signatures: list[Signature]) -> None:
+        """signatures: one for each action of the machine."""
+        self.presenter = presenter
+        self.machine = presenter.machine
+        self.table = table
+        self.actions = list(dict.fromkeys(signatures))
+        self.name, self.instance_name = presenter.names
+        self.title = presenter.title_with_sizes  # which tell the tests of one driver apart
+        self._signatures = signatures
+
+    @abstractmethod
+    def make_label(self, number: int) -> Label: ...
+
+    def is_known(self, key: Key) -> bool:
+        """False for a state beyond the bound whose values are not the true ones."""
+        return True
+
+    def has_values(self, key: Key, values: State) -> bool:
+        """Does a state agree with one from `read_states` or `read_trace`?"""
+        return values.items() <= self.presenter.export_state(self.table.state(key)).items()
+
+    def make_trace(self, path: KeyPath) -> Trace:
+        first, edges = path
+        table = self.table
+        end = Path(table.state(first))
+        for number, key in edges:
+            end = end.then(table.confirm_step(end.state, number, table.state(key)))
+        return self.presenter.make_trace(end)
+
+    # ── coverage ──
+
+    @property
+    @abstractmethod
+    def coverage(self) -> Coverage: ...
+
+    @abstractmethod
+    def record(self, source: Key, number: int) -> None:
+        """Adds a transition to the coverage."""
+
+    # ── text ──
+
+    @abstractmethod
+    def describe(self, label: Label, choices: Sequence[str]) -> str:
+        """A label in one line, with only these choices."""
+
+    def describe_message(self, message: Message, with_sender: bool) -> str:
+        return message.name
+
+    def explain_disabled(
+        self, key: Key, signature: Signature, given: Mapping[str, Any]
+    ) -> str | None:
+        """Why an action is disabled, if that can be said. `given`: plain arguments by name."""
+        machine = self.machine
+        state = self.table.state(key)
+        action = machine.actions[self._signatures.index(signature)]
+        arguments = {}
+        for name in given.keys() & action.parameters:
+            with suppress(UnreadableValue):
+                arguments[name] = machine.read(action.types[name], given[name])
+        if any(machine.steps(state, action, arguments, self.table.levels.get(key, 1))):
+            return None
+        return next(iter(self.presenter.explain_disabled(state, action, arguments)), None)
+
+    def format_scenario(self, trace: Trace) -> str | None:
+        """A trace as a declaration for the spec, if the language has one."""
+        return None

@@ -1,0 +1,36 @@
+"""Loads a model of either language as a `DrivenModel`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from spectrace.core.base.limits import Limits
+from spectrace.core.models.loading.api import bind_within
+from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.drivers.models.machine import DrivenModel
+from spectrace.drivers.models.spec import DrivenSpec
+
+
+def open_driven(
+    spec: Any,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    faults: Sequence[str] = (),
+    native: bool = True,
+) -> DrivenModel:
+    """Raises what `bind` does. native: states will be expanded, so machine code pays off."""
+    if tla := find_tla_options(spec, instance, sizes, faults=faults):
+        from spectrace.drivers.models.tla import DrivenTla  # slow to import
+
+        return DrivenTla(tla)
+    bound, _ = bind_within(spec, instance, sizes, Limits(), faults)
+    return DrivenSpec(bound, native)
+
+
+def open_origin(source: object) -> DrivenModel | None:
+    """The instance that a result or a trace comes from, if it is known."""
+    trace = getattr(source, "trace", source)
+    instance = getattr(getattr(trace, "drawer", None), "instance", None)
+    return DrivenSpec(instance) if isinstance(instance, Instance) else None

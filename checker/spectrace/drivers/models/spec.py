@@ -1,0 +1,269 @@
+"""An instance of a `.spec` file as a `DrivenModel`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cached_property
+from itertools import islice
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.engines.labels import StepLabel
+from spectrace.core.engines.results import State, Trace
+from spectrace.core.models.opening import make_table
+from spectrace.core.models.spec.machine import MESSAGE_FAULTS
+from spectrace.core.models.spec.native_table import SpecFaultError
+from spectrace.core.models.spec.presenter import present_instance
+from spectrace.core.models.step_table import Key, StepTable
+from spectrace.core.spec.instantiate.switches import find_disabled_actions
+from spectrace.core.spec.semantics.bounds import BEYOND, describes_cut
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
+from spectrace.core.spec.typed.traversal import statements
+from spectrace.core.spec.typed.values import Id, Rec, Value
+from spectrace.drivers.models.machine import (
+    Argument,
+    DrivenModel,
+    Label,
+    MessageKind,
+    Signature,
+    Variable,
+)
+from spectrace.drivers.models.shapes import Shape
+from spectrace.drivers.models.spec_shapes import SingleProcessShape, TypedShape
+
+if TYPE_CHECKING:
+    from spectrace.core.report.coverage import SpecCoverage
+
+
+def list_signatures(instance: Instance) -> list[Signature]:
+    """The signature of each action of an instance. Handlers of one message share theirs."""
+    by_name: dict[tuple[str, str, str | None], Signature] = {}
+    names = [_identify(instance, action) for action in instance.actions]
+    disabled = find_disabled_actions(instance, {action.name for action in instance.actions})
+    for action, (kind, name, process) in zip(instance.actions, names):
+        parameters = tuple(ir.base_name(n) for n, _ in action.params if n != "self")
+        if kind == "handler":
+            parameters = tuple(n for n, _ in instance.messages[name].payload.fields)
+        has_identity = process is not None and instance.model.processes[process].ident is not None
+        new = Signature(kind, name, process, has_identity, parameters, is_switched_off=True)
+        known = by_name.get((kind, name, process), new)
+        chosen = [ir.base_name(s.name) for s in statements(action.body) if isinstance(s, ir.Choose)]
+        choices = tuple(dict.fromkeys([*known.choices, *chosen]))
+        is_off = known.is_switched_off and action.name in disabled
+        by_name[kind, name, process] = replace(known, choices=choices, is_switched_off=is_off)
+    return [by_name[name] for name in names]
+
+
+def _identify(instance: Instance, action: Transition) -> tuple[str, str, str | None]:
+    """The kind, the name and the process of an action's signature."""
+    if action.receive:
+        return "handler", action.receive.message, action.process
+    if action.kind == "byzantine" and instance.network != "set":
+        return "handler", action.name.split()[-1], action.process
+    if action.kind == "byzantine":
+        return "byzantine", action.name, action.process
+    name = ir.base_name(action.name) if action.kind == "action" else action.kind
+    return action.kind, name, action.process
+
+
+class DrivenSpec(DrivenModel):
+    """native: False if only the names are needed, and no state will be expanded."""
+
+    def __init__(self, bound: Instance, native: bool = True) -> None:
+        presenter = present_instance(bound)
+        self.instance = instance = presenter.instance
+        table = make_table(presenter) if native else StepTable(presenter.machine, SpecFaultError)
+        super().__init__(presenter, table, list_signatures(instance))
+        self._display = presenter.display
+        self.network = instance.network
+        is_declared = instance.name in instance.model.instances
+        self.selection = {"instance": instance.name} if is_declared else {}
+        self._shapes: dict[types.Type, TypedShape] = {}
+        self._recorded: set[int] = set()
+        self._uncounted = [0] * len(instance.actions)  # transitions that the coverage lacks
+        self.params = {n: x for n, x in instance.sizes.items() if n not in instance.sorts}
+        self.sorts = self._list_identities()
+        self.messages = {name: self._message_kind(m) for name, m in instance.messages.items()}
+        self.variables = {
+            name: Variable(
+                self.table.readers[name],
+                self._shape(var.type),
+                is_hidden=bool(var.hidden),
+                is_ghost=bool(var.ghost),
+                is_chosen=bool(var.choice),
+                type=types.show(var.type),
+            )
+            for name, var in instance.vars.items()
+            if var.hidden != "network" and not describes_cut(name)
+        }
+
+    def _shape(self, t: types.Type) -> TypedShape:
+        if t not in self._shapes:
+            self._shapes[t] = TypedShape(t, self._display)
+        return self._shapes[t]
+
+    def _list_identities(self) -> dict[str, list[Any]]:
+        identities: dict[str, list[Any]] = {
+            sort: [self._display.identity(Id(sort, i)) for i in range(size)]
+            for sort, size in self.instance.sorts.items()
+        }
+        for action in self.instance.actions:
+            own = dict(action.params).get("self")
+            if action.process and action.process not in identities:
+                values = list(types.values(own)) if own else [action.process]
+                identities[action.process] = list(map(self._plain, values))
+        return identities
+
+    def _plain(self, identity: Value) -> Any:
+        return self._display.identity(identity) if isinstance(identity, Id) else identity
+
+    def _message_kind(self, message: MessageType) -> MessageKind:
+        return MessageKind(
+            name=message.name,
+            fields={name: self._shape(t) for name, t in message.payload.fields},
+            receiver=self._address_shape(message.to),
+            sender=self._address_shape(message.sender),
+            receivers=tuple(types.values(message.to)) if message.to else (),
+            channel=message.var,
+        )
+
+    def _address_shape(self, t: types.Type | None) -> Shape | None:
+        if t is None:
+            return None
+        if isinstance(t, types.Enum) and t.members == (t.name,):
+            processes = self.instance.model.processes
+            others = [x for kind in processes for x in self.sorts.get(kind, ())]
+            return SingleProcessShape(t.name, others)
+        return self._shape(t)
+
+    # ── keys and labels ──
+
+    def has_values(self, key: Key, values: State) -> bool:
+        readers = self.table.readers
+        names = [name for name in values if name in readers and not describes_cut(name)]
+        return all(readers[name](key) == values[name] for name in names)
+
+    def is_known(self, key: Key) -> bool:
+        return BEYOND not in self.table.readers or not self.table.readers[BEYOND](key)
+
+    def make_label(self, number: int) -> Label:
+        found = self.table.labels[number]
+        action = self.instance.actions[found.action]
+        signature = self._signatures[found.action]
+        label = Label(
+            number=number,
+            signature=signature,
+            values=self._list_arguments(action, found),
+            effect=(found.action, found.branches),
+            actor=self._plain(dict(found.choices).get("self", action.process)),
+            message=found.message,
+            sent=found.sent,
+            is_fair=bool(action.fair),
+            is_beyond=found.beyond,
+        )
+        if signature.kind == "byzantine":
+            label.sent = ()  # no code sends it
+        elif action.kind == "byzantine":
+            self._add_forged_message(label, action, found)
+        if label.message:
+            self._add_message(label, label.message)
+        return label
+
+    def _list_arguments(self, action: Transition, found: StepLabel) -> dict[str, Argument]:
+        type_of = dict(action.params)
+        type_of |= {s.name: s.type for s in statements(action.body) if isinstance(s, ir.Choose)}
+        return {
+            ir.base_name(name): Argument(value, self._shape(type_of[name]))
+            for name, value in found.choices
+        }
+
+    def _add_forged_message(self, label: Label, action: Transition, found: StepLabel) -> None:
+        """The last parameters are the fields; the sender comes before them, if it is not single."""
+        _, sender_kind, name = action.name.split()
+        kind = self.instance.messages[name]
+        given = [value for _, value in found.choices[: len(action.params)]]
+        first_field = len(given) - len(kind.payload.fields)
+        is_single = self.instance.model.processes[sender_kind].ident is None
+        sender = sender_kind if is_single else given[first_field - 1]
+        values = given[first_field:]
+        if kind.to:
+            values.append(dict(found.choices).get("self", kind.receiver))
+        if kind.sender:
+            values.append(sender)
+        label.message = Rec(name, tuple(values))
+        label.sender = self._plain(sender)
+        label.is_forged = True
+
+    def _add_message(self, label: Label, message: Rec) -> None:
+        kind = self.messages[message.name]
+        if kind.sender:
+            label.sender = self._plain(message.values[-1])
+        if label.signature.kind in MESSAGE_FAULTS:
+            label.actor = self._plain(message.values[len(kind.fields)])
+        else:
+            fields = zip(kind.fields.items(), message.values)
+            label.values = {**label.values, **{n: Argument(x, shape) for (n, shape), x in fields}}
+
+    # ── coverage ──
+
+    @property
+    def coverage(self) -> SpecCoverage:
+        for number, action in enumerate(self.instance.actions):
+            self._coverage.add(action, steps=self._uncounted[number])
+            self._uncounted[number] = 0
+        return self._coverage
+
+    @cached_property
+    def _coverage(self) -> SpecCoverage:
+        from spectrace.core.report.coverage import SpecCoverage
+
+        return SpecCoverage(self.instance)
+
+    def record(self, source: Key, number: int) -> None:
+        found = self.table.labels[number]
+        action = self.instance.actions[found.action]
+        if number in self._recorded:
+            self._uncounted[found.action] += 1
+            return
+        if found.branches is not None:  # so the label says all about the way through the action
+            self._recorded.add(number)
+        received = found.message if action.receive else None
+        self._coverage.record(action, self.table.state(source), dict(found.choices), received)
+
+    # ── text ──
+
+    def describe(self, label: Label, choices: Sequence[str]) -> str:
+        found = self.table.labels[label.number]
+        step = self.presenter.export_step(self.table.make_step(label.number, {}))
+        if step.kind in MESSAGE_FAULTS:
+            text = self._display.label(replace(step, choices=(("message", found.message),)))
+            position = step.chosen.get("at")
+            return f"{text} (at position {position})" if position else text
+        count = len(self.instance.actions[found.action].params)
+        chosen = [pair for pair in found.choices[count:] if ir.base_name(pair[0]) in choices]
+        return self._display.label(replace(step, choices=(*found.choices[:count], *chosen)))
+
+    def describe_message(self, message: Rec, with_sender: bool) -> str:
+        return self._display.message(message) if with_sender else self._display.sent(message)
+
+    def format_scenario(self, trace: Trace) -> str | None:
+        labels = self.presenter.show(trace).labels
+        lines = [*self._describe_start(trace.initial), *labels] or ["expect true"]
+        head = f"scenario found in {self.instance.name}" if self.selection else "scenario found"
+        return "\n".join([head, *(f"    {line}" for line in lines)])
+
+    def _describe_start(self, initial: State) -> Iterator[str]:
+        """An `expect` for each location whose initial value is chosen."""
+        if len(list(islice(self.table.initial(), 2))) == 1:
+            return
+        for var in self.instance.vars.values():
+            if var.hidden or not var.choice:
+                continue
+            value = initial[var.name]
+            if isinstance(var.type, types.MapOf):
+                for key, entry in value.items():
+                    location = f"{var.name}[{self._display.value(key, var.type.key)}]"
+                    yield f"expect {location} == {self._display.value(entry, var.type.val)}"
+            else:
+                yield f"expect {var.name} == {self._display.value(value, var.type)}"

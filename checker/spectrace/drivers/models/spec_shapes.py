@@ -1,0 +1,131 @@
+"""Converts between the values of a typed spec and plain Python values."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable
+from functools import partial
+from typing import Any
+
+from spectrace.core.models.plain.reader import TYPE, Converter, PlainReader
+from spectrace.core.models.plain.scalars import ConversionError, find_name
+from spectrace.core.report.display import Display
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.values import Id, Map, Sparse, Value
+from spectrace.drivers.models.shapes import SCALARS, Record
+
+
+class _Unknown:
+    """Stands for `...`, which the code gives for a part that it cannot observe."""
+
+    def __eq__(self, other: object) -> bool:
+        return True
+
+    def __hash__(self) -> int:
+        return 0
+
+    def __str__(self) -> str:
+        return "…"
+
+
+UNKNOWN = _Unknown()
+
+
+class TypedShape:
+    """The conversions for one type."""
+
+    def __init__(self, t: types.Type, display: Display) -> None:
+        self.type = t
+        self._display = display
+        self._convert = _DriverReader(display).of_part(t)
+
+    def show(self, value: Value) -> str:
+        return self._display.value(value, self.type)
+
+    def from_plain(self, given: Any, like: Value = None) -> Value:
+        return self._convert(given)
+
+    def to_plain(self, value: Value) -> Any:
+        if type(value) in SCALARS:
+            return value
+        return self._to_plain(value, self.type, False)
+
+    def _to_plain(self, value: Value, t: types.Type, is_key: bool) -> Any:
+        """`is_key`: the result has to be hashable."""
+        if isinstance(value, Id):
+            return self._display.identity(value)
+        if isinstance(value, bool | int | str | None):
+            return value
+        convert = partial(self._to_plain, is_key=is_key)
+        match t:
+            case types.Option(element):
+                return convert(value, element)
+            case types.Union(variants):
+                return Record({TYPE: value.name, **convert(value, variants[t.index(value.name)])})
+            case types.Record(_, fields):
+                return Record({n: convert(x, f) for (n, f), x in zip(fields, value.values)})
+            case types.Tuple(parts):
+                return tuple(map(convert, value, parts))
+            case types.Seq(element):
+                return (tuple if is_key else list)(convert(x, element) for x in value)
+            case types.Set(element):
+                elements = (self._to_plain(x, element, True) for x in value)
+                return frozenset(elements) if is_key else set(elements)
+            case types.BagOf(element):
+                counts = {self._to_plain(x, element, True): value[x] for x in value}
+                return Map(counts) if is_key else Counter(counts)
+        assert isinstance(t, types.MapOf)
+        items = {self._to_plain(k, t.key, True): convert(x, t.val) for k, x in value.items()}
+        if is_key:
+            return Map(items)
+        if isinstance(value, Sparse):
+            return defaultdict(partial(convert, value.rest, t.val), items)
+        return items
+
+
+class SingleProcessShape:
+    """The address of a `single process`. The code may call it anything but another process."""
+
+    def __init__(self, name: str, others: Iterable[Any]) -> None:
+        self._name = name
+        self._others = {other for other in others if other != name}
+
+    def show(self, value: Value) -> str:
+        return str(value)
+
+    def from_plain(self, given: Any, like: Value = None) -> Value:
+        if find_name(given, self._others) is not None:
+            raise ConversionError(given, f"the process {self._name}", has_shape=True)
+        return self._name
+
+    def to_plain(self, value: Value) -> Any:
+        return value
+
+
+class _DriverReader(PlainReader):
+    """Also accepts `...` for a part, and some entries of a map with a huge range of keys."""
+
+    is_strict = True
+
+    def of_part(self, t: types.Type) -> Converter:
+        convert = self.of(t)
+        usual = int if isinstance(t, types.Int) else None  # the most frequent type, in one call
+        return lambda given: (
+            given if type(given) is usual else UNKNOWN if given is ... else convert(given)
+        )
+
+    def complete_sparse(self, t: types.MapOf, given: Any, entries: dict[Value, Value]) -> Map:
+        return _PartialSparse(entries)
+
+
+class _PartialSparse(Map):
+    """The entries that the code has of a map with a huge range of keys."""
+
+    __slots__ = ()
+    __hash__ = Map.__hash__
+
+    def __eq__(self, other: object) -> bool:
+        if not isinstance(other, Sparse):
+            return False
+        has_all_listed = all(key in self for key in other)
+        return has_all_listed and all(value == other[key] for key, value in self.items())

@@ -1,0 +1,56 @@
+"""A TLA+ module with its configuration as a `DrivenModel`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.models.opening import make_table
+from spectrace.core.models.step_table import Key
+from spectrace.core.models.tla.presenter import present_module
+from spectrace.core.report.tla.coverage import ActionCoverage
+from spectrace.core.report.tla.values import to_python
+from spectrace.drivers.models.machine import Argument, DrivenModel, Label, Signature, Variable
+from spectrace.drivers.models.tla_shapes import TlaShape
+
+
+class DrivenTla(DrivenModel):
+    """Messages are ordinary variables, and no output is fair."""
+
+    network = "set"
+
+    def __init__(self, options: TlaOptions) -> None:
+        presenter = present_module(options)
+        machine = presenter.machine
+        signatures = [Signature("action", a.name, parameters=a.parameters) for a in machine.actions]
+        super().__init__(presenter, make_table(presenter), signatures)
+        self._display = presenter.display
+        self._shape = shape = TlaShape(self._display, machine.evaluator)
+        self._coverage = ActionCoverage(self.title, machine.model.actions)
+        self.selection = {"config": str(options.config)} if options.config else {}
+        self.messages = {}
+        self.variables = {name: Variable(read, shape) for name, read in self.table.readers.items()}
+        constants = presenter.report.constants
+        self.params = {n: shape.to_plain(x) for n, x in constants.items()}
+        self.sorts = {
+            name: [to_python(element) for element in machine.evaluator.elements(value)]
+            for name, value in constants.items()
+            if isinstance(self.params[name], set)
+        }
+
+    def make_label(self, number: int) -> Label:
+        found = self.table.labels[number]
+        values = {name: Argument(value, self._shape) for name, value in found.choices}
+        return Label(
+            number, self.actions[found.action], values, found.action, is_beyond=found.beyond
+        )
+
+    @property
+    def coverage(self) -> ActionCoverage:
+        return self._coverage
+
+    def record(self, source: Key, number: int) -> None:
+        self._coverage.steps[self.actions[self.table.labels[number].action].name] += 1
+
+    def describe(self, label: Label, choices: Sequence[str]) -> str:
+        return self._display.label(self.table.make_step(label.number, {}).origin)

@@ -1,0 +1,46 @@
+"""Converts between TLA+ values and the plain values of a driver."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any
+
+from spectrace.core.models.plain.scalars import show_plain
+from spectrace.core.models.tla.plain import PlainReader
+from spectrace.core.report.tla.display import TlaDisplay
+from spectrace.core.report.tla.values import expand, to_python
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.values import Function, Value, is_record
+from spectrace.drivers.models.shapes import Record
+
+
+@dataclass(frozen=True, eq=False)
+class Different:
+    """A value of the code that is not the expected one."""
+
+    text: str
+
+
+class TlaShape:
+    """Implements `Shape` for every value of one model."""
+
+    def __init__(self, display: TlaDisplay, evaluator: Evaluator) -> None:
+        self._display = display
+        self._reader = PlainReader(evaluator, is_strict=True)
+
+    def show(self, value: Value) -> str:
+        return value.text if isinstance(value, Different) else self._display.value(value)
+
+    def from_plain(self, given: Any, like: Value = None) -> Value:
+        return like if self._reader.matches(given, like) else Different(show_plain(given))
+
+    def to_plain(self, value: Value) -> Any:
+        match value := expand(value):
+            case tuple():
+                return list(map(self.to_plain, value))
+            case frozenset():
+                return set(map(to_python, value))
+            case Function():
+                items = {to_python(key): self.to_plain(item) for key, item in value.items()}
+                return Record(items) if is_record(value) else items
+        return to_python(value)

@@ -1,0 +1,213 @@
+"""The network of the code under test: it holds each message until the spec delivers it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Sequence
+from typing import Any, NamedTuple
+
+from spectrace.core.models.plain.reader import TYPE, convert_fields, split_tagged
+from spectrace.core.models.plain.scalars import ConversionError, show_plain
+from spectrace.drivers.errors import DriverError, Mismatch, suggest
+from spectrace.drivers.models.machine import DrivenModel, Label, Message, MessageKind
+from spectrace.drivers.models.shapes import Record, Value
+from spectrace.drivers.values import snapshot
+
+EVERYONE = object()  # the receiver of a broadcast
+
+
+class _Sent(NamedTuple):
+    """A message that the code has sent in this step."""
+
+    name: str
+    values: tuple[Value, ...]
+    """Its fields and receiver, then its sender if the code gave one and the spec keeps it."""
+    original: Any
+
+
+class Network:
+    """What the code sends here is compared with what the spec sends in the same step.
+
+    A message is a dict with its name under "type", a tuple of its name and fields, or an object
+    with the fields as attributes whose class has that name.
+    """
+
+    def __init__(self, mailbox: Mailbox) -> None:
+        self._mailbox = mailbox
+
+    def send(self, to: Any, message: Any, sender: Any = None) -> None:
+        """Sends a message to one process. The sender is compared only if it is given."""
+        self._mailbox.post(to, message, sender)
+
+    def broadcast(self, message: Any, sender: Any = None) -> None:
+        """Sends a message to every process that handles it, as `send` without `to` does."""
+        self._mailbox.post(EVERYONE, message, sender)
+
+    __call__ = send
+
+
+class Mailbox:
+    """The messages of one behaviour.
+
+    translate: converts a message of the code; None for one that is not in the spec.
+    ignored: the names of the messages that are not compared.
+    """
+
+    def __init__(
+        self, spec: DrivenModel, translate: Callable[[Any], Any], ignored: Collection[str]
+    ) -> None:
+        self.spec = spec
+        self.translate = translate
+        self.ignored = ignored
+        self.outbox: list[_Sent] = []
+        # Errors wait for the end of the step, since the code might catch them.
+        self.error: Exception | None = None
+        self._in_transit: dict[Message, list[Any]] = {}
+
+    def post(self, to: Any, message: Any, sender: Any) -> None:
+        try:
+            self._post(to, message, sender)
+        except Exception as error:
+            if self.error is None:
+                self.error = error
+
+    def close(self) -> None:
+        """Drops later messages, and the reference to the driver."""
+        self.translate = lambda message: None
+
+    def _post(self, to: Any, message: Any, sender: Any) -> None:
+        translated = self.translate(message)
+        if translated is None and message is not None:
+            return
+        try:
+            name, fields = split_tagged(translated, self.spec.messages)
+        except ConversionError as error:
+            raise DriverError(f"the code sends a message whose name {error}") from None
+        if isinstance(name, str) and name in self.ignored:
+            return
+        kind = self.spec.messages.get(name) if isinstance(name, str) else None
+        if kind is None:
+            raise self._describe_unknown(name, translated)
+        original = snapshot(message)
+        try:
+            converters = {field: shape.from_plain for field, shape in kind.fields.items()}
+            values = convert_fields(name, converters, fields)
+            for address in self._list_addresses(kind, to, sender):
+                self.outbox.append(_Sent(name, values + address, original))
+        except ConversionError as error:
+            text = f"the code sends {show_plain(translated)}: {error.describe(name)}"
+            if error.has_shape:
+                raise Mismatch(text) from None
+            raise DriverError(text, "`translate(self, message)` can convert messages") from None
+
+    def _list_addresses(self, kind: MessageKind, to: Any, sender: Any) -> list[tuple[Value, ...]]:
+        part = ".sender"
+        try:
+            origin: tuple[Value, ...] = ()
+            if kind.sender and sender is not None:
+                origin = (kind.sender.from_plain(sender),)
+            part = ".to"
+            if kind.receiver is None:
+                return [origin]
+            if to is EVERYONE:
+                return [(receiver, *origin) for receiver in kind.receivers]
+            return [(kind.receiver.from_plain(to), *origin)]
+        except ConversionError as error:
+            raise error.within(part) from None
+
+    def _describe_unknown(self, name: Any, message: Any) -> Exception:
+        text = f"the code sends {show_plain(message)}, which is no message of {self.spec.name}"
+        if not isinstance(name, str):
+            return DriverError(
+                text,
+                f'a message is a dict with its name under "{TYPE}", a tuple that begins with its '
+                "name, or an object whose class has that name; `translate` can convert others",
+            )
+        return Mismatch(f"{text} ({suggest(name, self.spec.messages)})")
+
+    # comparison
+
+    def match(self, expected: Sequence[Message]) -> list[tuple[Message, Any]] | None:
+        """The spec's message for each one in the outbox; None if the two differ."""
+        is_set = self.spec.network == "set"
+        remaining = self._drop_ignored(expected)
+        pairs = []
+        # A message whose sender is given has fewer to choose from.
+        outbox = self.outbox
+        if len(outbox) > 1 and self.spec.network == "bag":
+            outbox = sorted(outbox, key=lambda sent: -len(sent.values))
+        for sent in outbox:
+            found = [m for m in (expected if is_set else remaining) if _is_same(sent, m)]
+            if not found:
+                return None
+            if is_set:
+                remaining = [message for message in remaining if message not in found]
+                pairs += [(message, sent.original) for message in found]
+                continue
+            message = next((m for m in found if self._is_next(m, remaining)), None)
+            if message is None:
+                return None
+            remaining.remove(message)
+            pairs.append((message, sent.original))
+        return None if remaining else pairs
+
+    def _drop_ignored(self, messages: Sequence[Message]) -> list[Message]:
+        return [message for message in messages if message.name not in self.ignored]
+
+    def _is_next(self, message: Message, remaining: Sequence[Message]) -> bool:
+        """Does no earlier message of its fifo channel remain to be sent?"""
+        if self.spec.network != "fifo":
+            return True
+        channel = self._channel(message)
+        return next(m for m in remaining if self._channel(m) == channel) == message
+
+    def _channel(self, message: Message) -> object:
+        return self.spec.messages[message.name].channel, message.values[-2:]
+
+    def describe_difference(self, expected: Sequence[Message]) -> Mismatch:
+        spec = self.spec
+        actual = []
+        has_senders = False
+        for sent in self.outbox:
+            kind = spec.messages[sent.name]
+            has_sender = len(sent.values) > len(kind.fields) + bool(kind.receiver)
+            has_senders |= has_sender
+            actual.append(spec.describe_message(Message(sent.name, sent.values), has_sender))
+        wanted = [spec.describe_message(m, has_senders) for m in self._drop_ignored(expected)]
+        text = "the code sends other messages than the spec"
+        if sorted(wanted) == sorted(actual):
+            text = "the code sends the messages in another order than the spec"
+        elif spec.network != "fifo":
+            wanted.sort()
+            actual.sort()
+        return Mismatch(text, ", ".join(wanted) or "nothing", ", ".join(actual) or "nothing")
+
+    # delivery
+
+    def accept(self, pairs: list[tuple[Message, Any]]) -> None:
+        """Empties the outbox into the network."""
+        for message, original in pairs:
+            self._in_transit.setdefault(message, []).append(original)
+        self.outbox.clear()
+
+    def take(self, label: Label) -> Any:
+        """The code's own object for the message that a label receives, loses or duplicates."""
+        assert label.message is not None
+        originals = None if label.is_forged else self._in_transit.get(label.message)
+        if not originals:
+            return _make_message(self.spec, label.message)
+        if self.spec.network == "set":
+            return snapshot(originals[-1])
+        if label.signature.kind == "duplication":
+            originals.append(originals[0])
+            return snapshot(originals[0])
+        return snapshot(originals.pop(0))
+
+
+def _make_message(spec: DrivenModel, message: Message) -> Record:
+    """A message of the spec as a plain value."""
+    fields = zip(spec.messages[message.name].fields.items(), message.values)
+    return Record({TYPE: message.name, **{n: shape.to_plain(x) for (n, shape), x in fields}})
+
+
+def _is_same(sent: _Sent, message: Message) -> bool:
+    return sent.name == message.name and sent.values == message.values[: len(sent.values)]

@@ -1,0 +1,109 @@
+"""Compares what `observe` returns with a state of the spec.
+
+Most values recur. So for each value of the spec, a fingerprint of the code's form of it is
+remembered, and a step in which all fingerprints match costs nothing more. Only the other values
+are converted, and only they can add to what is known about the variables.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from spectrace.core.models.plain.scalars import ConversionError, show_plain
+from spectrace.core.models.step_table import Key
+from spectrace.drivers.errors import DriverError, Mismatch, suggest
+from spectrace.drivers.models.machine import DrivenModel, Variable
+from spectrace.drivers.models.shapes import Value
+from spectrace.drivers.values import fingerprint, is_blank, is_plain
+
+MAX_REMEMBERED = 100_000  # values of each variable
+_NEW = object()
+
+
+class Observer:
+    """For all behaviours of a run."""
+
+    def __init__(self, spec: DrivenModel) -> None:
+        self.spec = spec
+        self.observed: dict[str, tuple[Variable, dict[Value, Any]]] = {}
+        """For each variable that was observed, the fingerprints of values that are not blank."""
+        self.converted: dict[str, tuple[Any, Value, bool]] = {}
+        """The right values that `learn` has not seen: the code's, the spec's, and is that new?"""
+        self.compared: set[str] = set()
+        """The variables that had a value after a step."""
+        self.changed: set[str] = set()
+        """Those that were seen to differ from the initial state."""
+        self._start: Key = None
+
+    def begin(self, start: Key) -> None:
+        """Follows the comparison of the initial state, whose values are no evidence."""
+        self.converted.clear()
+        if start != self._start:
+            self._start = start
+            for name in self.observed.keys() - self.changed:
+                self.observed[name][1].clear()  # a value that was no change may be one now
+
+    def compare(self, observation: Mapping[str, Any], key: Key, is_first: bool) -> Mismatch | None:
+        """The first variable that differs. Raises DriverError for a value of the wrong shape.
+
+        is_first: no step was taken yet, so even a wrong name is taken for the driver's fault.
+        """
+        difference = None
+        for name, given in observation.items():
+            variable, accepted = self.observed.get(name) or self._add_variable(name)
+            expected = variable.read(key)
+            known = accepted.get(expected, _NEW)
+            if known is given or (known is not _NEW and known == fingerprint(given)):
+                continue
+            try:
+                actual = variable.shape.from_plain(given, expected)
+            except ConversionError as error:
+                text = f"`observe`: {error.describe(name)}"
+                if is_first or not error.has_shape:
+                    hint = f"the spec has {show_plain(variable.shape.to_plain(expected))} here"
+                    raise DriverError(text, hint) from None
+                return Mismatch(text, variable.shape.show(expected), show_plain(given))
+            if actual != expected:
+                shown = map(variable.shape.show, (expected, actual))
+                difference = difference or Mismatch(f"`{name}` differs", *shown)
+            else:
+                self.converted[name] = (given, expected, known is _NEW)
+        return difference
+
+    def learn(self) -> int:
+        """Takes the converted values of a step that was right. Returns how many are blank."""
+        blanks = 0
+        for name, (given, expected, is_new) in self.converted.items():
+            if is_blank(given):
+                blanks += 1
+                continue
+            variable, accepted = self.observed[name]
+            if name not in self.changed:
+                self.compared.add(name)
+                if self._shows_change(variable, given, expected):
+                    self.changed.add(name)
+            if is_new and is_plain(given):
+                if len(accepted) >= MAX_REMEMBERED:
+                    accepted.clear()
+                accepted[expected] = fingerprint(given)
+        self.converted.clear()
+        return blanks
+
+    def _shows_change(self, variable: Variable, given: Any, expected: Value) -> bool:
+        """Would code that does nothing have failed here? Not if `...` hides the change."""
+        initial = variable.read(self._start)
+        if expected == initial:
+            return False
+        try:
+            return bool(variable.shape.from_plain(given, initial) != initial)
+        except ConversionError:
+            return True
+
+    def _add_variable(self, name: object) -> tuple[Variable, dict[Value, Any]]:
+        variables = {n: v for n, v in self.spec.variables.items() if not v.is_hidden}
+        if not isinstance(name, str) or name not in variables:
+            text = f"`observe` returns {name!r}, but {self.spec.name} has no such variable"
+            raise DriverError(text, suggest(name, variables))
+        self.observed[name] = (variables[name], {})
+        return self.observed[name]

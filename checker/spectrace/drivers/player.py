@@ -1,0 +1,414 @@
+"""Plays one behaviour on fresh objects of the code, and compares each step with the spec.
+
+The `Runtime` calls the code, `Candidates` follows it in the spec, and a `Chooser` picks the steps.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import random
+import sys
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any
+
+from spectrace.core.base.errors import Error
+from spectrace.core.models.plain.scalars import show_plain
+from spectrace.core.models.step_table import Key
+from spectrace.drivers.aio.loop import INCARNATION
+from spectrace.drivers.aio.runtime import Runtime
+from spectrace.drivers.calls import Calls, WaitingCall
+from spectrace.drivers.driver import Driver, Input, Session
+from spectrace.drivers.errors import DriverError
+from spectrace.drivers.evidence import Evidence
+from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Node, Plan, Situation
+from spectrace.drivers.methods import RESULT, DriverMethods
+from spectrace.drivers.models.machine import Label
+from spectrace.drivers.network import Mailbox
+from spectrace.drivers.observing import Observer
+from spectrace.drivers.tracking import (
+    Candidates,
+    CannotFollow,
+    Link,
+    SpecSideError,
+    has_result,
+    show_result,
+)
+
+MAX_TIMERS = 1_000  # that may fire before a due output counts as lost
+PROBED_TIMERS = 100  # that fire after the last step, to see whether one raises an exception
+
+# Gets the situation and whether the event loop has work, and returns the next step or None.
+Chooser = Callable[[Situation, bool], AbstractInput | None]
+
+
+@dataclass(eq=False)
+class Behaviour:
+    """What came of playing."""
+
+    plan: Plan
+    situations: list[Situation] = field(default_factory=list)
+    """Those after `setup` and after each input, as far as they were right."""
+    starts: Sequence[Node] = ()
+    """The initial states between which the driver has not decided."""
+    links: Sequence[Link] = ()
+    """The explanations. After a failure, the first one ends in what the spec expected."""
+    error: BaseException | None = None
+    waits: list[tuple[int, Situation]] = field(default_factory=list)
+    """After how many inputs a fair output was due, and only a timer could still bring it."""
+    phase: str = ""
+    """The part of the search that has played it."""
+    failed_in_background: bool = False
+    """Did the error come from a thread or a finalizer, at a time that no step determines?"""
+
+
+def as_failure(error: BaseException) -> BaseException:
+    """Raises the errors that are no failures of the code."""
+    pytest = sys.modules.get("pytest")
+    outcomes = (pytest.skip, pytest.xfail, pytest.exit) if pytest else ()
+    is_for_pytest = any(isinstance(error, outcome.Exception) for outcome in outcomes)
+    if is_for_pytest or isinstance(error, Error | KeyboardInterrupt | SpecSideError):
+        raise error
+    return error
+
+
+def make_input(
+    methods: DriverMethods, session: Session, input: AbstractInput, label: Label
+) -> Input:
+    signature = label.signature
+    arguments = {}
+    message = None
+    name = signature.name
+    if label.message is not None:
+        message = session.mailbox.take(label)
+        name = label.message.name
+    if signature.kind not in ("loss", "duplication"):
+        for given in methods.list_given(signature) + input.choices:
+            if argument := label.values.get(given):
+                arguments[given] = argument.shape.to_plain(argument.value)
+    return Input(
+        signature.kind,
+        name,
+        signature.process,
+        label.actor,
+        arguments,
+        message,
+        label.sender,
+        input.text,
+    )
+
+
+class Player:
+    """Plays the behaviours of one driver, and counts them."""
+
+    def __init__(self, graph: InputGraph, runtime: Runtime, fixtures: Mapping[str, Any]) -> None:
+        self.graph = graph
+        self.runtime = runtime
+        self.fixtures = fixtures
+        self.observer = Observer(graph.spec)
+        self.evidence = Evidence()
+        self.calls = Calls()
+        self.steps = 0
+        self.behaviours = 0
+        self.is_covering = True
+        """Do the transitions count for the coverage?"""
+        self.waits_for_background = False
+        """Does each behaviour wait for its threads and finalizers?"""
+        self.has_time_passed = False
+        self.with_timers: Plan | None = None
+        """The longest behaviour that has ended with timers that steps may have set."""
+        self._start_groups: dict[frozenset[str], dict[tuple[Any, ...], list[Node]]] = {}
+
+    def play(self, plan: Plan, choose: Chooser, fires_timers: bool = False) -> Behaviour:
+        """Uses the start and the seed of a plan. Raises DriverError and other errors of spectrace.
+
+        fires_timers: let time pass after the last step, and compare nothing then.
+        """
+        self.behaviours += 1
+        run = _Run(self, plan, fires_timers)
+        try:
+            run.play(choose)
+        except DriverError as error:
+            if inputs := run.behaviour.plan.inputs:
+                error.text += f" (in step {len(inputs)}, `{inputs[-1].text}`)"
+            raise
+        except SpecSideError as carrier:
+            assert carrier.__cause__
+            raise carrier.__cause__ from None
+        if self.is_covering and run.behaviour.error is None:
+            run.candidates.mark_transitions()
+        return run.behaviour
+
+    def find_late_failure(self) -> Behaviour | None:
+        """A behaviour whose thread or finalizer has failed after its end."""
+        for scope in self.runtime.background.failed:
+            if scope.errors:
+                behaviour: Behaviour = scope.behaviour
+                behaviour.error = as_failure(scope.errors[0])
+                behaviour.failed_in_background = True
+                return behaviour
+        return None
+
+    def list_starts(self, wanted: Key, dictated: set[str]) -> list[Node]:
+        """The initial states that agree with the wanted one in these variables, itself first."""
+        graph = self.graph
+        if len(graph.starts) == 1:
+            return [graph.node(wanted)]
+        variables = graph.spec.variables
+        names = frozenset(dictated | {n for n, variable in variables.items() if variable.is_hidden})
+        readers = [variable.read for name, variable in variables.items() if name in names]
+        if names not in self._start_groups:
+            groups = self._start_groups[names] = {}
+            for key in graph.starts:
+                groups.setdefault(tuple(read(key) for read in readers), []).append(graph.node(key))
+        group = self._start_groups[names][tuple(read(wanted) for read in readers)]
+        return [graph.node(wanted), *(node for node in group if node.key != wanted)]
+
+
+class _Run:
+    """The state of one behaviour while it is played."""
+
+    driver: Driver
+    session: Session
+
+    def __init__(self, player: Player, plan: Plan, fires_timers: bool) -> None:
+        self.player = player
+        self.fires_timers = fires_timers
+        self.graph = graph = player.graph
+        self.runtime = player.runtime
+        self.inputs: list[AbstractInput] = []
+        self.behaviour = Behaviour(Plan(plan.start, plan.seed, self.inputs))
+        self.start = graph.starts[plan.start]
+        self.candidates = Candidates(
+            graph, player.observer, player.evidence, graph.node(self.start)
+        )
+        self.waiting: list[WaitingCall] = []
+        self.given_results: dict[asyncio.Future[Any], Label] = {}
+        self.observes = graph.methods.driver.observe is not Driver.observe
+        self.blind_steps: set[int] = set()  # by their numbers: `observe` has returned no value
+
+    def play(self, choose: Chooser) -> None:
+        self._play_on_new_driver(choose)
+        # The finalizers of the code run now, unless its objects are in cycles.
+        self.session.mailbox.close()
+        del self.driver, self.session
+        scope = self.runtime.scope
+        if self.player.waits_for_background and self.behaviour.error is None:
+            self.runtime.background.wait(scope)
+        if scope.errors and self.behaviour.error is None:
+            self.behaviour.error = as_failure(scope.errors[0])
+        self.behaviour.failed_in_background = scope.was_in_background
+
+    def _play_on_new_driver(self, choose: Chooser) -> None:
+        methods = self.graph.methods
+        random.seed(self.behaviour.plan.seed)
+        self.driver = driver = methods.driver.__new__(methods.driver)
+        mailbox = Mailbox(self.graph.spec, driver.translate, methods.ignored_messages)
+        self.session = Session(self.graph.spec, self.start, mailbox, methods.dispatch)
+        driver._session = self.session
+        with self.runtime.behaviour(driver):
+            self.runtime.scope.behaviour = self.behaviour
+            try:
+                self._catch_failure(self._run, choose)
+            finally:
+                self.behaviour.links = self.candidates.links
+                self._count_steps()
+                if methods.driver.teardown is not Driver.teardown:
+                    self._catch_failure(self._tear_down)
+                elif self.waiting:
+                    self._abandon_calls()
+
+    def _count_steps(self) -> None:
+        steps = range(1, len(self.behaviour.situations))
+        evidence = self.player.evidence
+        evidence.steps += len(steps)
+        if self.observes:
+            evidence.observed_steps += len(steps) - len(self.blind_steps.intersection(steps))
+
+    def _tear_down(self) -> None:
+        self._abandon_calls()
+        self.runtime.scope.step = "teardown"
+        if self.fires_timers:  # they may have left the code in any state
+            with suppress(Exception):
+                self.runtime.evaluate(self.driver.teardown)
+            return
+        was_at_rest = self.runtime.at_rest
+        self.runtime.evaluate(self.driver.teardown)
+        if was_at_rest and not self.runtime.at_rest:
+            self.runtime.settle()
+
+    def _abandon_calls(self) -> None:
+        self.player.calls.abandon(self.waiting, self.runtime.holds_calls, self.runtime.has_timers)
+        self.waiting = []
+
+    def _catch_failure(self, function: Callable[..., Any], *args: Any) -> None:
+        try:
+            function(*args)
+        except CannotFollow:
+            pass
+        except BaseException as error:  # also `SystemExit` and `pytest.fail`
+            failure = as_failure(error)
+            if self.behaviour.error is None:
+                self.behaviour.error = failure
+
+    def _run(self, choose: Chooser) -> None:
+        runtime = self.runtime
+        driver = self.driver
+        situations = self.behaviour.situations
+        self._set_up()
+        situation = self._compare()
+        situations.append(situation)
+        self.candidates.is_first = False
+        self.player.observer.begin(self.candidates.links[0].node.key)
+        began = runtime.now
+        while input := choose(situation, not (driver.settle or runtime.at_rest)):
+            self.inputs.append(input)
+            self.player.steps += 1
+            if input is TURN:
+                self.candidates.forget_sent()
+                runtime.turn()
+                situation = self._compare()
+            else:
+                results = situation.results
+                if input not in results:
+                    results[input] = None
+                self._perform(input, situation)
+                situation = results[input] = self._compare()
+            situations.append(situation)
+            if self.waiting:
+                at_rest = situation if runtime.at_rest else None
+                self.waiting = self.player.calls.follow(self.waiting, at_rest)
+        self.player.has_time_passed |= runtime.now != began
+        self._finish()
+        for task, label in self.given_results.items():
+            if task.done() and not task.cancelled() and not task.exception():
+                self._note_ignored(label, task.result())
+        if not runtime.idle:
+            self._leave_timers()
+
+    def _leave_timers(self) -> None:
+        longest = self.player.with_timers
+        if longest is None or len(longest.inputs) < len(self.inputs):
+            self.player.with_timers = self.behaviour.plan
+        for _ in range(PROBED_TIMERS if self.fires_timers else 0):
+            if not self.runtime.idle:
+                self.runtime.fire_next_timer()
+
+    def _set_up(self) -> None:
+        driver = self.driver
+        if type(driver).__init__ is not object.__init__:
+            self.runtime.evaluate(type(driver).__init__, driver)
+        self.runtime.evaluate(partial(driver.setup, **self.player.fixtures))
+        starts = self.player.list_starts(self.start, self.session.dictated)
+        self.behaviour.starts = starts
+        self.candidates.begin(starts)
+
+    def _perform(self, input: AbstractInput, before: Situation) -> None:
+        self.candidates.take(input)
+        label = input.label
+        assert label is not None
+        if label.signature.kind == "byzantine":
+            return
+        self.runtime.act_as(label.actor if label.signature.process else None)
+        self.runtime.scope.step = label.signature.name
+        if input.call:
+            method, args = input.call
+            task = self.runtime.step(getattr(self.driver, method), *args)
+        elif label.signature in self.graph.methods.returning:
+            step = make_input(self.graph.methods, self.session, input, label)
+            task = self.runtime.step(self._perform_with_result, step)
+        elif RESULT in label.signature.parameters and label.signature.kind == "action":
+            step = make_input(self.graph.methods, self.session, input, label)
+            task = self.runtime.step(self._perform_given_result, step, label)
+            if task:
+                self.given_results[task] = label
+        else:
+            step = make_input(self.graph.methods, self.session, input, label)
+            input.call = self.graph.methods.find_constant_call(step)
+            task = self.runtime.step(self.driver.perform, step)
+        if task is None:
+            return
+        if self.runtime.is_being_cancelled(task):
+            self.player.calls.cancelled_at_once.add(input.name)
+        elif task.done():
+            self.player.calls.ended[input] += 1
+        else:
+            self.waiting.append(WaitingCall(task, input, before, INCARNATION.get()))
+
+    def _perform_with_result(self, step: Input) -> None:
+        returned = self.driver.perform(step)
+        if inspect.iscoroutine(returned):
+            returned.close()
+            text = f"`{step.action}` is async, so its `result` is compared only with `threads`"
+            raise DriverError(text, "pass `threads=2`, or let the method take `result`")
+        self.candidates.select_by_result(returned)
+        self.player.evidence.results += 1
+
+    def _perform_given_result(self, step: Input, label: Label) -> Any:
+        returned = self.driver.perform(step)
+        if not inspect.isawaitable(returned):
+            self._note_ignored(label, returned)
+        return returned
+
+    def _note_ignored(self, label: Label, returned: Any) -> None:
+        """A method that gets `result` may return anything, so a difference is only a warning."""
+        name = label.signature.name
+        ignored = self.player.evidence.ignored_results
+        if returned is not None and name not in ignored and not has_result(label, returned):
+            ignored[name] = (show_plain(returned), show_result(label))
+
+    def _compare(self) -> Situation:
+        """Checks all that the code has done since the last input."""
+        runtime = self.runtime
+        if self.observes:
+            # `observe` may run the loop, so it comes before the reports and messages are collected.
+            observation = runtime.evaluate(self.driver.observe)
+            if type(observation) is not dict:
+                check_observation(observation)
+            self.candidates.compare(self.session, observation)
+            observer = self.player.observer
+            has_news = observer.converted or not observation
+            if has_news and self.inputs and observer.learn() == len(observation):
+                self.blind_steps.add(len(self.inputs))
+        else:
+            self.candidates.compare(self.session, None)
+        situation = self.candidates.find_situation()
+        if situation.nodes[0].outputs:
+            self.player.evidence.was_output_enabled = True
+            if situation.nodes[0].due and runtime.at_rest and self.candidates.is_output_due():
+                if runtime.idle:
+                    raise self.candidates.describe_lost_wake_up("the code is idle")
+                self.behaviour.waits.append((len(self.inputs), situation))
+        return situation
+
+    def _finish(self) -> None:
+        """Lets the loop come to rest, and waits for the outputs that only a timer can bring."""
+        runtime = self.runtime
+        candidates = self.candidates
+        if not runtime.at_rest:
+            candidates.forget_sent()
+            runtime.settle()
+            self._compare()
+        due = candidates.list_due()
+        for _ in range(MAX_TIMERS):
+            if not due:
+                return
+            if runtime.idle:
+                raise candidates.describe_lost_wake_up("the code is idle")
+            candidates.forget_sent()
+            runtime.fire_next_timer()
+            if self.session.reports:
+                candidates.follow_late_outputs(self.session)
+                due &= candidates.list_due()
+        raise candidates.describe_lost_wake_up(f"{MAX_TIMERS:,} timers have fired")
+
+
+def check_observation(observation: object) -> None:
+    if not isinstance(observation, Mapping):
+        raise DriverError(
+            f"`observe` returns {show_plain(observation)}",
+            "it must return a dict from variables of the spec to their values",
+        )

@@ -1,0 +1,145 @@
+"""Takes the steps of a given trace in the code, such as those of a counterexample."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.base.spec_files import load_bytes
+from spectrace.core.engines.results import Limits, Result, State, Step, Trace
+from spectrace.core.models.outcomes import list_violations
+from spectrace.core.models.step_table import Key
+from spectrace.core.report.trace import read_itf
+from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
+from spectrace.drivers.models.machine import DrivenModel, KeyPath
+from spectrace.drivers.player import Behaviour, Player
+
+MAX_TURNS = 10_000  # of the event loop, in one replay
+
+
+@dataclass(frozen=True)
+class Script:
+    """A path to take, and what is wrong with it."""
+
+    path: KeyPath
+    violation: str | None
+    """The property that it violates, or "deadlock"."""
+    exit: int
+    """The exit code of `check` for that."""
+
+
+def read_script(spec: DrivenModel, source: Any) -> Script:
+    """The path of a result, a trace, a file or the lines of a scenario. Raises UsageError."""
+    if _names_file(source):
+        states = spec.presenter.read_states(read_itf(load_bytes(Path(source)), str(source)))
+        if not states:
+            raise UsageError(f"{source} has no states")
+        path = _find_path(spec, states, [None] * (len(states) - 1))
+    else:
+        trace = _find_trace(spec, source)
+        path = _find_path(spec, spec.presenter.read_trace(trace).states, trace.steps)
+    if isinstance(source, Result) and source.verdict in ("violated", "deadlock"):
+        return Script(path, source.property or "deadlock", source.exit)
+    found = list_violations(spec.machine, list(map(spec.table.state, _list_keys(path))))
+    if not found:
+        return Script(path, None, Exit.OK)
+    return Script(path, found[0].property, Exit.FAULT if found[0].is_fault else Exit.VIOLATED)
+
+
+def _names_file(source: object) -> bool:
+    if isinstance(source, str):
+        return source.endswith(".json") or os.path.isfile(source)
+    return isinstance(source, Path)
+
+
+def _find_trace(spec: DrivenModel, source: Any) -> Trace:
+    """A trace as the library returns it."""
+    if isinstance(source, str | list | tuple):
+        return _follow_scenario(spec, source)
+    trace = getattr(source, "trace", source)
+    if isinstance(trace, Trace):
+        return trace
+    if hasattr(source, "verdict"):
+        raise UsageError(f"there is no trace to replay: the verdict is `{source.verdict}`")
+    raise UsageError(
+        f"replay={source!r}: it must be a result, a trace, an ITF file or the steps of a scenario"
+    )
+
+
+def _follow_scenario(spec: DrivenModel, steps: str | Sequence[str]) -> Trace:
+    from spectrace.core.checking.scenario_api import join_steps
+
+    lines = map(str.strip, join_steps(steps).splitlines())
+    text = "\n".join(line for line in lines if not line.startswith("scenario "))
+    outcome = spec.presenter.follow(text, Limits())
+    if outcome.status != "possible" or outcome.trace is None:
+        hint = "`spectrace scenario` says why"
+        raise UsageError(f"these steps are not possible in the instance {spec.instance_name}", hint)
+    return spec.presenter.show(outcome.trace).trace()
+
+
+def _find_path(spec: DrivenModel, states: Sequence[State], steps: Sequence[Step | None]) -> KeyPath:
+    """The path through these states, by these steps if possible."""
+    hint = "is it from another spec or instance?"
+    first = next((key for key in spec.table.initial() if spec.has_values(key, states[0])), None)
+    if first is None or not states[0].keys() & spec.machine.variables.keys():
+        raise UsageError(f"the trace does not begin in an initial state of {spec.title}", hint)
+    edges: list[tuple[int, Key]] = []
+    key = first
+    for step, state in zip(steps, states[1:], strict=True):
+        found = [edge for edge in spec.table.expand(key) if spec.has_values(edge[1], state)]
+        if not found:
+            raise UsageError(f"step {len(edges) + 1} is not possible in {spec.title}", hint)
+        if step and len(found) > 1:
+            found = [edge for edge in found if _is_step(spec, (key, [edge]), step)] or found
+        edges.append(found[0])
+        key = found[0][1]
+    return first, edges
+
+
+def _is_step(spec: DrivenModel, path: KeyPath, step: Step) -> bool:
+    """Is this the one step of the path?"""
+    (own,) = spec.presenter.show(spec.make_trace(path)).trace().steps
+    return _identify(own) == _identify(step)
+
+
+def _identify(step: Step) -> tuple[object, ...]:
+    action = step.action.partition("#")[0]  # the suffix that makes it unique may differ
+    return action, step.process, step.choices, step.received
+
+
+def _list_keys(path: KeyPath) -> list[Key]:
+    first, edges = path
+    return [first, *(key for _, key in edges)]
+
+
+def play_script(player: Player, script: Script) -> tuple[Behaviour, bool]:
+    """Plays the steps that are the test's. Also returns whether the code has reached the end."""
+    graph = player.graph
+    first, edges = script.path
+    inputs = []
+    for number, _ in edges:
+        label, input = graph.classify(number)
+        if input:
+            inputs.append(input)
+        elif label.signature not in graph.methods.outputs:
+            step = graph.spec.describe(label, ())
+            raise UsageError(f"the trace has the step `{step}`, which the driver skips")
+    remaining = inputs[::-1]
+    turns = iter(range(MAX_TURNS))
+
+    def choose(situation: Situation, is_busy: bool) -> AbstractInput | None:
+        if is_busy and next(turns, None) is not None:
+            return TURN
+        return remaining.pop() if remaining and remaining[-1] in situation.inputs else None
+
+    behaviour = player.play(Plan(graph.starts.index(first), 0), choose)
+    last = _list_keys(script.path)[-1]
+    # The code may have gone on by itself, and what it does then is not part of the trace.
+    has_arrived = any(last in _list_keys(link.path()) for link in behaviour.links)
+    return behaviour, has_arrived and not remaining and behaviour.error is None

@@ -1,0 +1,249 @@
+"""Runs the strategies in order, until the code fails, and makes the result."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+
+from spectrace.core.base.stops import REPORTS_INTERRUPT
+from spectrace.core.system.clocks import perf_counter
+from spectrace.drivers.errors import DriverError, describe_exception
+from spectrace.drivers.graph import Plan
+from spectrace.drivers.judging import Judge, add_evidence
+from spectrace.drivers.player import Behaviour, Player
+from spectrace.drivers.replay import Script, play_script
+from spectrace.drivers.result import DriveResult, describe_failure
+from spectrace.drivers.saved import FailureStore
+from spectrace.drivers.shrinking import Shrinker, repeat
+from spectrace.drivers.strategies import Strategies
+
+GUIDED_FACTOR = 4  # the guided walks take this many times the steps of the random ones
+SHRINK_SECONDS = 20.0
+
+
+@dataclass(frozen=True)
+class DriveOptions:
+    seed: int
+    steps: int
+    """The length of all random walks together."""
+    depth: int
+    """The length of the longest one."""
+    tour: bool
+    """Take every transition after the walks, or in a large graph walk towards what is new."""
+    max_transitions: int
+    """A graph with more transitions is too large for a tour."""
+    time_limit: float | None
+    """For the search, in seconds. Shrinking takes at most as long again."""
+    shrink: bool
+
+
+@contextmanager
+def stopping_at_interrupt(result: DriveResult) -> Iterator[None]:
+    """In the command, Ctrl-C ends only the block. The behaviour that it cuts short is dropped."""
+    try:
+        yield
+    except KeyboardInterrupt:
+        if not REPORTS_INTERRUPT.get():
+            raise
+        result.stopped_by = "interrupt"
+        if not result.found_by:
+            result.verdict = "inconclusive"
+            result.reason = "was interrupted before it found a failure"
+
+
+class Stopwatch:
+    """Notes the length of each phase in `seconds`. The time limit counts from after the start."""
+
+    def __init__(self, seconds: dict[str, float], started: float, limit: float | None) -> None:
+        self._seconds = seconds
+        self._clock = started
+        self.end_phase("start")
+        self._end = self._clock + (math.inf if limit is None else limit)
+
+    def end_phase(self, name: str) -> None:
+        now = perf_counter()
+        self._seconds[name] = now - self._clock
+        self._clock = now
+
+    def has_run_out(self) -> bool:
+        return perf_counter() > self._end
+
+
+class Runner:
+    """One run of a driver. `started`: when the caller began to load the spec."""
+
+    def __init__(self, player: Player, options: DriveOptions, started: float) -> None:
+        self.player = player
+        self.graph = player.graph
+        self.options = options
+        spec = self.graph.spec
+        driver = self.graph.methods.driver.__name__
+        self.result = DriveResult("accept", spec.title, driver, options.seed, spec.coverage)
+        self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
+
+    def search(self, store: FailureStore | None) -> DriveResult:
+        result = self.result
+        failure = None
+        with stopping_at_interrupt(result):
+            failure = self._find_failure(store)
+        self._add_counts()
+        if failure:
+            self._report(self._shrink(failure, store))
+        elif result.stopped_by != "interrupt":
+            self._probe_timers()
+            Judge(result, self.player).judge_search()
+        if store:
+            result.saved_in = store.file
+            result.warnings += store.warnings
+        return result
+
+    def _find_failure(self, store: FailureStore | None) -> Behaviour | None:
+        player = self.player
+        background = player.runtime.background
+        for name, behaviours in self._list_phases(store):
+            before = player.steps
+            for behaviour in self._add_probes(behaviours):
+                self.result.phases[name] = player.steps - before
+                behaviour.phase = name
+                if behaviour.error is not None:
+                    return behaviour
+                if background.failed and (failure := player.find_late_failure()):
+                    return failure
+                if name != "saved" and self._stopwatch.has_run_out():
+                    self.result.stopped_by = "time"
+                    break
+            if self.result.stopped_by:
+                break
+        background.wait()
+        return player.find_late_failure()
+
+    def _probe_timers(self) -> None:
+        """If no step lets time pass, looks whether the code's timers hide an exception.
+
+        They may take steps that the spec does not have, so this is only a warning.
+        """
+        player = self.player
+        if player.has_time_passed or player.with_timers is None:
+            return
+        probe = Player(self.graph, player.runtime, player.fixtures)
+        probe.is_covering = False
+        self.result.behaviours += 1
+        try:
+            error = repeat(probe, player.with_timers, fires_timers=True).error
+        except DriverError:  # such as for a socket, which no step of the test needs
+            return
+        if error is not None and not _is_timeout(error):
+            self.result.warnings.append(
+                "no step lets time pass, but if it did, the code would raise "
+                f"{describe_exception(error)}; call `self.advance()` in a step"
+            )
+
+    def _add_probes(self, behaviours: Iterator[Behaviour]) -> Iterator[Behaviour]:
+        """Repeats each behaviour up to the new places where an output waited for a timer.
+
+        Only the end of a behaviour lets time pass to see whether the output comes.
+        """
+        probed = set()
+        for behaviour in behaviours:
+            yield behaviour
+            plan = behaviour.plan
+            for length, situation in behaviour.waits:
+                place = (situation, *plan.inputs[max(length - 1, 0) : length])
+                if length < len(plan.inputs) and place not in probed:
+                    probed.add(place)
+                    yield repeat(self.player, Plan(plan.start, plan.seed, plan.inputs[:length]))
+
+    def _list_phases(self, store: FailureStore | None) -> Iterator[tuple[str, Iterator[Behaviour]]]:
+        options = self.options
+        strategies = Strategies(self.player, options.seed, options.depth)
+        if store:
+            yield "saved", store.replay(self.player)
+        yield "walks", strategies.play_walks(options.steps)
+        if not options.tour:
+            return
+        self.result.transitions = self.graph.count_transitions(options.max_transitions)
+        if self.result.transitions is None:
+            yield "guided", strategies.play_guided_walks(GUIDED_FACTOR * options.steps)
+        else:
+            yield "tour", strategies.play_tour()
+            is_certain = not self.player.evidence.was_uncertain
+            self.result.exhaustive = strategies.is_tour_complete and is_certain
+
+    def _add_counts(self) -> None:
+        result = self.result
+        result.coverage = self.graph.spec.coverage
+        result.steps = self.player.steps
+        result.behaviours = self.player.behaviours
+        result.transitions_taken = self.graph.taken
+        add_evidence(result, self.player)
+        self._stopwatch.end_phase("search")
+
+    def _shrink(self, failure: Behaviour, store: FailureStore | None) -> Behaviour:
+        """Saves the failure first, since shrinking may be interrupted."""
+        player = self.player
+        self.result.found_by = failure.phase
+        self.result.found_with = len(failure.plan.inputs)
+        if store:
+            store.save(failure.plan)
+        if not self.options.shrink:
+            return failure
+        player.is_covering = False
+        player.waits_for_background = failure.failed_in_background
+        seconds = min(SHRINK_SECONDS, self.options.time_limit or math.inf)
+        shrinker = Shrinker(player, failure, seconds)
+        try:
+            if shrinker.is_repeatable():
+                with stopping_at_interrupt(self.result):
+                    shrinker.shrink()
+            else:
+                self.result.warnings.append(
+                    "the same steps did not fail again: the code depends on something that `setup` "
+                    "does not reset, such as a global variable, a file, a thread or the real time"
+                )
+        finally:
+            if store and shrinker.best is not failure:
+                store.save(shrinker.best.plan)
+        self._stopwatch.end_phase("shrink")
+        return shrinker.best
+
+    def _report(self, behaviour: Behaviour) -> None:
+        result = self.result
+        result.inputs = [input.text for input in behaviour.plan.inputs]
+        spec = self.graph.spec
+        trace = spec.make_trace(behaviour.links[0].path())
+        result.report = spec.presenter.show(trace)
+        result.scenario = spec.format_scenario(trace)
+        if behaviour.error is not None:
+            result.verdict = "reject"
+            steps = [input.signature for input in behaviour.plan.inputs if input.label]
+            method = self.graph.methods.locate(steps[-1] if steps else None)
+            result.failure = describe_failure(behaviour.error, method)
+
+    def replay(self, script: Script) -> DriveResult:
+        result = self.result
+        behaviour, result.reproduced = play_script(self.player, script)
+        if behaviour.error is None:
+            self.player.runtime.background.wait()
+            if self.player.find_late_failure():
+                result.reproduced = False
+        result.phases["replay"] = self.player.steps
+        result.violation = script.violation
+        self._add_counts()
+        self._report(behaviour)
+        if behaviour.error is not None:
+            return result
+        if not result.reproduced:
+            result.verdict = "inconclusive"
+        elif script.violation:
+            result.verdict = "violated"
+            result.violation_exit = script.exit
+        self._probe_timers()
+        Judge(result, self.player).judge_replay()
+        return result
+
+
+def _is_timeout(error: BaseException) -> bool:
+    """Is it what code rightly raises when time passes while it waits?"""
+    return any("timeout" in type(x).__name__.lower() for x in (error, error.__context__))

@@ -1,0 +1,229 @@
+"""Looks for a shorter behaviour in which the code fails, too.
+
+Leaving steps out is not enough, since later steps depend on earlier ones, as messages do on the
+counters that they carry. So the nearest situations are searched as well, and short walks are tried.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterator, Sequence
+from itertools import combinations
+
+from spectrace.core.system.clocks import perf_counter
+from spectrace.drivers.errors import DriverError
+from spectrace.drivers.graph import AbstractInput, Plan, Situation
+from spectrace.drivers.player import Behaviour, Chooser, Player
+from spectrace.drivers.strategies import MIN_COST, Walker
+
+# The most steps for each phase.
+DELETION_STEPS = 200_000
+NEAREST_STEPS = 30_000
+WALK_STEPS = 6_000
+MAX_LENGTH_FOR_PAIRS = 30
+MAX_SITUATIONS = 20_000  # of the search for the nearest failure
+
+
+class _OutOfTime(Exception):
+    pass
+
+
+class Shrinker:
+    """`best` is the shortest failure so far."""
+
+    def __init__(self, player: Player, failure: Behaviour, seconds: float) -> None:
+        self.player = player
+        self.graph = player.graph
+        self.best = failure
+        self._end = perf_counter() + seconds
+        self._tried: set[tuple[object, ...]] = set()
+
+    @property
+    def _inputs(self) -> Sequence[AbstractInput]:
+        return self.best.plan.inputs
+
+    def is_repeatable(self) -> bool:
+        try:
+            return repeat(self.player, self.best.plan).error is not None
+        except DriverError:
+            return False
+
+    def shrink(self) -> None:
+        try:
+            self._delete_steps()
+            if self._search_nearest():
+                self._delete_steps()
+            while self._walk():
+                self._delete_steps()
+        except _OutOfTime:
+            pass
+
+    def _try(self, inputs: Sequence[AbstractInput], is_lenient: bool = False) -> bool:
+        """Plays these steps, and says whether that is a shorter failure."""
+        key = (self.best.plan.start, self.best.plan.seed, is_lenient, *inputs)
+        if key in self._tried:
+            return False
+        self._tried.add(key)
+        return self._is_better(self._play(self.best.plan, _follow(inputs, is_lenient)))
+
+    def _play(self, plan: Plan, choose: Chooser) -> Behaviour | None:
+        if perf_counter() > self._end:
+            raise _OutOfTime
+        try:
+            return self.player.play(plan, choose)
+        except DriverError:
+            return None  # it must not hide the failure that was found
+
+    def _is_better(self, behaviour: Behaviour | None) -> bool:
+        if behaviour is None or behaviour.error is None:
+            return False
+        if len(behaviour.plan.inputs) >= len(self._inputs):
+            return False
+        self.best = behaviour
+        return True
+
+    # leaving steps out
+
+    def _delete_steps(self) -> None:
+        limit = self.player.steps + DELETION_STEPS
+        is_improved = True
+        while is_improved:
+            is_improved = False
+            for candidate in self._list_deletions():
+                if self.player.steps > limit:
+                    return
+                is_improved |= self._try(candidate) or self._try(candidate, is_lenient=True)
+
+    def _list_deletions(self) -> Iterator[list[AbstractInput]]:
+        """Each candidate is made from the failure that is the best at that moment."""
+        yield from self._without_cycles()
+        labels = [input.label for input in self._inputs if input.label]
+        for actor in dict.fromkeys(label.actor for label in labels):
+            yield [x for x in self._inputs if not x.label or x.label.actor != actor]
+        for signature in dict.fromkeys(input.signature for input in self._inputs):
+            yield [x for x in self._inputs if x.signature is not signature]
+        size = len(self._inputs) // 2
+        while size > 0:
+            start = len(self._inputs) - size
+            while start >= 0:
+                yield [*self._inputs[:start], *self._inputs[start + size :]]
+                start = min(start - (size if size > 4 else 1), len(self._inputs) - size)
+            size = size // 2 if size > 4 else size - 1
+        if len(self._inputs) <= MAX_LENGTH_FOR_PAIRS:
+            for pair in combinations(range(len(self._inputs)), 2):
+                if pair[1] < len(self._inputs):
+                    yield [x for i, x in enumerate(self._inputs) if i not in pair]
+
+    def _without_cycles(self) -> Iterator[list[AbstractInput]]:
+        """Leaves out the steps between two visits of one situation, the longest stretch first."""
+        position = 0
+        while position < len(self.best.situations):
+            before = self.best
+            situations = before.situations
+            later = range(len(situations) - 1, position, -1)
+            for end in [i for i in later if situations[i] is situations[position]][:3]:
+                yield [*self._inputs[:position], *self._inputs[end:]]
+                if self.best is not before:
+                    break
+            position += 1
+
+    # other ways
+
+    def _search_nearest(self) -> bool:
+        """Tries the failing kind of step in the nearest situations, each by a shortest way."""
+        if not self.best.situations or not self._inputs:
+            return False
+        limit = self.player.steps + NEAREST_STEPS
+        failing = self._inputs[-1].signature
+        suffixes = {s: self._inputs[i:] for i, s in enumerate(self.best.situations)}
+        ways: dict[Situation, list[AbstractInput]] = {self.best.situations[0]: []}
+        queue = list(ways)
+        is_improved = False
+        for situation in queue:
+            way = ways[situation]
+            is_spent = self.player.steps > limit or len(queue) > MAX_SITUATIONS
+            if is_spent or len(way) + 1 >= len(self._inputs):
+                break
+            suffix = suffixes.get(situation)
+            if suffix and len(way) + len(suffix) < len(self._inputs):
+                is_improved |= self._try([*way, *suffix])
+            for input in situation.inputs:
+                target = self._predict(situation, input)
+                if target is None or input.signature is failing:
+                    is_improved |= self._try([*way, input])
+                    target = target or situation.results.get(input)
+                if target is not None and target not in ways:
+                    ways[target] = [*way, input]
+                    queue.append(target)
+        return is_improved
+
+    def _predict(self, situation: Situation, input: AbstractInput) -> Situation | None:
+        """The next situation, if it is known without running the code."""
+        if known := situation.results.get(input):
+            return known
+        if self.graph.methods.outputs or len(situation.nodes) > 1:
+            return None
+        edges = self.graph.expand(situation.nodes[0])[input]
+        if len(edges) > 1:
+            return None
+        return self.graph.situation((self.graph.node(edges[0][1]),))
+
+    def _walk(self) -> bool:
+        """Shorter walks, which begin like the failure and prefer its kinds of steps."""
+        rng = random.Random(self.player.steps)
+        steps = WALK_STEPS
+        while steps > 0 and len(self._inputs) > 1:
+            steps -= max(MIN_COST, len(self._inputs))
+            walker = _SimilarWalker(rng, self._inputs)
+            other = Plan(rng.randrange(len(self.graph.starts)), rng.getrandbits(32))
+            if self._is_better(self._play(rng.choice([self.best.plan, other]), walker)):
+                return True
+        return False
+
+
+class _SimilarWalker(Walker):
+    def __init__(self, rng: random.Random, failure: Sequence[AbstractInput]) -> None:
+        super().__init__(rng, len(failure) - 1)
+        self.prefix = list(reversed(failure[: rng.choice([0, rng.randrange(len(failure))])]))
+        self.known = {input.signature for input in failure}
+
+    def pick(self, situation: Situation) -> AbstractInput:
+        while self.prefix:
+            input = self.prefix.pop()
+            if input in situation.inputs:
+                return input
+        for _ in range(4):
+            input = super().pick(situation)
+            if input.signature in self.known:
+                break
+        return input
+
+
+def _follow(inputs: Sequence[AbstractInput], is_lenient: bool) -> Chooser:
+    """Takes the steps that are possible.
+
+    is_lenient: replace another step by one of the same action and process, if there is one.
+    """
+    remaining = iter(inputs)
+
+    def choose(situation: Situation, is_busy: bool) -> AbstractInput | None:
+        for wanted in remaining:
+            if situation.offers(wanted, is_busy):
+                return wanted
+            if is_lenient and (similar := _find_similar(wanted, situation.inputs)):
+                return similar
+        return None
+
+    return choose
+
+
+def _find_similar(wanted: AbstractInput, inputs: Sequence[AbstractInput]) -> AbstractInput | None:
+    same_kind = [other for other in inputs if other.signature is wanted.signature]
+    for other in same_kind:
+        if wanted.label and other.label and other.label.actor == wanted.label.actor:
+            return other
+    return same_kind[0] if same_kind else None
+
+
+def repeat(player: Player, plan: Plan, fires_timers: bool = False) -> Behaviour:
+    return player.play(plan, _follow(plan.inputs, is_lenient=False), fires_timers)

@@ -1,0 +1,290 @@
+"""Compares what the code of a driver does with its candidate states (see models/tracker.py).
+
+Each output, message and observed variable rules out the candidates that do not fit it.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from operator import attrgetter
+from typing import Any, TypeVar
+
+from spectrace.core.models.plain.scalars import ConversionError, show_plain
+from spectrace.core.models.search import search_breadth_first
+from spectrace.core.models.tracker import Tracker
+from spectrace.drivers.driver import Session
+from spectrace.drivers.errors import Mismatch
+from spectrace.drivers.evidence import Evidence
+from spectrace.drivers.graph import AbstractInput, InputGraph, Node, Situation
+from spectrace.drivers.methods import RESULT
+from spectrace.drivers.models.machine import KeyPath, Label, Message
+from spectrace.drivers.network import Mailbox
+from spectrace.drivers.observing import Observer
+from spectrace.drivers.outputs import ReportedStep, read_report
+
+T = TypeVar("T")
+
+MAX_CANDIDATES = 1_000  # states in which the code may be after a step
+MAX_DESCRIBED = 20  # candidates whose messages a failure is compared with
+MAX_SHOWN = 4  # values that a failure lists as expected
+
+
+class CannotFollow(Exception):
+    """The behaviour ends here, through no fault of the code."""
+
+
+class SpecSideError(BaseException):
+    """Carries an error of spectrace past the handler for those of the code."""
+
+
+@dataclass(eq=False, slots=True)
+class Link:
+    """The end of a path through the spec that explains what the code has done so far."""
+
+    node: Node
+    label: Label | None = None
+    previous: Link | None = None
+    sent: tuple[Message, ...] = ()
+    """What the spec has sent in this step of the code: for an input and the outputs so far."""
+
+    def path(self) -> KeyPath:
+        edges = []
+        link = self
+        while link.previous and link.label:
+            edges.append((link.label.number, link.node.key))
+            link = link.previous
+        return link.node.key, edges[::-1]
+
+
+class Candidates:
+    """The candidates of one behaviour. Its methods raise Mismatch and CannotFollow."""
+
+    def __init__(
+        self, graph: InputGraph, observer: Observer, evidence: Evidence, start: Node
+    ) -> None:
+        self.graph = graph
+        self.observer = observer
+        self.evidence = evidence
+        self.links = [Link(start)]
+        self.is_first = True
+        """Has the test taken no step yet?"""
+        merged: dict[Link, list[Link]] = defaultdict(list)  # the links that were dropped for each
+        self._merged = merged
+
+        def give_up() -> None:
+            evidence.was_uncertain = True
+            raise CannotFollow
+
+        def merge(dropped: Link, kept: Link) -> None:
+            merged[kept].append(dropped)
+
+        self._by_state = Tracker(attrgetter("node"), MAX_CANDIDATES, give_up, on_merge=merge)
+        self._by_output = Tracker(
+            attrgetter("node", "sent"), MAX_CANDIDATES, give_up, on_merge=merge
+        )
+
+    def begin(self, starts: Sequence[Node]) -> None:
+        self.links = [Link(node) for node in starts]
+        self._by_state.limit = self._by_output.limit = max(MAX_CANDIDATES, len(starts))
+
+    def take(self, input: AbstractInput) -> None:
+        """Replaces each candidate by the outcomes of a step of the test."""
+        graph = self.graph
+        links = []
+        for link in self.links:
+            for outcome, target in (link.node.inputs or graph.expand(link.node))[input]:
+                node = graph.nodes.get(target) or graph.node(target)
+                links.append(Link(node, outcome, link, outcome.sent))
+        self.links = links
+
+    def select_by_result(self, returned: Any) -> None:
+        """Keeps the candidates in which the last step has this `result`."""
+        kept = [link for link in self.links if link.label and has_result(link.label, returned)]
+        if not kept:
+            results = (show_result(link.label) for link in self.links if link.label)
+            allowed = " or ".join(list(dict.fromkeys(results))[:MAX_SHOWN])
+            raise Mismatch("the result differs", allowed, show_plain(returned))
+        self.links = kept
+
+    def forget_sent(self) -> None:
+        """Begins a step of the code that is no step of the spec."""
+        cleared = [Link(link.node, link.label, link.previous) for link in self.links]
+        self._merged.update((new, [old]) for old, new in zip(self.links, cleared))
+        self.links = cleared
+
+    # the comparison
+
+    def compare(self, session: Session, observation: Mapping[str, Any] | None) -> None:
+        """Checks all that the code has done since the last input."""
+        if session.mailbox.error is not None:
+            raise session.mailbox.error
+        if session.reports:
+            self._follow_reports(session)
+        if self.graph.has_bound:
+            self._stop_if_beyond(only_unknown=True)
+        if session.uses_network:
+            self._compare_messages(session.mailbox)
+        if observation is None:
+            return
+        if len(self.links) > 1:
+            self._select_by_variables(observation)
+        elif mismatch := self.observer.compare(observation, self.links[0].node.key, self.is_first):
+            raise mismatch
+
+    def find_situation(self) -> Situation:
+        graph = self.graph
+        if graph.has_bound:
+            self._stop_if_beyond()
+        if len(self.links) == 1:
+            node = self.links[0].node
+            return node.situation or _call_spec(graph.situation, (node,))
+        self.links = self._by_state.distinct(self.links)
+        situation = _call_spec(graph.situation, tuple(link.node for link in self.links))
+        self.evidence.was_uncertain |= situation.is_restricted
+        return situation
+
+    def _stop_if_beyond(self, only_unknown: bool = False) -> None:
+        for link in self.links:
+            is_beyond = link.label is not None and link.label.is_beyond
+            if is_beyond and not (only_unknown and self.graph.spec.is_known(link.node.key)):
+                raise CannotFollow
+
+    def _follow_reports(self, session: Session) -> None:
+        while session.reports:
+            self._follow_output(read_report(session.reports.pop(0), self.graph.methods.outputs))
+
+    def _follow_output(self, reported: ReportedStep) -> None:
+        self._stop_if_beyond()
+        graph = self.graph
+
+        def take(link: Link) -> Iterator[Link]:
+            _call_spec(graph.expand, link.node)
+            for label, target in link.node.outputs:
+                if reported.allows(label):
+                    yield Link(graph.node(target), label, link, link.sent + label.sent)
+
+        followed = self._by_output.advance(self.links, take)
+        if not followed:
+            raise self._describe_forbidden(reported)
+        self.links = followed
+        if self.is_first:
+            self.evidence.initial_outputs += 1
+        else:
+            self.evidence.outputs += 1
+
+    def _describe_forbidden(self, reported: ReportedStep) -> Mismatch:
+        spec = self.graph.spec
+        node = self.links[0].node
+        enabled = dict.fromkeys(spec.describe(m, m.signature.choices) for m, _ in node.outputs)
+        text = f"the code takes {reported}, which the spec does not allow here"
+        signature = next(iter(reported.signatures))
+        given = dict(reported.name_arguments(signature))
+        if why := spec.explain_disabled(node.key, signature, given):
+            text += f": {why}"
+        return Mismatch(text, " or ".join(enabled) or "no step by itself", str(reported))
+
+    def _compare_messages(self, mailbox: Mailbox) -> None:
+        self.evidence.compares_messages = True
+        links = self.links
+        if len(links) == 1 and not links[0].sent and not mailbox.outbox:
+            return
+        matches = [(link, mailbox.match(link.sent)) for link in links]
+        kept = [(link, pairs) for link, pairs in matches if pairs is not None]
+        if not kept:
+            described = links[:MAX_DESCRIBED]
+            raise _combine([mailbox.describe_difference(link.sent) for link in described])
+        self.links = [link for link, _ in kept]
+        self.evidence.messages += len(mailbox.outbox)
+        mailbox.accept(kept[0][1])
+
+    def _select_by_variables(self, observation: Mapping[str, Any]) -> None:
+        observer = self.observer
+        links = self.links
+        results = [observer.compare(observation, link.node.key, self.is_first) for link in links]
+        kept = [link for link, difference in zip(links, results) if difference is None]
+        if not kept:
+            raise _combine(list(filter(None, results)))
+        self.links = kept
+
+    # fair outputs
+
+    def is_output_due(self) -> bool:
+        """Is a fair output enabled, in whichever state the code is?"""
+        return all(link.node.due for link in self.links)
+
+    def list_due(self) -> set[tuple[Any, ...]]:
+        """The fair outputs that are enabled in every state in which the code may be."""
+        due = [{(m.signature, m.actor) for m in link.node.due} for link in self.links]
+        return set.intersection(*due)
+
+    def describe_lost_wake_up(self, circumstance: str) -> Mismatch:
+        due = dict.fromkeys(self.graph.spec.describe(label, ()) for label in self.links[0].node.due)
+        text = f"a wake-up is lost: {circumstance}, but a fair step is due"
+        return Mismatch(text, " or ".join(due), "no step")
+
+    def follow_late_outputs(self, session: Session) -> None:
+        """The timers may take steps that only the test should take, so nothing is a failure."""
+        try:
+            self._follow_reports(session)
+        except Mismatch as mismatch:
+            self.evidence.late_mismatch = self.evidence.late_mismatch or mismatch.text
+            raise CannotFollow from None
+        self._stop_if_beyond()
+        for link in self.links:
+            _call_spec(self.graph.expand, link.node)
+
+    # coverage
+
+    def mark_transitions(self) -> None:
+        """Marks the transitions of all explanations that have lasted to the end."""
+        mark = self.graph.mark
+        for link in self._list_history():
+            if link.previous and link.label and link.label not in link.previous.node.taken:
+                mark(link.previous.node, link.label)
+
+    def _list_history(self) -> Iterator[Link]:
+        if len(self.links) == 1 and not self._merged:  # the usual case, which needs no sets
+            last: Link | None = self.links[0]
+            while last:
+                yield last
+                last = last.previous
+            return
+        yield from search_breadth_first(self.links, self._list_earlier)
+
+    def _list_earlier(self, link: Link) -> Iterator[Link]:
+        return filter(None, (link.previous, *self._merged.get(link, ())))
+
+
+def has_result(label: Label, returned: Any) -> bool:
+    value, shape = label.values[RESULT]
+    try:
+        return returned is not ... and bool(shape.from_plain(returned, value) == value)
+    except ConversionError:
+        return False
+
+
+def show_result(label: Label) -> str:
+    value, shape = label.values[RESULT]
+    return shape.show(value)
+
+
+def _call_spec(function: Callable[[Any], T], argument: Any) -> T:
+    """Calls the spec's side, whose errors are no failures of the code."""
+    try:
+        return function(argument)
+    except Exception as error:
+        raise SpecSideError from error
+
+
+def _combine(differences: Sequence[Mismatch]) -> Mismatch:
+    """The difference from the first outcome, with the values that the others allow."""
+    first = differences[0]
+    allowed = list(dict.fromkeys(d.expected or "" for d in differences if d.text == first.text))
+    if len(allowed) > MAX_SHOWN:
+        allowed[MAX_SHOWN:] = ["…"]
+    text = first.text
+    if any(difference.text != text for difference in differences):
+        text += ", and no other outcome that the spec allows fits either"
+    return Mismatch(text, " or ".join(allowed), first.actual)

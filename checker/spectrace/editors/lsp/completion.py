@@ -1,0 +1,468 @@
+"""Completion (visible names, fields, keywords) and signature help.
+
+The cursor's line often does not parse, so it is analysed by its tokens. Everything else comes from
+the front end.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+
+from spectrace.core.base import spec_files
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import LINES_PER_MODULE, Source
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.infer import Infer
+from spectrace.core.spec.language.instances import COUNTS, FAULTS, VERDICTS
+from spectrace.core.spec.language.load import Reading
+from spectrace.core.spec.language.names import Names, Process, Report
+from spectrace.core.spec.language.parsing.parse import parse_expression
+from spectrace.core.spec.language.parsing.raw_lines import code
+from spectrace.core.spec.language.resolve import BUILT_IN, NETWORKS
+from spectrace.core.spec.language.rules.comprehensions import BOUND_NAME
+from spectrace.core.spec.language.scope import LocalName, Scope, element
+from spectrace.core.spec.language.typenames import TypeReader
+from spectrace.core.spec.language.uses import NOWHERE, Uses
+from spectrace.core.spec.language.wording import KIND, describe
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.operators import CALLS
+from spectrace.core.spec.typed.types import Record, Set, Type, Unknown
+from spectrace.editors.lsp.document import Document, indent_of
+from spectrace.editors.lsp.positions import Place
+from spectrace.editors.lsp.words import describe_word
+
+EXPRESSION_KEYWORDS = (
+    "forall",
+    "exists",
+    "not",
+    "and",
+    "or",
+    "implies",
+    "in",
+    "subset",
+    "if",
+    "else",
+    "true",
+    "false",
+    "none",
+    "self",
+    "sent",
+    "with",
+)
+TYPE_KEYWORDS = ("bool", "int", "set", "seq", "bag", "map")
+INSTANCE_KEYWORDS = (
+    "fault",
+    "expect",
+    "bound",
+    "view",
+    "volatile",
+    "durable",
+    "hide",
+    "slow",
+    "network",
+    "asks",
+    "not_checked",
+    "fair",
+    "unfair",
+    *COUNTS,
+)
+STEPS_KEYWORDS = (
+    "action",
+    "on",
+    "await",
+    "if",
+    "while",
+    "break",
+    "continue",
+    "either",
+    "or",
+    "fair",
+)
+NAMED_TYPES = ("sort", "enum", "type", "record", "quorum")
+STATEMENT_BLOCK_HEADS = {"action", "on", "if", "elif", "else", "for", "fair", "strongly", "jointly"}
+TYPED_DECLARATIONS = ("param", "var", "durable", "ghost", "record", "message", "action", "def")
+# `forall a, b: TYPE` or `for x in DOMAIN`. The groups are the names, the type and the domain.
+BINDERS = re.compile(
+    r"\b(?:forall|exists|for)\s+(\w+(?:\s*,\s*\w+)*)\s*"
+    r"(?::\s*(\w+)|in\s+([^.]+?)(?=\.\s|\bif\b|[}\])]|$))"
+)
+
+
+@dataclass(frozen=True)
+class Item:
+    """A completion.
+
+    kind: such as "variable", "keyword", "function" or "field". detail: its type or parameters.
+    """
+
+    label: str
+    kind: str
+    detail: str = ""
+    documentation: str = ""
+
+
+@dataclass
+class CursorContext:
+    """Where in a spec the cursor is."""
+
+    document: Document
+    reading: Reading  # that of the document
+    line: int
+    before: str  # the text of the line before the cursor
+    process: Process | None  # the enclosing process
+    block: str  # the first word of the enclosing block
+    start: int  # the first line of the enclosing declaration or member
+
+    @property
+    def names(self) -> Names:
+        return self.reading.names
+
+
+def _find_context(document: Document, place: Place) -> CursorContext | None:
+    """None if the text cannot be read.
+
+    An action with an empty or broken block may not parse, so names are then looked up in a text
+    that has `pass` in the cursor's line.
+    """
+    if document.reading is None:
+        return None
+    cursor = _context_at(document, document.reading, place)
+    has_syntax_error = any(
+        problem.code.startswith("E1") and cursor.start <= problem.span.line <= cursor.line
+        for problem in document.problems
+    )
+    if cursor.block in STATEMENT_BLOCK_HEADS and has_syntax_error:
+        lines = list(document.source.lines)
+        lines[cursor.line - 1] = " " * indent_of(cursor.before) + "pass"
+        repaired = Document(document.path, "\n".join(lines), load=None)
+        if repaired.reading:
+            place = Place(cursor.line - 1, len(cursor.before))
+            return replace(_context_at(repaired, repaired.reading, place), before=cursor.before)
+    return cursor
+
+
+def _context_at(document: Document, reading: Reading, place: Place) -> CursorContext:
+    number, column = document.places.parsed(place)
+    line = document.source.line(number)
+    before = line[: column - 1]
+    indent = indent_of(line) if line.strip() else len(before)
+    block = ""
+    process = None
+    start = number
+    for above in range(number - 1, 0, -1):
+        text = code(document.source.line(above))
+        line_indent = indent_of(text)
+        if indent and text.strip() and line_indent < indent:
+            words = text.split()
+            indent = line_indent
+            block = block or words[0]
+            if words[0] in ("process", "single"):
+                process = reading.names.processes.get(words[-1])
+            else:
+                start = above
+    block = "process" if block == "single" else block
+    return CursorContext(document, reading, number, before, process, block, start)
+
+
+def complete(document: Document, place: Place) -> list[Item]:
+    """The completions at a position. The editor filters them by the typed prefix."""
+    cursor = _find_context(document, place)
+    if cursor is None:
+        return []
+    if code(cursor.before + "x") != cursor.before + "x":  # in a comment
+        return []
+    names = cursor.names
+    base = _before_dot(cursor.before)
+    if base is not None:
+        return [*_module_members(cursor, base), *_member_items(cursor, base)]
+    words = re.findall(r"[\w.]+|[^\w\s]+", re.sub(r"\w+$", "", cursor.before))
+    first, last = (words[0], words[-1]) if words else ("", "")
+    if not words:
+        keywords = list(_line_keywords(cursor))
+        if cursor.block not in STATEMENT_BLOCK_HEADS:
+            return keywords
+        return [*keywords, *_procedure_items(cursor), *_value_items(cursor)]
+    if last in ("send", "sent") or (last == "on" and first != "instance"):
+        return [_message_item(names, name) for name in names.messages]
+    if last == "network":
+        return [Item(n, "keyword") for n in NETWORKS]
+    if first == last == "import":
+        return [Item(name, "spec") for name in spec_files.shipped_modules()]
+    if first == last == "refines":
+        return [Item(name, "spec") for name in spec_files.shipped_specs() if "/" not in name]
+    if (first == "instance" or cursor.block == "instance") and last in ("view", "bound"):
+        return list(_value_items(cursor))
+    if first == "instance" or (cursor.block == "instance" and first != "view"):
+        return list(_instance_items(names, last))
+    if _expects_type(first, last, cursor.before):
+        return [*_keyword_items(TYPE_KEYWORDS), *_global_items(names, NAMED_TYPES)]
+    return list(_value_items(cursor))
+
+
+def _expects_type(first: str, last: str, before: str) -> bool:
+    """Is a type expected here: after the colon of a declaration or quantifier, or within a type?"""
+    if last == "->":
+        return True
+    if first in ("type", "quorum") and last in ("=", "of", ",", "["):
+        return True
+    if first in TYPED_DECLARATIONS and "=" not in before and last in (":", "[", "(", ","):
+        return True
+    return bool(re.search(r"\b(forall|exists)\s+[\w, ]+:\s*\w*$", before))
+
+
+def _line_keywords(cursor: CursorContext) -> Iterator[Item]:
+    """The keywords that can begin this line."""
+    by_block = {
+        "": s.DECLARATIONS,
+        "process": s.MEMBERS,
+        "instance": INSTANCE_KEYWORDS,
+        "protocol": (),
+        "refines": (),
+        "import": (),
+    }
+    by_block |= dict.fromkeys(("steps", "while", "either", "or"), STEPS_KEYWORDS)
+    yield from _keyword_items(by_block.get(cursor.block, s.STATEMENTS))
+    if cursor.block == "instance":
+        yield from _global_items(cursor.names, ("sort", "param"))
+
+
+def _instance_items(names: Names, last: str) -> Iterator[Item]:
+    """The completions inside an instance."""
+    if last in ("violates", "asks"):
+        yield from (Item(name, "property") for name in names.properties)
+    elif last == "expect":
+        yield from (Item(v, "keyword", documentation=describe_word("expect")) for v in VERDICTS)
+    elif last == "fault":
+        yield from (Item(f, "keyword", documentation=describe_word("fault")) for f in FAULTS)
+    elif last == "(":
+        yield from (Item(p, "process") for p in names.processes)
+        yield from (_message_item(names, name) for name in names.messages)
+    elif last == "hide":
+        yield from (Item(v.name, "ghost") for v in names.all_vars() if v.ghost)
+    elif last in ("volatile", "durable"):
+        yield from (
+            Item(v.key, "variable", describe(v.cell)) for v in names.all_vars() if v.process
+        )
+    elif last in ("fair", "unfair"):
+        yield from (Item(name, "action") for name in (*names.actions, *names.processes))
+    else:
+        yield from _global_items(names, ("sort", "param"))
+        yield from _keyword_items(INSTANCE_KEYWORDS)
+
+
+def _keyword_items(keywords: Iterable[str]) -> list[Item]:
+    return [
+        Item(text, "keyword", documentation=describe_word(text)) for text in dict.fromkeys(keywords)
+    ]
+
+
+def _global_items(names: Names, kinds: Iterable[str]) -> Iterator[Item]:
+    for symbol in names.symbols.values():
+        name = symbol.name
+        if symbol.kind not in kinds or name in names.vars or name in names.defs:
+            continue
+        t = names.params.get(name) or names.members.get(name) or names.types.get(name)
+        detail = describe(t) if t else ""
+        yield Item(name, KIND[symbol.kind], "" if detail == name else detail)
+
+
+def _message_item(names: Names, name: str) -> Item:
+    fields = _format_fields(names.messages[name].fields)
+    return Item(name, "message", f"({', '.join(fields)})")
+
+
+def _format_fields(fields: Iterable[tuple[str, Type]]) -> list[str]:
+    return [f"{name}: {describe(t)}" for name, t in fields]
+
+
+def _format_params(params: Iterable[tuple[s.Ident, Type]]) -> list[str]:
+    return _format_fields((ident.written, t) for ident, t in params)
+
+
+def _comment_at(document: Document, line: int) -> str:
+    """The comment of a declaration, unless that is in an imported module."""
+    return document.comment(line) if line < LINES_PER_MODULE else ""
+
+
+def _procedure_items(cursor: CursorContext) -> Iterator[Item]:
+    """The procedures (definitions whose body is a block of statements) that can be called here."""
+    owner = cursor.process or cursor.names
+    for procedure in owner.procedures.values():
+        if " " not in procedure.name:  # skip those that `steps` generates
+            params = ", ".join(_format_params(procedure.params))
+            comment = _comment_at(cursor.document, procedure.decl.span.line)
+            yield Item(procedure.name, "function", f"({params})", comment)
+
+
+def _module_members(cursor: CursorContext, base: str) -> Iterator[Item]:
+    """The completions after `module.`: the names that the module declares."""
+    items = [*_procedure_items(cursor), *_value_items(cursor)]
+    for item in items:
+        if item.label.startswith(f"{base}."):
+            yield replace(item, label=item.label.removeprefix(f"{base}."))
+
+
+def _value_items(cursor: CursorContext) -> Iterator[Item]:
+    """Everything that can be part of an expression."""
+    names = cursor.names
+    process = cursor.process
+    for name, t in _find_locals(cursor).items():
+        yield Item(name, "local", describe(t))
+    if process:
+        variables = [*process.vars.values(), *names.vars.values()]
+        definitions = [*process.defs.values(), *names.defs.values()]
+    else:
+        variables = [*names.vars.values(), *names.all_vars()]
+        definitions = list(names.defs.values())
+    for var in variables:
+        is_own = process is not None and var.process is process
+        yield Item(var.name, "variable", describe(var.cell if is_own else var.type))
+    for definition in definitions:
+        detail = f": {describe(definition.type)}"
+        if definition.decl.params is not None:
+            detail = f"({', '.join(_format_params(definition.params))}){detail}"
+        comment = _comment_at(cursor.document, definition.decl.span.line)
+        yield Item(definition.name, "function", detail, comment)
+    yield from _global_items(names, KIND)
+    for name in sorted(BUILT_IN):
+        if not names.declares(name):
+            rows = CALLS.get(name, [])
+            yield Item(
+                name,
+                "function",
+                rows[0].call.removeprefix(name) if rows else "",
+                describe_word(name),
+            )
+    yield from _keyword_items(EXPRESSION_KEYWORDS)
+
+
+# ── names that are bound here ──
+
+
+def _find_locals(cursor: CursorContext) -> dict[str, Type]:
+    """Parameters, names of `let`, `choose` and `for`, and what the line binds before the cursor."""
+    source = cursor.document.source
+    indent = indent_of(cursor.before)
+    local_types: dict[str, Type] = {}
+    for span, bound in cursor.names.uses.bound.items():
+        if cursor.start <= span.line < cursor.line:
+            if indent_of(source.line(span.line)) <= indent and bound.what != BOUND_NAME:
+                local_types[source.snippet(span)] = bound.type
+        elif span.line == cursor.line and span.column <= len(cursor.before):
+            local_types[source.snippet(span)] = bound.type
+    for binder in BINDERS.finditer(cursor.before):
+        names = cursor.names
+        bound_names, type_name, domain = binder.groups()
+        t: Type = names.types.get(type_name or "", Unknown())
+        if type_name in names.quorums:
+            t = Set(names.types.get(names.quorums[type_name].sort.name, Unknown()))
+        elif domain:
+            t = element(_type_of(cursor, domain.strip(), local_types))
+        for name in re.split(r"\s*,\s*", bound_names):
+            local_types.setdefault(name, t)
+    return local_types
+
+
+def _type_of(cursor: CursorContext, text: str, bound: dict[str, Type]) -> Type:
+    """The type of the expression `text` in the cursor's scope."""
+    source = Source("here", text)
+    names = replace(cursor.names, report=Report(source), uses=Uses())
+    scope = Scope(
+        "process" if cursor.process else "property",
+        cursor.process,
+        self_type=cursor.process.ident if cursor.process else None,
+    )
+    scope.locals = {name: LocalName(ir.Local(t, name), "", NOWHERE) for name, t in bound.items()}
+    infer = Infer(names, TypeReader(names, cursor.reading.types.decls), scope)
+    try:
+        return infer.expr(parse_expression(source)).type
+    except SpecErrors:
+        return Unknown()
+
+
+def _before_dot(before: str) -> str | None:
+    """The expression before the dot that was typed last, as in `the(vote[p]).ba`."""
+    dot = re.search(r"(?<!\.)\.\w*$", before)
+    if not dot:
+        return None
+    end = start = dot.start()
+    depth = 0
+    while start > 0:
+        char = before[start - 1]
+        if char in ")]}":
+            depth += 1
+        elif char in "([{":
+            if depth == 0:
+                break
+            depth -= 1
+        elif depth == 0 and not (char.isalnum() or char in "_.'"):
+            break
+        start -= 1
+    text = before[start:end]
+    return text if text and not text[0].isdigit() else None
+
+
+def _member_items(cursor: CursorContext, base: str) -> Iterator[Item]:
+    """The fields of a record, or what a process declares."""
+    names = cursor.names
+    bound = _find_locals(cursor)
+    if base in names.processes and base not in bound:
+        process = names.processes[base]
+        yield from (Item(v.name, "variable", describe(v.type)) for v in process.vars.values())
+        yield from (Item(d.name, "function", describe(d.type)) for d in process.defs.values())
+        return
+    t = _type_of(cursor, base, bound)
+    if isinstance(t, Record):
+        yield from (Item(n, "field", describe(f)) for n, f in t.fields)
+
+
+# ── calls ──
+
+
+@dataclass(frozen=True)
+class Signature:
+    """A call's signature. active: the index of the parameter at the cursor."""
+
+    name: str
+    params: list[str]
+    active: int
+    documentation: str = ""
+
+
+def signature(document: Document, place: Place) -> Signature | None:
+    """The signature of the call around a position."""
+    cursor = _find_context(document, place)
+    if cursor is None:
+        return None
+    depth = commas = 0
+    for i in range(len(cursor.before) - 1, -1, -1):
+        char = cursor.before[i]
+        if char in ")]}":
+            depth += 1
+        elif char in "([{" and depth:
+            depth -= 1
+        elif char == "," and not depth:
+            commas += 1
+        elif char in "([{":
+            called = re.search(r"(\w[\w.]*)$", cursor.before[:i])
+            if char != "(" or called is None:
+                return None
+            return _find_signature(cursor.names, cursor.process, called[1], commas)
+    return None
+
+
+def _find_signature(
+    names: Names, process: Process | None, name: str, active: int
+) -> Signature | None:
+    definition = (process.defs.get(name) if process else None) or names.defs.get(name)
+    called = (process or names).procedures.get(name) or definition
+    if called:
+        return Signature(name, _format_params(called.params), active)
+    record = names.messages.get(name) or names.types.get(name)
+    if fields := getattr(record, "fields", None):
+        return Signature(name, _format_fields(fields), active)
+    rows = CALLS.get(name, [])
+    row = next((r for r in rows if len(r.params) > active), None)
+    return Signature(name, row.params, active, row.doc) if row else None

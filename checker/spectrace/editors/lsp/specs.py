@@ -1,0 +1,202 @@
+"""The specs that are open in an editor, and related ones on disk.
+
+An open buffer takes precedence over its file.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import time
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+from spectrace.core.base import spec_files
+from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.base.source import Source, Span
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.load import read_text
+from spectrace.core.spec.language.uses import ExternalDecl
+from spectrace.core.spec.typed.model import Model
+from spectrace.editors.lsp.document import Document
+
+REFINES = re.compile(r'^ *(?:refines|import)\s+(?:"([^"\n]+)"|(\w+))', re.M)
+MAX_SEARCHED = 3000  # limit on folders searched for specs, and on references followed across files
+LISTING_SECONDS = 5.0  # seconds for which a folder listing is cached
+
+
+class Specs:
+    """The specs of one editor."""
+
+    def __init__(self, encoding: str = "utf-16") -> None:
+        self.encoding = encoding
+        self.texts: dict[str, str] = {}  # of open files, by path
+        self.folders: list[Path] = []
+        self.documents: dict[str, Document] = {}
+        self.models: dict[tuple[str, str], Model] = {}  # of abstract specs, by path and text
+        # By folders: the time of the search, and the specs found.
+        self.nearby: dict[tuple[str, ...], tuple[float, list[str]]] = {}
+
+    # ── texts ──
+
+    def change(self, path: str, text: str) -> None:
+        """Records the new text of an open file."""
+        self.texts[path] = text
+        self._forget(path)
+
+    def close(self, path: str) -> None:
+        self.texts.pop(path, None)
+        self._forget(path)
+
+    def _forget(self, path: str) -> None:
+        """Drops what is cached of a file and of the specs that depend on it."""
+        cached = {*self.documents, *(name for name, _ in self.models)}
+        stale = {name for name in cached if name == path or path in self.collect_texts(name)}
+        self.documents = {name: x for name, x in self.documents.items() if name not in stale}
+        self.models = {key: x for key, x in self.models.items() if key[0] not in stale}
+
+    def text(self, path: str) -> str:
+        """The text of a file. Raises UsageError."""
+        return self.texts[path] if path in self.texts else spec_files.read(path).text
+
+    def document(self, path: str) -> Document:
+        """The analysed document of a file, cached. Raises UsageError."""
+        text = self.text(path)
+        cached = self.documents.get(path)
+        if cached is None or cached.text != text:
+            cached = self.documents[path] = Document(
+                path, text, self.encoding, self.load, self.module
+            )
+        return cached
+
+    def load(self, path: Path, above: tuple[Path, ...]) -> Model:
+        """The model of an abstract spec.
+
+        above: the chain of specs that refine it. Raises UsageError or SpecErrors.
+        """
+        name = str(path.resolve())
+        text = self.text(name)
+        if (name, text) not in self.models:
+            reading = read_text(Source(name, text), above, self.load, module=self.module)
+            if reading.errors:
+                raise SpecErrors(reading.errors)
+            self.models[name, text] = reading.model
+        return self.models[name, text]
+
+    def module(self, path: Path) -> Source:
+        """The text of an imported module. Raises UsageError."""
+        return Source(str(path), self.text(str(path.resolve())))
+
+    # ── refinements ──
+
+    def find_dependencies(self, path: str) -> dict[str, str]:
+        """The files that a spec refines or imports, each with its name as written."""
+        try:
+            text = self.text(path)
+        except UsageError:
+            return {}
+        names = [match[1] or match[2] for match in REFINES.finditer(text)]
+        files = {spec_files.find_abstract_spec(path, name): name for name in names}
+        return {str(file.resolve()): name for file, name in files.items() if file}
+
+    def collect_texts(self, path: str) -> dict[str, str]:
+        """The texts of a spec and, transitively, of all that it refines or imports, by path."""
+        texts: dict[str, str] = {}
+        pending = [path]
+        while pending:
+            name = pending.pop()
+            if name not in texts:
+                with suppress(UsageError):
+                    texts[name] = self.text(name)
+                    pending += self.find_dependencies(name)
+        return texts
+
+    def find_dependents(self, path: str) -> Iterator[tuple[Document, str]]:
+        """The specs nearby that refine or import this one, each with its name for this one."""
+        wanted = str(Path(path).resolve())
+        for name in self._list_nearby(path):
+            if written := self.find_dependencies(name).get(wanted):
+                yield self.document(name), written
+
+    def _list_nearby(self, path: str) -> list[str]:
+        """The open files, and the specs below the folder of `path` and the workspace folders."""
+        folders = (str(Path(path).parent), *map(str, self.folders))
+        listed_at, files = self.nearby.get(folders, (float("-inf"), []))
+        now = time.monotonic()
+        if now - listed_at > LISTING_SECONDS:
+            files = [str(file) for folder in folders for file in _find_specs(folder)]
+            self.nearby[folders] = now, files
+        return list(dict.fromkeys([*self.texts, *files]))
+
+    # ── names across files ──
+
+    def origin(self, document: Document, name: Span) -> tuple[Document, Span] | None:
+        """The declaration that a name refers to, which may be in another spec."""
+        declaration = document.declaration_of(name)
+        for _ in range(MAX_SEARCHED):
+            if isinstance(declaration, Span):
+                return document, declaration
+            file = spec_files.find_abstract_spec(document.path, declaration.spec)
+            if file is None:
+                return None
+            document = self.document(str(file.resolve()))
+            place = document.find_global(declaration.name)
+            if place is None:
+                return (document, Span(1, 1, 1, 1)) if not declaration.name else None
+            declaration = document.declaration_of(place)
+        return None
+
+    def references(self, document: Document, declared: Span) -> dict[str, list[Span]]:
+        """All references to a declaration of the document, by file."""
+        by_file = {document.path: document.uses(declared)}
+        for other, imported_as in self.find_dependents(document.path):
+            if other.path == document.path:
+                continue
+            for span in other.all_names():
+                target = other.declaration_of(span)
+                if not isinstance(target, ExternalDecl) or target.spec != imported_as:
+                    continue
+                if document.find_global(target.name) == declared:
+                    by_file.setdefault(other.path, []).append(span)
+        return by_file
+
+
+def _find_specs(folder: str) -> Iterator[Path]:
+    """The specs below a folder, breadth first.
+
+    Skips hidden folders and those in spec_files.SKIPPED_FOLDERS.
+    """
+    queue = [Path(folder)]
+    for seen, current in enumerate(queue):
+        if seen >= MAX_SEARCHED:
+            return
+        try:
+            entries = sorted(os.scandir(current), key=lambda entry: entry.name)
+        except OSError:  # no permission, for example
+            continue
+        for entry in entries:
+            if entry.name.startswith(".") or entry.name in spec_files.SKIPPED_FOLDERS:
+                continue
+            if entry.is_dir(follow_symlinks=False):
+                queue.append(current / entry.name)
+            elif spec_files.is_named_spec(Path(entry.name)):
+                yield current / entry.name
+
+
+def list_implicit_mappings(
+    document: Document,
+) -> Iterator[tuple[s.RefinesDecl | s.ImportDecl, str]]:
+    """The names that `refines` and `import` map implicitly, because both specs declare them."""
+    if document.reading is None:
+        return
+    for imported, names in document.reading.shared:
+        yield from ((imported, name) for name in names)
+    refinements = {r.name: r for r in document.reading.model.refinements}
+    for d in document.decls:
+        if isinstance(d, s.RefinesDecl) and (refinement := refinements.get(d.name.name)):
+            lines = {x.name.name for x in d.items}
+            variables = (n for n, v in refinement.spec.vars.items() if not v.ghost)
+            for name in (*refinement.spec.sorts, *refinement.spec.params, *variables):
+                if name not in lines and document.find_global(name):
+                    yield d, name

@@ -1,0 +1,105 @@
+"""Judges changes by all instances of a spec: the smallest first, until one notices."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Generator, Sequence
+from dataclasses import dataclass, field
+
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import InstanceDecl, Model
+from spectrace.experiments.mutants.changes import SpecMutant, survives_crash
+from spectrace.experiments.mutants.trials import MutantOutcome
+from spectrace.experiments.mutants.verdicts import (
+    POSTPONED,
+    InstanceJudge,
+    JudgeOptions,
+    TooManyStates,
+)
+
+UNKNOWN_SIZE = 20_000  # the number of states to assume if an instance declares none
+
+
+@dataclass
+class _Survivor:
+    """A change that no instance has noticed so far."""
+
+    outcome: MutantOutcome
+    postponed: list[InstanceJudge] = field(default_factory=list)
+    """The instances that have yet to check it on its own."""
+
+    def add(self, found: MutantOutcome) -> None:
+        """Combines the outcomes of several instances."""
+        outcome = self.outcome
+        has_effect = found.has_other_steps or found.verdict in ("unnoticed", "undecided")
+        if has_effect and outcome.verdict == "same":
+            outcome.verdict = "unnoticed"
+            outcome.instance = found.instance
+        if found.verdict == "undecided" or (found.more and not outcome.more):
+            outcome.instance = found.instance
+        if found.verdict == "undecided":
+            outcome.verdict = "undecided"
+        outcome.more |= found.more
+        outcome.less |= found.less
+
+
+class InstanceTrials:
+    """Tries changes of a spec on all its instances, except those that are slow or too large.
+
+    bind: returns the instance with a given name.
+    """
+
+    def __init__(
+        self, model: Model, bind: Callable[[str], Instance], options: JudgeOptions
+    ) -> None:
+        self.model = model
+        self.bind = bind
+        self.options = options
+        self.skipped = [d.name for d in model.instances.values() if d.slow]
+        usable = (d for d in model.instances.values() if not d.slow)
+        self.declarations = sorted(usable, key=_estimate_states)
+
+    def run(self, mutants: Sequence[SpecMutant]) -> Generator[MutantOutcome, None, None]:
+        """Yields the outcome of each change as soon as it is final."""
+        survivors = {id(mutant): _Survivor(MutantOutcome(mutant, "same")) for mutant in mutants}
+        for declaration in self.declarations:
+            changes = (survivor.outcome.change for survivor in survivors.values())
+            relevant = [mutant for mutant in changes if self._applies(mutant, declaration)]
+            if not relevant:
+                continue
+            judge = InstanceJudge(self.model, self.bind(declaration.name), self.options)
+            try:
+                for outcome in judge.screen(relevant):
+                    if outcome.verdict == "noticed":
+                        del survivors[id(outcome.change)]
+                        yield outcome
+                        continue
+                    survivor = survivors[id(outcome.change)]
+                    survivor.add(outcome)
+                    if outcome.verdict == POSTPONED:
+                        survivor.postponed.append(judge)
+            except TooManyStates:
+                self.skipped.append(declaration.name)
+        # Each of these checks compiles the whole instance, so they come last.
+        for survivor in survivors.values():
+            yield self._finish(survivor)
+
+    def _applies(self, mutant: SpecMutant, declaration: InstanceDecl) -> bool:
+        if mutant.site.kind != "variable":
+            return True
+        return survives_crash(self.model.vars[str(mutant.site.key)], declaration)
+
+    def _finish(self, survivor: _Survivor) -> MutantOutcome:
+        for judge in survivor.postponed:
+            if judge.instance.name in self.skipped:
+                continue
+            outcome = judge.check(survivor.outcome.change)
+            if outcome.verdict == "noticed":
+                return outcome
+            survivor.add(outcome)
+        return survivor.outcome
+
+
+def _estimate_states(declaration: InstanceDecl) -> int:
+    counts = declaration.expect.counts if declaration.expect else {}
+    count = counts.get("orbits") or counts.get("states")
+    return count.number if count else UNKNOWN_SIZE

@@ -1,0 +1,215 @@
+"""The result of `spectrace weaken`, as text and as JSON."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any
+
+from rich.text import Text
+
+from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.exits import Exit
+from spectrace.core.report import text as report
+from spectrace.core.spec.typed.instance import Instance
+
+if TYPE_CHECKING:
+    from spectrace.experiments.mutants.trials import MutantOutcome
+
+VERDICTS = ("noticed", "unnoticed", "same", "undecided")
+COUNTS = ("states", "orbits", "transitions", "depth", "length")
+SURVIVOR_HEADINGS = {"same": "without any effect in any instance:", "undecided": "undecided:"}
+MAX_LISTED = 15  # changes listed in each section of the text
+EXAMPLE_STEPS = 3  # only this many last steps of an example are shown
+
+
+class Weakening(CommandResult):
+    """The changes of a spec, and the result of each.
+
+    verdict: "done", or "unknown" if a limit or Ctrl-C came before the last change (`stopped_by`).
+    unnoticed: the changes that no property notices, first those that reach new states.
+    instances: with `all_instances`, the names of those that were used; `instance` is then the
+        spec's first, and `skipped` has the slow and the too large ones.
+    """
+
+    is_prose = True
+
+    def __init__(
+        self,
+        instance: Instance,
+        trials: list[MutantOutcome],
+        changes: int,
+        stopped_by: str | None,
+        seconds: float,
+    ) -> None:
+        self.instance = instance
+        self.trials = trials
+        self.changes = changes
+        self.stopped_by = stopped_by
+        self.total = seconds
+        self.verdict = "unknown" if stopped_by else "done"
+        self.instances: list[str] = []
+        self.skipped: list[str] = []
+
+    @property
+    def verdict_exit(self) -> int:
+        return Exit.INTERRUPTED if self.stopped_by == "interrupt" else super().verdict_exit
+
+    @property
+    def unnoticed(self) -> list[MutantOutcome]:
+        trials = [trial for trial in self.trials if trial.verdict == "unnoticed"]
+        return sorted(trials, key=lambda trial: (not trial.more, not (trial.more or trial.less)))
+
+    @property
+    def survivors(self) -> list[MutantOutcome]:
+        """The changes that are unnoticed, without any effect, or undecided."""
+        return [trial for trial in self.trials if trial.verdict != "noticed"]
+
+    @property
+    def properties(self) -> dict[str, tuple[int, int]]:
+        """For each property: how many changes it notices, and how many only it notices."""
+        instance = self.instance
+        kinds = (instance.properties, instance.temporal, instance.refinements, instance.scenarios)
+        names = [p.name for kind in kinds for p in kind]
+        if self.instances:
+            model = instance.model
+            names += [p.name for kind in (model.temporal, model.refinements) for p in kind]
+        noticed = [trial.by for trial in self.trials if trial.verdict == "noticed"]
+        totals = Counter(name for by in noticed for name in by)
+        alone = Counter(by[0] for by in noticed if len(by) == 1)
+        return {name: (totals[name], alone[name]) for name in dict.fromkeys([*names, *totals])}
+
+    def _counts(self) -> dict[str, int]:
+        return {v: sum(trial.verdict == v for trial in self.trials) for v in VERDICTS}
+
+    def data(self) -> dict[str, Any]:
+        source = self.instance.model.source.name
+        return {
+            "spec": self.instance.model.name,
+            "file": source,
+            "instance": None if self.instances else self.instance.name,
+            "instances": self.instances or [self.instance.name],
+            "skipped": self.skipped,
+            "verdict": self.verdict,
+            "stopped_by": self.stopped_by,
+            "seconds": round(self.total, 3),
+            "changes": self.changes,
+            "tried": len(self.trials),
+            **self._counts(),
+            "properties": [
+                {"name": name, "notices": noticed, "alone": alone}
+                for name, (noticed, alone) in self.properties.items()
+            ],
+            "unnoticed_changes": [_to_json(trial, source) for trial in self.unnoticed],
+            "all_changes": [_to_json(trial, source) for trial in self.trials],
+        }
+
+    # text
+
+    def lines(self) -> list[str]:
+        return self._format(verbose=False)
+
+    def verbose(self) -> list[str]:
+        return self._format(verbose=True)
+
+    def _format(self, verbose: bool) -> list[str]:
+        sections = {
+            "unnoticed, and the protocol can do more:": [t for t in self.unnoticed if t.more],
+            "unnoticed, and it does less, or takes other steps:": [
+                t for t in self.unnoticed if not t.more
+            ],
+        }
+        title = "how many changes each property notices:"
+        if self.instances:
+            title = "how many changes each property or count notices first:"
+            for verdict, heading in SURVIVOR_HEADINGS.items():
+                sections[heading] = [trial for trial in self.trials if trial.verdict == verdict]
+        lines = [self._format_title(verbose), *self._format_summary()]
+        for heading, trials in sections.items():
+            lines += self._format_section(heading, trials, None if verbose else MAX_LISTED)
+        return to_lines([*lines, "", title, *self._format_properties()])
+
+    def _format_title(self, defaults: bool) -> Text:
+        name = self.instance.model.name
+        if self.instances:
+            return report.make_title(name, report.format_count(len(self.instances), "instance"), "")
+        sizes = report.format_sizes(self.instance, defaults)
+        return report.make_title(name, self.instance.name, sizes)
+
+    def _format_summary(self) -> Iterator[Text | str]:
+        counts = self._counts()
+        total = report.format_count(self.changes, "change")
+        tried = f"{len(self.trials):,} of {total}" if self.stopped_by else total
+        is_clean = not (counts["unnoticed"] or counts["undecided"] or self.stopped_by)
+        colour = report.GOOD if is_clean else report.DOUBT
+        yield Text.assemble(f"{tried}: ", (f"{counts['unnoticed']:,} unnoticed", colour))
+        noticed = [trial for trial in self.trials if trial.verdict == "noticed"]
+        by_counts = sum(trial.by[0] in COUNTS for trial in noticed) if self.instances else 0
+        parts = [f"{len(noticed) - by_counts:,} noticed by properties"]
+        if by_counts:
+            parts.append(f"{by_counts:,} by declared counts")
+        yield f"  {', '.join(parts)}, {counts['same']:,} without any effect, {self.total:.1f} s"
+        if not self.instances and (conditions := report.format_conditions(self.instance)):
+            yield f"  {conditions}"
+        if self.skipped:
+            yield f"  skipped, as slow or beyond --max-states: {', '.join(self.skipped)}"
+        if self.stopped_by:
+            yield f"  stopped by {report.STOPS[self.stopped_by]}"
+        if counts["undecided"]:
+            yield (
+                f"  {counts['undecided']:,} undecided, as there are too many states "
+                "(--max-states) or too large ones"
+            )
+
+    def _format_section(
+        self, title: str, trials: list[MutantOutcome], most: int | None
+    ) -> list[str]:
+        if not trials:
+            return []
+        lines = ["", title]
+        listed = trials[:most]
+        for trial in listed:
+            lines += _format_trial(trial, self.instance.model.source.name)
+        if len(trials) > len(listed):
+            lines.append(f"  and {len(trials) - len(listed):,} more, which -v lists")
+        return lines
+
+    def _format_properties(self) -> list[str]:
+        width = max(map(len, self.properties), default=0)
+        lines = []
+        for name, (noticed, alone) in self.properties.items():
+            suffix = f", {alone:,} of them alone" if alone and not self.instances else ""
+            lines.append(f"  {name:{width}} {noticed:5,}{suffix}")
+        return lines
+
+
+def _format_trial(trial: MutantOutcome, file: str) -> list[str]:
+    edit = trial.change.edit
+    lines = [f"  {file}:{edit.span.line}  {trial.change.where}: {edit.text}"]
+    if trial.instance:
+        lines[0] += f" (in {trial.instance})"
+    if trial.steps:
+        last_steps = "; ".join(trial.steps[-EXAMPLE_STEPS:])
+        if len(trial.steps) > EXAMPLE_STEPS:
+            last_steps = f"…; {last_steps}"
+        length = report.format_count(len(trial.steps), "step")
+        lines.append(f"      new after {length}: {last_steps}")
+    return lines
+
+
+def _to_json(trial: MutantOutcome, file: str) -> dict[str, Any]:
+    edit = trial.change.edit
+    return {
+        "file": file,
+        "line": edit.span.line,
+        "column": edit.span.column,
+        "where": trial.change.where,
+        "kind": edit.kind,
+        "change": edit.text,
+        "verdict": trial.verdict,
+        "by": trial.by,
+        "instance": trial.instance,
+        "more": trial.more,
+        "less": trial.less,
+        "steps": trial.steps,
+    }

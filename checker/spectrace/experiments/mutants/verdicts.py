@@ -1,0 +1,325 @@
+"""Does one instance notice a change, that is, would `spectrace test` fail on it?"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from spectrace.core.base.deadline import cap_timeout, raise_if_stopped
+from spectrace.core.base.errors import AssumptionFails, BindError, UsageError
+from spectrace.core.checking.api import explore
+from spectrace.core.checking.testing import symmetry_settings
+from spectrace.core.engines.results import Limits, Result, Verdict
+from spectrace.core.report.expectations import find_mismatches
+from spectrace.core.sizing.exploring import explore_with
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Expect, Model
+from spectrace.experiments.mutants.changes import SpecMutant
+from spectrace.experiments.mutants.native_schemata import (
+    OVERFLOW,
+    Effect,
+    Observation,
+    Schema,
+    has_other_rows,
+)
+from spectrace.experiments.mutants.schemata import (
+    SELECTOR,
+    can_merge,
+    find_affected_actions,
+    merge_mutants,
+)
+from spectrace.experiments.mutants.trials import MutantOutcome, breaks_assumption, failure_name
+
+# Stands for a result that only `InstanceJudge.check` can give.
+POSTPONED = "postponed"
+EXPECTED_FAILURE = "expected failure"  # notices a change with which the instance holds
+# A search goes this far beyond the declared count, in the hope that a property fails, too.
+EXTRA_STATES = 2_000
+MAX_GROWTH = 10  # how much larger than the original a change may always make an instance
+FAILURE_NAMES = {"deadlock": "deadlock", "fault": "spec fault"}
+
+
+@dataclass(frozen=True)
+class JudgeOptions:
+    """How instances judge changes."""
+
+    counts: bool
+    """Do the declared numbers of states and steps notice changes?"""
+    deadlock: bool
+    max_states: int | None
+    """The limit for a search whose size is not declared."""
+    end: float | None
+    """The deadline."""
+
+
+class TooManyStates(Exception):
+    """The unchanged instance exceeds `max_states`."""
+
+
+class InstanceJudge:
+    """Judges changes by one instance.
+
+    The methods raise UsageError if the unchanged instance is not as expected, and
+    TimeLimitExceeded, MemoryLimitExceeded and KeyboardInterrupt.
+    """
+
+    def __init__(self, model: Model, instance: Instance, options: JudgeOptions) -> None:
+        self.model = replace(model, capacities=instance.model.capacities)
+        self.instance = instance
+        self.options = options
+        expect = instance.expect or Expect("holds")
+        self.expect = expect if options.counts else replace(expect, counts={})
+        self.counts = {name: count.number for name, count in self.expect.counts.items()}
+        self.expected_failure = FAILURE_NAMES.get(expect.verdict, expect.property)
+        # An instance that declares its size is searched whatever that is, as `test` does.
+        self.max_states = None if expect.counts else options.max_states
+        self._has_checked_original = False
+        self._has_counted_original = False
+        self._original_states = 0
+
+    def _limits(self, max_states: int | None, max_depth: int | None = None) -> Limits:
+        return Limits(max_states, max_depth, time_limit=cap_timeout(self.options.end, None))
+
+    def _max_changed_states(self, declared: int | None) -> int | None:
+        """The limit for a changed instance. declared: the count that it should have."""
+        if declared is not None:
+            return declared + EXTRA_STATES
+        if self.options.max_states is None:
+            return None
+        return max(self.options.max_states, MAX_GROWTH * self._original_states)
+
+    def _outcome(self, mutant: SpecMutant, verdict: str, *by: str) -> MutantOutcome:
+        return MutantOutcome(mutant, verdict, list(by), instance=self.instance.name)
+
+    def _reject_original(self, problem: str) -> UsageError:
+        name = f"{self.model.name} · {self.instance.name}"
+        hint = "`spectrace test` must pass before changes can be judged"
+        return UsageError(f"{name} is not as expected ({problem})", hint)
+
+    # many changes in one schema
+
+    def screen(self, mutants: Sequence[SpecMutant]) -> Iterator[MutantOutcome]:
+        """Yields an outcome for each change; some are POSTPONED. Raises TooManyStates."""
+        declaration = self.model.instances[self.instance.name]
+        candidates = []
+        for mutant in mutants:
+            if breaks_assumption(mutant, self.instance):
+                yield self._outcome(mutant, "noticed", "assumption")
+            elif self.instance.view or not can_merge(self.model, declaration, mutant):
+                yield self._outcome(mutant, POSTPONED)
+            else:
+                candidates.append(mutant)
+        if not candidates:
+            return
+        try:
+            bound = self._bind_schema(candidates)
+        except BindError:
+            unbound = {id(mutant): mutant for mutant in self._find_unbindable(candidates)}
+            yield from (self._outcome(mutant, POSTPONED) for mutant in unbound.values())
+            yield from self.screen([m for m in candidates if id(m) not in unbound])
+            return
+        affected = find_affected_actions(bound, len(candidates))
+        if not any(affected):
+            yield from (self._outcome(mutant, "same") for mutant in candidates)
+            return
+        schema = Schema(bound, SELECTOR, self.options.deadlock)
+        original = schema.observe(0, self._limits(self.max_states))
+        if OVERFLOW in original.failures:
+            self._widen()
+            yield from self.screen(candidates)
+            return
+        self._verify_original(original)
+        self._original_states = len(original.rows)
+        for i, mutant in enumerate(candidates):
+            yield self._judge(schema, original, mutant, i + 1, affected[i])
+
+    def _bind_schema(self, mutants: Sequence[SpecMutant]) -> Instance:
+        return bind(merge_mutants(self.model, mutants), self.instance.name)
+
+    def _find_unbindable(self, mutants: Sequence[SpecMutant]) -> Sequence[SpecMutant]:
+        """The changes because of which a schema cannot be bound, by bisection."""
+        if len(mutants) == 1:
+            return mutants
+        middle = len(mutants) // 2
+        culprits: list[SpecMutant] = []
+        for half in (mutants[:middle], mutants[middle:]):
+            try:
+                self._bind_schema(half)
+            except BindError:
+                culprits += self._find_unbindable(half)
+        return culprits or mutants
+
+    def _widen(self) -> None:
+        """Finds capacities that suffice for the original."""
+        limits = self._limits(self.max_states)
+        with explore_with(self.instance, limits, self.options.deadlock) as (exploration, _):
+            capacities = exploration.instance.model.capacities
+        if capacities == self.model.capacities:
+            raise TooManyStates
+        self.model = replace(self.model, capacities=capacities)
+
+    @property
+    def _has_further_properties(self) -> bool:
+        """Is there something that a search for safety violations does not check?"""
+        return bool(self.instance.temporal or self.instance.refinements or self.instance.scenarios)
+
+    def _verify_original(self, original: Observation) -> None:
+        if original.stopped_by not in (None, "event"):
+            raise TooManyStates
+        may_fail_otherwise = self.expected_failure and self._has_further_properties
+        is_unexpected = original.failures and self.expected_failure not in original.failures
+        if is_unexpected and not may_fail_otherwise:
+            raise self._reject_original(", ".join(original.failures))
+        if self.expected_failure and not (original.failures or self._has_further_properties):
+            raise self._reject_original("it holds")
+
+    def _judge(
+        self, schema: Schema, original: Observation, mutant: SpecMutant, n: int, actions: list[int]
+    ) -> MutantOutcome:
+        effect = schema.find_effect(n, actions, original.rows)
+        has_other_steps = Effect.OTHER_STEPS in effect
+        needs_check = self._needs_check(original, actions, effect)
+        self_loops_count = "transitions" in self.counts or self.expected_failure == "deadlock"
+        if not effect or (effect == Effect.MORE_SELF_LOOPS and not self_loops_count):
+            return self._outcome(mutant, POSTPONED if needs_check else "same")
+        if original.stopped_by:
+            outcome = self._compare_failures(schema, original, mutant, n)
+        else:
+            outcome = self._compare_states(schema, original, mutant, n)
+        if outcome.verdict == "unnoticed" and needs_check:
+            outcome.verdict = POSTPONED
+        if outcome.verdict == "unnoticed" and not has_other_steps:
+            outcome.verdict = "same"
+        outcome.has_other_steps = has_other_steps
+        return outcome
+
+    def _needs_check(self, original: Observation, actions: list[int], effect: Effect) -> bool:
+        """Could a scenario, a liveness property or a refinement notice the change?"""
+        if self.instance.scenarios:  # they see self-loops, and go beyond a violation
+            return bool(effect or (actions and original.stopped_by))
+        return self._has_further_properties and Effect.OTHER_STEPS in effect
+
+    def _compare_failures(
+        self, schema: Schema, original: Observation, mutant: SpecMutant, n: int
+    ) -> MutantOutcome:
+        """Judges by an instance that is expected to fail before all states are found."""
+        has_length = "length" in self.counts and not self._has_further_properties
+        max_depth = self.counts["length"] + 1 if has_length else None
+        changed = schema.observe(n, self._limits(self._max_changed_states(None), max_depth))
+        if changed.stopped_by == "depth":
+            return self._outcome(mutant, "noticed", "length")
+        if changed.stopped_by == "states":
+            return self._outcome(mutant, "undecided")
+        if changed.failures == original.failures:
+            return self._outcome(mutant, "unnoticed")
+        if OVERFLOW in changed.failures or self._has_further_properties:
+            return self._outcome(mutant, POSTPONED)
+        name = str(self.expected_failure)
+        if name not in changed.failures:
+            return self._outcome(mutant, "noticed", *(changed.failures or [EXPECTED_FAILURE]))
+        if has_length and changed.failures[name] != original.failures[name]:
+            return self._outcome(mutant, "noticed", "length")
+        return self._outcome(mutant, POSTPONED)  # which of several failures is reported?
+
+    def _compare_states(
+        self, schema: Schema, original: Observation, mutant: SpecMutant, n: int
+    ) -> MutantOutcome:
+        """Judges by an instance whose states were all found."""
+        declared = self.counts.get("orbits", self.counts.get("states"))
+        changed = schema.observe(n, self._limits(self._max_changed_states(declared)))
+        if OVERFLOW in changed.failures:
+            return self._outcome(mutant, POSTPONED)
+        if changed.failures.keys() != original.failures.keys() and changed.stopped_by != "states":
+            if self.expected_failure and (
+                self._has_further_properties or self.expected_failure in changed.failures
+            ):
+                return self._outcome(mutant, POSTPONED)
+            return self._outcome(mutant, "noticed", *(changed.failures or [EXPECTED_FAILURE]))
+        if changed.stopped_by and declared is None:
+            return self._outcome(mutant, "undecided")
+        for name, actual in (("orbits", len(original.rows)), ("depth", original.depth)):
+            if self.counts.get(name, actual) != actual:
+                raise self._reject_original(f"{name} {actual:,}")
+        if "orbits" in self.counts and len(changed.rows) != len(original.rows):
+            return self._outcome(mutant, "noticed", "orbits")
+        if "depth" in self.counts and changed.depth != original.depth and not changed.stopped_by:
+            return self._outcome(mutant, "noticed", "depth")
+        outcome = self._outcome(mutant, "unnoticed")
+        outcome.more = has_other_rows(changed.rows, original.rows)
+        outcome.less = has_other_rows(original.rows, changed.rows)
+        has_other_states = outcome.more or outcome.less
+        may_differ = "transitions" in self.counts or ("states" in self.counts and has_other_states)
+        if may_differ and (name := self._compare_plain_counts(schema, n, changed)):
+            return self._outcome(mutant, "noticed", name)
+        return outcome
+
+    def _compare_plain_counts(self, schema: Schema, n: int, changed: Observation) -> str:
+        """The name of a count without symmetry that variant n does not meet, if there is one."""
+        declared = self.counts.get("states")
+        limits = self._limits(None if declared is None else declared + 1)
+        if not self._has_counted_original:
+            if name := self._find_wrong_count(schema.observe(0, limits, symmetry=False)):
+                raise self._reject_original(f"the number of {name}")
+            self._has_counted_original = True
+        if schema.has_symmetry and not changed.stopped_by:
+            changed = schema.observe(n, limits, symmetry=False)
+        return self._find_wrong_count(changed)
+
+    def _find_wrong_count(self, plain: Observation) -> str:
+        actual = {"states": len(plain.rows), "transitions": plain.transitions}
+        wrong = (name for name, count in actual.items() if self.counts.get(name, count) != count)
+        return next(wrong, "")
+
+    # one change on its own
+
+    def check(self, mutant: SpecMutant) -> MutantOutcome:
+        """Binds and checks the changed spec as a whole."""
+        try:
+            changed = replace(mutant.model, capacities=self.model.capacities)
+            bound = bind(changed, self.instance.name)
+        except AssumptionFails:
+            return self._outcome(mutant, "noticed", "assumption")
+        except BindError:
+            return self._outcome(mutant, "noticed", "no such instance")
+        verdict, reason = self._test(bound)
+        if verdict != "noticed":
+            return self._outcome(mutant, verdict)
+        if not self._has_checked_original:
+            original_verdict, problem = self._test(self.instance)
+            if original_verdict == "noticed":
+                raise self._reject_original(problem)
+            self._has_checked_original = True
+        return self._outcome(mutant, verdict, reason)
+
+    def _test(self, instance: Instance) -> tuple[str, str]:
+        """The verdict on a change, and what noticed it."""
+        for symmetry in symmetry_settings(self.expect):
+            counted = "orbits" if symmetry else "states"
+            declared = self.counts.get(counted)
+            result = self._explore(instance, symmetry, declared)
+            if result.verdict is Verdict.UNKNOWN and declared is not None:
+                if result.distinct_states > declared:
+                    return "noticed", counted
+                if result.stopped_by == "states":  # a scenario may need more than the instance has
+                    result = self._explore(instance, symmetry, None)
+            if result.verdict is Verdict.UNKNOWN:
+                return "undecided", ""
+            if find_mismatches(replace(self.expect, counts={}), result):
+                holds = result.verdict is Verdict.HOLDS
+                return "noticed", EXPECTED_FAILURE if holds else failure_name(result)
+            for name, count in self.expect.counts.items():
+                if find_mismatches(replace(self.expect, counts={name: count}), result):
+                    return "noticed", name
+        return "unnoticed", ""
+
+    def _explore(self, instance: Instance, symmetry: bool, declared: int | None) -> Result:
+        result = explore(
+            instance,
+            self._limits(self._max_changed_states(declared)),
+            symmetry=symmetry,
+            deadlock=self.options.deadlock,
+            audit=False,
+        )
+        raise_if_stopped(result.stopped_by)
+        return result

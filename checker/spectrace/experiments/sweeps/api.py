@@ -1,0 +1,155 @@
+"""`spectrace.sweep`: many runs over sizes, parameters, faults and seeds."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import closing, contextmanager
+from dataclasses import replace
+from pathlib import Path
+
+from spectrace.core.base import arguments
+from spectrace.core.models.loading.released import RELEASES
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.cores import count_cores
+from spectrace.experiments.sweeps.kind import Row, SweepRun, format_value
+from spectrace.experiments.sweeps.plan import SweepPlan, hash_spec, key_of, read_plan
+from spectrace.experiments.sweeps.registry import kind_of
+from spectrace.experiments.sweeps.result import Sweep
+from spectrace.experiments.sweeps.table import flatten_row
+
+ProgressCallback = Callable[[int, int, str], None]  # finished runs, all runs, title of the last one
+
+
+@arguments.validate_arguments
+def sweep(
+    file: str | Path | Mapping[str, object],
+    *,
+    jobs: int | None = None,
+    store: str | Path | None = None,
+    retry: bool = False,
+    ray: str | None = None,
+    progress: Callable[[int, int, str], None] | None = None,
+    strict: bool = False,
+) -> Sweep:
+    """Runs the sweep that a file or a dict describes, and returns a table with a row per run.
+
+        run = {"spec": "two_phase_commit", "sizes": {"RM": range(1, 4)}}
+        rows = spectrace.sweep({"run": run}, jobs=1)
+        assert [row["orbits"] for row in rows] == [12, 34, 80]
+
+    jobs: the number of parallel runs (default: one per core).
+    store: a SQLite file that keeps the runs, so that only new ones are executed the next time
+        (default: for a file, the one beside it with the extension .sqlite).
+    retry: repeat the runs that failed.
+    ray: the address of a Ray cluster to run on, or "local".
+    progress: called with the number of finished runs, the total, and the title of the last run.
+    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    Raises UsageError.
+    """
+    arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
+    return run_plan(read_plan(file), jobs, choose_store(file, store), retry, progress, ray)
+
+
+def choose_store(file: str | Path | Mapping[str, object], store: str | Path | None) -> Path | None:
+    """The database of finished runs; None if they are not kept."""
+    if store is not None:
+        return Path(store)
+    if isinstance(file, Mapping):
+        return None
+    return Path(file).with_suffix(".sqlite")
+
+
+def run_plan(
+    plan: SweepPlan,
+    jobs: int | None,
+    path: Path | None,
+    retry: bool,
+    progress: ProgressCallback | None,
+    ray: str | None = None,
+) -> Sweep:
+    """Executes the runs that are not in the store yet. The rows are in the order of the plan."""
+    from spectrace.experiments.sweeps.store import RunStore, is_done
+
+    started = perf_counter()
+    report = progress or (lambda done, total, title: None)
+    names = {source: model.name for source, model in plan.models.items()}
+    count = len(plan.runs)
+    with RunStore(path) as store:
+        releases = [_find_released_keys(plan, release) for release in RELEASES]
+        stored = store.rows([*plan.runs, *(key for keys in releases for key in keys.values())])
+        missing = []
+        row_keys = []
+        for key, run in plan.runs.items():
+            earlier = [keys[key] for keys in releases if is_done(run, stored.get(keys[key]), retry)]
+            if key not in stored and earlier:
+                row_keys.append(earlier[0])
+                continue
+            row_keys.append(key)
+            if not is_done(run, stored.get(key), retry):
+                missing.append((key, run))
+        report(count - len(missing), count, "")
+        with _execute(plan, missing, jobs, ray) as results:
+            for done, (key, run, measured) in enumerate(results, count - len(missing) + 1):
+                store.add(key, run, names[run.source], measured, shlex.join(command_line_of(run)))
+                report(done, count, describe_run(run))
+        stored = store.rows(row_keys)
+    result = Sweep([flatten_row(stored[key]) for key in row_keys], plan, len(missing))
+    result.released = sum(key not in plan.runs for key in row_keys)
+    result.total = perf_counter() - started
+    return result
+
+
+def _find_released_keys(plan: SweepPlan, release: str) -> dict[str, str]:
+    """For each run, its key with the shipped specs of a release.
+
+    A store outlasts an upgrade, and each row names the version and the text that it measured.
+    """
+    hashes = {source: hash_spec(model, release) for source, model in plan.models.items()}
+    return {key: key_of(replace(run, source=hashes[run.source])) for key, run in plan.runs.items()}
+
+
+@contextmanager
+def _execute(
+    plan: SweepPlan, tasks: list[tuple[str, SweepRun]], jobs: int | None, ray: str | None
+) -> Iterator[Iterable[tuple[str, SweepRun, Row]]]:
+    """The runs with their measurements, in order of completion; locally or on a Ray cluster."""
+    if ray is None or not tasks:
+        from spectrace.experiments.sweeps.pool import WorkerPool
+
+        with closing(WorkerPool(jobs or count_cores(), plan.models).run(tasks)) as results:
+            yield results
+        return
+    from spectrace.distributed.cluster import connect
+    from spectrace.experiments.sweeps.remote import RemotePool
+
+    with (
+        connect(ray, jobs or count_cores()) as cluster,
+        closing(RemotePool(cluster, plan.models, jobs).run(tasks)) as results,
+    ):
+        yield results
+
+
+def describe_run(run: SweepRun) -> str:
+    """The title of a run in the progress bar."""
+    given = (*run.sizes.items(), *run.settings.items())
+    sizes = [f"{name} = {format_value(value)}" for name, value in given]
+    return ", ".join([" ".join(filter(None, (run.command, run.spec, run.instance))), *sizes])
+
+
+def command_line_of(run: SweepRun) -> list[str]:
+    """The command line that repeats this run."""
+    kind = kind_of(run.command)
+    argv = ["spectrace", *kind.words, run.spec]
+    if run.instance:
+        argv += ["-i", run.instance]
+    for name, value in run.sizes.items():
+        argv += ["-D", f"{name}={format_value(value)}"]
+    for name, value in run.settings.items():
+        argv += kind.keys[name].to_arguments(value)
+    if kind.has_limits and run.time_limit:
+        argv += ["--time-limit", format_value(run.time_limit)]
+    if kind.has_limits and run.max_memory:
+        argv += ["--max-memory", str(run.max_memory)]
+    return argv

@@ -1,0 +1,67 @@
+"""What a trace costs: steps, messages and message delays."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from statistics import fmean
+from typing import Any
+
+from spectrace.core.engines.results import Trace
+
+
+def measure_costs(trace: Trace | None) -> dict[str, Any]:
+    """The costs of a trace.
+
+    messages: the number received, so a broadcast counts once for each receiver.
+    delays: the length of the longest causal chain of messages.
+
+    Both are omitted if a step that sends or receives belongs to no process.
+    """
+    if trace is None:
+        return {}
+    costs: dict[str, Any] = {"steps": len(trace)}
+    messages = Counter[str]()
+    # The length of the causal chain that has reached each process, and that ends in each message.
+    process_delays = dict[Any, int]()
+    message_delays = dict[Any, int]()
+    for step in trace:
+        if step.process is None and (step.received is not None or step.sent):
+            return costs
+        process = step.process, step.chosen.get("self")
+        if step.received is not None:
+            messages[step.received.name] += 1
+            process_delays[process] = max(
+                process_delays.get(process, 0), message_delays.get(step.received, 0)
+            )
+        for message in step.sent:
+            message_delays[message] = min(
+                message_delays.get(message, 1 << 62), process_delays.get(process, 0) + 1
+            )
+    return {
+        **costs,
+        **message_figures("messages", messages),
+        "delays": max(process_delays.values(), default=0),
+    }
+
+
+def message_figures(figure: str, counts: Mapping[str, float]) -> dict[str, float]:
+    """Message counts as figures: the total, and one for each message name."""
+    return {
+        figure: sum(counts.values()),
+        **{f"{figure}.{name}": n for name, n in sorted(counts.items())},
+    }
+
+
+def measure_walk_costs(traces: Iterable[Trace]) -> dict[str, float]:
+    """The mean costs of the traces, and the largest message count.
+
+    Empty if messages cannot be counted.
+    """
+    rows = [measure_costs(trace) for trace in traces]
+    if not rows or any("messages" not in row for row in rows):
+        return {}
+    names = dict.fromkeys(name for row in rows for name in row if name != "steps")
+    costs = {name: fmean(row.get(name, 0) for row in rows) for name in names}
+    costs["most_messages"] = max(row["messages"] for row in rows)
+    return costs

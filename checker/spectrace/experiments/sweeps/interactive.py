@@ -1,0 +1,46 @@
+"""Runs a sweep in a terminal: with a progress bar, and with a hint after Ctrl-C."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+from spectrace.core.base.errors import Error
+from spectrace.core.base.exits import Exit
+from spectrace.experiments.sweeps.api import ProgressCallback
+from spectrace.experiments.sweeps.plan import SweepPlan
+from spectrace.experiments.sweeps.result import Sweep, validate_output
+
+
+class SweepInterrupted(Error):
+    """The user pressed Ctrl-C during a sweep."""
+
+    exit = Exit.INTERRUPTED
+    kind = "interrupted"
+
+
+def run_and_save(
+    plan: SweepPlan,
+    run: Callable[[ProgressCallback], Sweep],
+    outputs: Sequence[Path],
+    resume_hint: str,
+    title: str = "",
+) -> tuple[Sweep, list[str]]:
+    """Runs a plan and writes its output files; returns the result and the lines to print.
+
+    resume_hint: shown after an interrupt.
+    title: labels the progress bar if the plan has no title.
+    """
+    from spectrace.experiments.sweeps.progress import ProgressBar
+
+    for path in outputs:
+        validate_output(path, plan)
+    with ProgressBar(plan.title or title) as bar:
+        try:
+            result = run(bar)
+        except KeyboardInterrupt:
+            text = f"interrupted after {bar.done:,} of {len(plan.runs):,} runs"
+            raise SweepInterrupted(text, resume_hint) from None
+    files = [name for path in outputs for name in result.save(path)]
+    notes = [f"wrote {name}" for name in files if name != "-"]
+    return result, result.lines() + notes

@@ -1,0 +1,214 @@
+"""What a sweep can run: a command, its settings, and the metrics (`Figure`) that it measures."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.spec.language.settings import parse_duration, parse_memory
+from spectrace.core.spec.typed.model import Model
+
+DATA = "data_hashes"  # among the stored figures: the files and variables that a run has read
+FAILED = ("error", "crashed")  # verdicts of runs that have no result
+Row = dict[str, Any]
+# The columns that every run has: what was run and its verdict come first, its provenance last.
+LEADING_COLUMNS = (
+    "command",
+    "spec",
+    "instance",
+    "repetition",
+    "verdict",
+    "property",
+    "message",
+    "stopped_by",
+)
+TRAILING_COLUMNS = ("seconds", "started", "versions", "machine", "repeated_by", "key")
+
+
+@dataclass(frozen=True)
+class SweepRun:
+    """One run of a command."""
+
+    command: str
+    spec: str
+    instance: str | None = None
+    sizes: dict[str, Any] = field(default_factory=dict)
+    settings: dict[str, Any] = field(default_factory=dict)
+    repetition: int = 1
+    time_limit: float | None = None  # seconds
+    max_memory: int | None = None  # bytes
+    source: str = ""  # a hash of the spec's text
+
+
+@dataclass(frozen=True)
+class SweepSetting:
+    """A setting of a command."""
+
+    # None for an internal setting that is derived from the figures to measure.
+    flag: str | None
+    # Returns the validated value, or raises UsageError.
+    read: Callable[[Any], Any]
+    # For a flag without an argument, the value that it selects.
+    switch: bool | None = None
+    # Whether the value is a comma-separated list, with the flag repeated for each item.
+    several: bool = False
+    # Raises UsageError if the value is invalid for the spec.
+    fits: Callable[[Model, Any], object] | None = None
+
+    def to_arguments(self, value: Any) -> list[str]:
+        """The command-line arguments that give the setting this value."""
+        if self.flag is None:
+            return []
+        if self.several:
+            return [word for part in split_commas(value) for word in (self.flag, part)]
+        if self.switch is not None:
+            return [self.flag] if value == self.switch else []
+        return [self.flag, format_value(value)]
+
+
+def split_commas(value: str) -> list[str]:
+    """The items of a comma-separated list."""
+    return [part.strip() for part in value.split(",") if part.strip()]
+
+
+@dataclass(frozen=True)
+class Figure:
+    """A measured quantity."""
+
+    name: str
+    label: str
+    # "s", "B" (bytes), or empty.
+    unit: str = ""
+    # Whether it is also measured for each kind of message, as `NAME.MESSAGE`.
+    by_message: bool = False
+
+
+@dataclass(frozen=True)
+class RunKind:
+    """A command that a sweep can run."""
+
+    # The command's name on the command line.
+    words: tuple[str, ...]
+    keys: Mapping[str, SweepSetting]
+    figures: tuple[Figure, ...]
+    # Runs it, and returns `verdict`, `sizes` and the figures.
+    measure: Callable[[Any, SweepRun], Row]
+    # Adds the settings that the requested figures need.
+    choose: Callable[[dict[str, list[Any]], set[str]], None] = lambda settings, measured: None
+    has_limits: bool = True  # does the command have the flags --time-limit and --max-memory?
+
+    def figure(self, name: str) -> Figure | None:
+        """The figure with this name."""
+        return find_figure(name, {f.name: f for f in self.figures})
+
+    def column(self, size: str) -> str:
+        """The column of a size or parameter: its name, or `sizes.NAME` if that is taken."""
+        taken = {
+            *LEADING_COLUMNS,
+            *TRAILING_COLUMNS,
+            *self.keys,
+            *(figure.name for figure in self.figures),
+        }
+        return f"sizes.{size}" if size in taken else size
+
+
+def find_figure(name: str, figures: Mapping[str, Figure]) -> Figure | None:
+    """Looks up a figure. `NAME.MESSAGE` is the figure NAME restricted to one kind of message."""
+    whole, dot, message = name.partition(".")
+    figure = figures.get(whole)
+    if not dot or figure is None:
+        return figure
+    if not figure.by_message:
+        return None
+    return Figure(name, f"{figure.label}: {message}", figure.unit)
+
+
+def format_value(value: Any) -> str:
+    """A value as the command line and the files of a sweep write it."""
+    if isinstance(value, bool):
+        return str(value).lower()
+    if isinstance(value, float):
+        return f"{value:g}"
+    return str(value)
+
+
+def format_label(value: Any) -> str:
+    """A value in tables and plots."""
+    return "" if value is None else format_value(value) or "none"
+
+
+# ── validators of settings ──
+
+
+def integer_reader(minimum: int, maximum: int = 1 << 62) -> Callable[[Any], int]:
+    """A validator for integers in this range."""
+
+    def read(value: Any) -> int:
+        if isinstance(value, float) and value.is_integer():
+            value = int(value)
+        if type(value) is not int or not minimum <= value <= maximum:
+            between = (
+                f"from {minimum} to {maximum}" if maximum < 1 << 62 else f"of at least {minimum}"
+            )
+            raise UsageError(f"{quote_value(value)} is not a whole number {between}")
+        return value
+
+    return read
+
+
+def read_bool(value: Any) -> bool:
+    """Validates a boolean."""
+    if not isinstance(value, bool):
+        raise UsageError(f"{quote_value(value)} is neither true nor false")
+    return value
+
+
+def read_name(value: Any) -> str:
+    """Validates a non-empty string."""
+    if not isinstance(value, str) or not value:
+        raise UsageError(f"{quote_value(value)} is not a name")
+    return value
+
+
+def read_text(value: Any) -> str:
+    """Validates a string, which may be empty."""
+    if not isinstance(value, str):
+        raise UsageError(f"{quote_value(value)} is not a string")
+    return value
+
+
+def choice_reader(*choices: str) -> Callable[[Any], str]:
+    """A validator that accepts only these words."""
+
+    def read(value: Any) -> str:
+        if value not in choices:
+            hint = suggest_name(value, choices) if isinstance(value, str) else None
+            raise UsageError(f"{quote_value(value)} is not one of {', '.join(choices)}", hint)
+        return str(value)
+
+    return read
+
+
+def read_seconds(value: Any) -> float:
+    """A time: `30s`, `2m`, or a number of seconds."""
+    if isinstance(value, bool) or not isinstance(value, str | int | float):
+        raise UsageError(
+            f"{quote_value(value)} is not a time", "for example 30s, 2m, or a number of seconds"
+        )
+    return parse_duration(format_value(value))
+
+
+def read_size(value: Any) -> int:
+    """An amount of memory: `500M`, `4G`, or a number of bytes."""
+    if isinstance(value, bool) or not isinstance(value, str | int):
+        raise UsageError(f"{quote_value(value)} is not an amount of memory", "for example 500M, 4G")
+    return parse_memory(str(value))
+
+
+def quote_value(value: Any) -> str:
+    """An invalid value, quoted and shortened for an error message."""
+    text = f'"{value}"' if isinstance(value, str) else format_value(value)
+    return text if len(text) <= 60 else text[:57] + "..."

@@ -1,0 +1,300 @@
+"""The commands of the checker that a sweep can run: `check`, `prove` and `simulate`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base import cache
+from spectrace.core.base.arguments import MAX_THREADS, suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.checking.api import check
+from spectrace.core.engines.results import Result
+from spectrace.core.models.loading.instances import with_faults
+from spectrace.core.report.search import SearchReport
+from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.experiments.sweeps.costs import measure_costs, measure_walk_costs
+from spectrace.experiments.sweeps.kind import (
+    Figure,
+    Row,
+    RunKind,
+    SweepRun,
+    SweepSetting,
+    choice_reader,
+    integer_reader,
+    read_bool,
+    read_name,
+    read_seconds,
+    read_text,
+    split_commas,
+)
+
+TRACE_LENGTH = Figure("length", "steps of the counterexample")
+DEADLOCK = SweepSetting("--no-deadlock", read_bool, False)
+FAULTS = SweepSetting(
+    "--faults", read_text, fits=lambda model, value: with_faults(model, None, value)
+)
+
+
+def sizes_of(instance: Instance) -> Row:
+    """All sizes and parameters of an instance."""
+    encoder = JsonEncoder(instance)
+    return {name: encoder.value(value) for name, value in instance.sizes.items()}
+
+
+def _list_sizes(report: SearchReport, run: SweepRun) -> Row:
+    """A constant of TLA+ that is a set or a function appears only if it is given, as its text."""
+    sizes = report.sizes_data()
+    return {name: x for name, x in sizes.items() if isinstance(x, int | str)} | run.sizes
+
+
+def _limit_hit(result: Result) -> str | None:
+    """The limit that stopped a search; None if it finished or found a violation."""
+    return None if result.stopped_by == "event" else result.stopped_by
+
+
+# ── check ──
+
+
+def _measure_check(model: Model | Path, run: SweepRun) -> Row:
+    settings = dict(run.settings)
+    witness = settings.pop("witness", None)
+    writes_before = cache.count_writes()
+    result = check(
+        model,
+        run.instance,
+        run.sizes,
+        max_memory=run.max_memory,
+        time_limit=run.time_limit,
+        witnesses=[witness] if witness else (),
+        swarm=False,
+        **settings,
+    )
+    report = result.reporter and result.reporter(result)
+    was_compiled = cache.count_writes() > writes_before
+    used_symmetry = settings.get("symmetry", True) and result.engine == "native"
+    if isinstance(model, Path):  # it is up to the configuration
+        used_symmetry = result.symmetry
+    count_figure = "orbits" if used_symmetry else "states"
+    setup_figure = "compile_seconds" if was_compiled else "load_seconds"
+    figures = {
+        "verdict": result.verdict.value,
+        "property": result.property,
+        "message": result.message or None,
+        "stopped_by": _limit_hit(result),
+        "exit": int(result.exit),
+        "sizes": _list_sizes(report, run) if isinstance(report, SearchReport) else {},
+        count_figure: result.distinct_states,
+        "transitions": result.transitions,
+        "depth": result.depth,
+        "length": len(result.trace) if result.trace else None,
+        setup_figure: result.seconds.get("compile"),
+        "explore_seconds": result.seconds.get("explore"),
+        "memory": result.peak_memory_bytes or None,
+    }
+    witness_costs = measure_costs(result.witness_traces.get(witness))
+    return figures | {f"witness_{name}": value for name, value in witness_costs.items()}
+
+
+def _check_reachable(model: Model, name: str) -> None:
+    reachable = [p.name for p in model.properties if p.kind == "reachable"]
+    if name not in reachable:
+        hint = f"it has {', '.join(reachable)}" if reachable else "it has none"
+        raise UsageError(
+            f"{model.name} has no `reachable {name}`", suggest_name(name, reachable) or hint
+        )
+
+
+def _choose_symmetry(settings: dict[str, list[Any]], measured: set[str]) -> None:
+    """States are counted without symmetry, orbits with it."""
+    if "symmetry" not in settings and "states" in measured:
+        settings["symmetry"] = [False, True] if "orbits" in measured else [False]
+
+
+CHECK = RunKind(
+    ("check",),
+    {
+        "symmetry": SweepSetting("--no-symmetry", read_bool, False),
+        "deadlock": DEADLOCK,
+        "reduce": SweepSetting("--reduce", read_bool, True),
+        "threads": SweepSetting("--threads", integer_reader(1, MAX_THREADS)),
+        "max_states": SweepSetting("--max-states", integer_reader(1)),
+        "max_depth": SweepSetting("--max-depth", integer_reader(0)),
+        "engine": SweepSetting("--engine", choice_reader("native", "python")),
+        "witness": SweepSetting("--witness", read_name, fits=_check_reachable),
+        "faults": FAULTS,
+    },
+    (
+        Figure("states", "states"),
+        Figure("orbits", "states up to symmetry"),
+        Figure("transitions", "transitions"),
+        Figure("depth", "depth"),
+        TRACE_LENGTH,
+        Figure("compile_seconds", "time to compile", "s"),
+        Figure("load_seconds", "time to load compiled code", "s"),
+        Figure("explore_seconds", "time to explore", "s"),
+        Figure("memory", "memory", "B"),
+        Figure("witness_steps", "steps to the witness"),
+        Figure("witness_messages", "messages to the witness", by_message=True),
+        Figure("witness_delays", "message delays to the witness"),
+    ),
+    _measure_check,
+    _choose_symmetry,
+)
+
+
+# ── prove ──
+
+
+def _measure_prove(model: Model, run: SweepRun) -> Row:
+    from spectrace.proofs.api import prove
+    from spectrace.proofs.result import Bounded, Inductive
+
+    outcome = prove(
+        model,
+        run.instance,
+        run.sizes,
+        time_limit=run.time_limit,
+        max_memory=run.max_memory,
+        **run.settings,
+    )
+    common = {
+        "verdict": str(outcome.verdict),
+        "exit": int(outcome.exit),
+        "prove_seconds": outcome.total,
+        "length": len(outcome.trace) if outcome.trace else None,
+    }
+    if isinstance(outcome, Bounded):
+        result = outcome.report.result
+        return {
+            **common,
+            "property": result.property,
+            "stopped_by": _limit_hit(result),
+            "steps": result.depth,
+            "sizes": sizes_of(outcome.report.instance),
+        }
+    assert isinstance(outcome, Inductive)
+    proof = outcome.proof
+    refuted = proof.status("refuted")
+    violated = proof.counterexample.result.property if proof.counterexample else None
+    return {
+        **common,
+        "property": violated or next((x.query.target for x in refuted), None),
+        "stopped_by": "time" if proof.stopped else None,
+        "sizes": {} if run.settings.get("unbounded") else sizes_of(proof.instance),
+        "queries": len(proof.answered),
+        "open_queries": len(proof.status("unknown")),
+        "solver_seconds": sum(x.seconds for x in proof.answered),
+    }
+
+
+def _choose_one_job(settings: dict[str, list[Any]], measured: set[str]) -> None:
+    """Several runs already execute in parallel."""
+    settings.setdefault("jobs", [1])
+
+
+PROVE = RunKind(
+    ("prove",),
+    {
+        "method": SweepSetting("--method", choice_reader("induction", "k-induction", "bmc")),
+        "depth": SweepSetting("--depth", integer_reader(0)),
+        "k": SweepSetting("--k", integer_reader(1)),
+        "jobs": SweepSetting("--jobs", integer_reader(1, MAX_THREADS)),
+        "timeout": SweepSetting("--timeout", read_seconds),
+        "max_states": SweepSetting("--max-states", integer_reader(1)),
+        "unbounded": SweepSetting("--unbounded", read_bool, True),
+        "find_lemmas": SweepSetting("--find-lemmas", read_bool, True),
+        "faults": FAULTS,
+        "deadlock": DEADLOCK,
+    },
+    (
+        TRACE_LENGTH,
+        Figure("steps", "steps explored"),
+        Figure("queries", "queries"),
+        Figure("open_queries", "undecided queries"),
+        Figure("prove_seconds", "time to prove", "s"),
+        Figure("solver_seconds", "time of the solver", "s"),
+    ),
+    _measure_prove,
+    _choose_one_job,
+)
+
+
+# ── simulate ──
+
+
+# figures that require replaying each walk step by step
+MESSAGE_FIGURES = ("messages", "most_messages", "delays")
+
+
+def _measure_simulate(model: Model | Path, run: SweepRun) -> Row:
+    from spectrace.core.checking.simulation import simulate
+    from spectrace.core.checking.walk_options import parse_weights
+
+    settings = {
+        **run.settings,
+        "weights": parse_weights(split_commas(run.settings.get("weights", ""))),
+    }
+    counts_messages = settings.pop("counts_messages", False)
+    outcome = simulate(
+        model,
+        run.instance,
+        run.sizes,
+        time_limit=run.time_limit,
+        max_memory=run.max_memory,
+        **settings,
+    )
+    result = outcome.result
+    return {
+        "verdict": outcome.verdict,
+        "property": result.property,
+        "message": result.message or None,
+        "stopped_by": _limit_hit(result),
+        "exit": int(outcome.exit),
+        "sizes": _list_sizes(outcome.report, run),
+        "walks": len(outcome.traces),
+        "steps": outcome.steps,
+        "length": len(result.trace) if result.trace else None,
+        **(measure_walk_costs(outcome.traces) if counts_messages else {}),
+    }
+
+
+def _read_weights(value: Any) -> str:
+    """Validates a comma-separated list of --weight values."""
+    from spectrace.core.checking.walk_options import parse_weights
+
+    parse_weights(split_commas(read_text(value)))
+    return str(value)
+
+
+def _choose_for_walks(settings: dict[str, list[Any]], measured: set[str]) -> None:
+    """Defaults the seed to 0, and turns on message counting only if a requested figure needs it."""
+    settings.setdefault("seed", [0])
+    if any(name.partition(".")[0] in MESSAGE_FIGURES for name in measured):
+        settings["counts_messages"] = [True]
+
+
+SIMULATE = RunKind(
+    ("simulate",),
+    {
+        "traces": SweepSetting("--traces", integer_reader(1)),
+        "depth": SweepSetting("--depth", integer_reader(0)),
+        "seed": SweepSetting("--seed", integer_reader(0)),
+        "weights": SweepSetting("--weight", _read_weights, several=True),
+        "counts_messages": SweepSetting(None, read_bool),
+        "faults": FAULTS,
+        "deadlock": DEADLOCK,
+    },
+    (
+        TRACE_LENGTH,
+        Figure("walks", "random walks"),
+        Figure("steps", "steps"),
+        Figure("messages", "messages received in a walk", by_message=True),
+        Figure("most_messages", "most messages received in a walk"),
+        Figure("delays", "message delays in a walk"),
+    ),
+    _measure_simulate,
+    _choose_for_walks,
+)

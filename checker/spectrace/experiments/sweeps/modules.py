@@ -1,0 +1,57 @@
+"""A TLA+ module in a sweep: its configurations are the instances, and its constants the sizes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.spec_files import find, find_configs
+from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.spec.typed.model import Model
+from spectrace.experiments.sweeps.kind import DATA, quote_value
+
+
+class SweptModule:
+    """What planning needs of a module, under the names that a `Model` has for it."""
+
+    sorts = messages = ()
+
+    def __init__(self, spec: str) -> None:
+        from spectrace.core.models.loading.tla import OpenModel  # slow to import
+
+        self.path = find(spec)
+        configs = find_configs(self.path) or [self.path.with_suffix(".cfg")]
+        options = [find_tla_options(self.path, config=config) for config in configs]
+        models = [OpenModel(each).model for each in options if each]
+        self.name = models[0].name
+        self.source = models[0].sources[0]
+        self.instances = [config.stem for config in configs]
+        self.params = list(dict.fromkeys(c.name for model in models for c in model.constants))
+        self.texts = list(dict.fromkeys(s.text for model in models for s in model.sources))
+        config_texts = [model.texts[1:2] for model in models]
+        if any(config_texts.count(text) > 1 for text in config_texts):
+            self.texts.append(repr(config_texts))  # it matters which of them are equal
+        if any(model.may_read_data for model in models):
+            self.texts.append(DATA)  # the runs of earlier releases do not say what they have read
+
+    def find_config(self, name: str) -> str:
+        """The name of a configuration, which is given with or without `.cfg`."""
+        stem = name.removesuffix(".cfg")
+        if stem not in self.instances:
+            hint = suggest_name(stem, self.instances) or f"there are {', '.join(self.instances)}"
+            raise UsageError(f"{self.name} has no configuration `{name}`", hint)
+        return stem
+
+    def validate_constant(self, name: str, value: Any) -> int | bool | str:
+        """A text is in the syntax of configurations, which the run checks."""
+        if name not in self.params:
+            raise UsageError(
+                f"{self.name} has no constant `{name}`", suggest_name(name, self.params)
+            )
+        if not isinstance(value, int | str):
+            raise UsageError(f"{quote_value(value)} is no value of a constant", 'a set is "{a, b}"')
+        return value
+
+
+SweptSpec = Model | SweptModule

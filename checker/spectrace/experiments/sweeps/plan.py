@@ -1,0 +1,516 @@
+"""Turns a sweep file into runs and plots. All errors are found before the first run."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from functools import partial
+from itertools import product
+from math import prod
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import Error, UsageError
+from spectrace.core.base.files import is_file
+from spectrace.core.base.spec_files import is_tla, run_file
+from spectrace.core.models.loading.api import load
+from spectrace.core.models.loading.released import find_released_text
+from spectrace.core.spec.language.settings import validate_instance_name, validate_sizes
+from spectrace.core.spec.typed.model import Model
+from spectrace.experiments.sweeps.file_errors import ErrorCollector, KeyPath
+from spectrace.experiments.sweeps.kind import (
+    LEADING_COLUMNS,
+    SweepRun,
+    choice_reader,
+    find_figure,
+    integer_reader,
+    quote_value,
+    read_name,
+    read_seconds,
+    read_size,
+)
+from spectrace.experiments.sweeps.modules import SweptModule, SweptSpec
+from spectrace.experiments.sweeps.registry import MEASURED, figures_of_commands, kind_of
+from spectrace.logs.events.toml_file import TomlFile, read_toml
+
+MAX_RUNS = 100_000
+MAX_INVALID = 10  # invalid values reported for one key
+LIMITS = {"time_limit": read_seconds, "max_memory": read_size, "repeat": integer_reader(1, 10_000)}
+RUN_KEYS = ("command", "spec", "instance", "sizes", *LIMITS)
+TOP_KEYS = ("title", "about", "measure", "run", "plot", *LIMITS)
+RANGE = re.compile(r"\s*(-?\d{1,18})\s*\.\.\s*(-?\d{1,18})\s*")
+MISSPELT_RANGE = re.compile(r"\s*(\d+)\s*(?:-|:|\.+|…|–|to)\s*(\d+)\s*")
+
+
+@dataclass(frozen=True)
+class Plot:
+    """A plot, as the file describes it."""
+
+    name: str
+    x: str = ""
+    # The columns to draw, each as a line or bars; in a grid, the column of the vertical axis.
+    y: tuple[str, ...] = ()
+    # Columns whose values split the runs into separate lines, bars or grids.
+    by: tuple[str, ...] = ()
+    kind: str = "line"
+    # The column that a grid's cells show.
+    value: str = "verdict"
+    # The logarithmic axes.
+    log: str = ""
+    where: Mapping[str, Any] = field(default_factory=dict)
+    title: str = ""
+    x_label: str = ""
+    y_label: str = ""
+    # In cm.
+    width: float = 12.0
+    height: float = 8.0
+
+
+@dataclass
+class SweepPlan:
+    """The runs and plots of a sweep."""
+
+    title: str = ""
+    about: str = ""
+    file: str = ""
+    text: str = ""
+    # The figures that are wanted; empty means all.
+    measure: tuple[str, ...] = ()
+    runs: dict[str, SweepRun] = field(default_factory=dict)
+    plots: list[Plot] = field(default_factory=list)
+    # By `hash_spec`.
+    models: dict[str, SweptSpec] = field(default_factory=dict)
+
+
+def key_of(run: SweepRun) -> str:
+    """A hash that identifies a run.
+
+    Limits are left out: a run that finishes within its limits does not depend on them.
+    """
+    identity = (
+        run.command,
+        run.source,
+        run.instance,
+        sorted(run.sizes.items()),
+        sorted(run.settings.items()),
+        run.repetition,
+    )
+    return hashlib.sha256(msgspec.json.encode(identity)).hexdigest()[:32]
+
+
+def read_plan(sweep: str | Path | Mapping[str, Any]) -> SweepPlan:
+    """The plan of a file, or of the same keys and values in a dict. Raises UsageError."""
+    if isinstance(sweep, Mapping):
+        return PlanReader(dict(sweep), ErrorCollector("", ""), Path()).read()
+    file = str(sweep)
+    text = read_toml(sweep)
+    data = TomlFile(file, text).data()
+    return PlanReader(data, ErrorCollector(file, text), Path(sweep).parent).read()
+
+
+class PlanReader:
+    """Reads the content of one file, and collects its errors."""
+
+    def __init__(self, data: dict[str, Any], errors: ErrorCollector, folder: Path) -> None:
+        self.data = data
+        self.errors = errors
+        self.folder = folder
+        # The hash and model of each spec by its name in the file; None if it has errors.
+        self.loaded: dict[str, tuple[str, SweptSpec] | None] = {}
+        # The columns that plots may use, as an ordered set.
+        self.columns: dict[str, None] = dict.fromkeys(LEADING_COLUMNS)
+
+    def read(self) -> SweepPlan:
+        """Reads the whole sweep. Raises one UsageError that lists all errors."""
+        data = self.data
+        plan = SweepPlan(file=self.errors.file, text=self.errors.text)
+        self._check_keys((), data, TOP_KEYS)
+        plan.title = self._read_value((), data, "title", read_name, "")
+        plan.about = self._read_value((), data, "about", read_name, "")
+
+        figures = figures_of_commands(self._used_commands())
+        requested = data.get("measure", [])
+        per_message = [
+            name
+            for name in _flatten(requested)
+            if isinstance(name, str) and "." in name and find_figure(name, figures)
+        ]
+        allowed = [*figures, *LEADING_COLUMNS, *per_message]
+        plan.measure = tuple(self._read_columns(("measure",), requested, allowed))
+
+        needed = {*plan.measure, *self._plotted_columns()}
+        default_limits = self._read_limits((), data)
+        for index, table in enumerate(self._read_tables("run")):
+            for run in self._read_runs(("run", index), table, default_limits, needed):
+                plan.runs.setdefault(key_of(run), run)
+        if data.get("run", []) in ([], ()):
+            hint = 'begin with [[run]] and spec = "two_phase_commit"'
+            self.errors.note((), "there is nothing to run", hint)
+
+        plan.models = dict(entry for entry in self.loaded.values() if entry)
+        messages = sorted({name for model in plan.models.values() for name in model.messages})
+        if self.loaded:
+            self._check_messages(per_message, messages)
+        self.columns |= dict.fromkeys(figures)
+        for name, figure in figures.items():
+            if figure.by_message:
+                self.columns |= dict.fromkeys(f"{name}.{message}" for message in messages)
+
+        for index, table in enumerate(self._read_tables("plot")):
+            plan.plots.append(self._read_plot(("plot", index), table))
+        self._check_plot_names(plan.plots)
+        self.errors.check()
+        return plan
+
+    def _used_commands(self) -> list[str]:
+        """The valid commands of the [[run]] tables, sorted."""
+        commands = [table.get("command", "check") for table in _as_tables(self.data.get("run"))]
+        return sorted({name for name in commands if isinstance(name, str) and name in MEASURED})
+
+    def _plotted_columns(self) -> Iterator[str]:
+        for table in _as_tables(self.data.get("plot")):
+            for key in ("x", "y", "value"):
+                yield from (name for name in _flatten(table.get(key, ())) if isinstance(name, str))
+
+    def _check_messages(self, figures: list[str], messages: list[str]) -> None:
+        """Notes an error for each figure `NAME.MESSAGE` whose message is in none of the specs."""
+        for figure in figures:
+            message = figure.partition(".")[2]
+            if message in messages:
+                continue
+            hint = suggest_name(message, messages)
+            if messages and not hint:
+                hint = f"there are {', '.join(messages)}"
+            text = f"{figure}: no spec here has a message `{message}`"
+            self.errors.note(("measure",), text, hint)
+
+    # ── runs ──
+
+    def _read_runs(
+        self,
+        path: KeyPath,
+        table: dict[str, Any],
+        defaults: dict[str, Any],
+        measured: set[str],
+    ) -> Iterator[SweepRun]:
+        """Yields a run for each combination of the values in one [[run]] table."""
+        command = table.get("command", "check")
+        if not isinstance(command, str) or command not in MEASURED:
+            hint = suggest_name(str(command), MEASURED)
+            text = f"{quote_value(command)} is not one of {', '.join(MEASURED)}"
+            self.errors.note((*path, "command"), text, hint)
+            return
+        kind = kind_of(command)
+        flags = {key: setting for key, setting in kind.keys.items() if setting.flag}
+        self._check_keys(path, table, (*RUN_KEYS, *flags))
+        limits = defaults | self._read_limits(path, table)
+        settings = {
+            key: self._read_axis((*path, key), table[key], setting.read)
+            for key, setting in flags.items()
+            if key in table
+        }
+        kind.choose(settings, measured)
+        self.columns |= dict.fromkeys(key for key in settings if key in flags)
+        if "spec" not in table:
+            hint = "the name of a shipped protocol, or the path of a spec"
+            self.errors.note(path, "`spec` is missing", hint)
+            return
+        repetitions = range(1, limits.pop("repeat", 1) + 1)
+        for name in self._read_axis((*path, "spec"), table["spec"], read_name):
+            loaded = self._load((*path, "spec"), name)
+            if not loaded:
+                continue
+            source, model = loaded
+            sizes = self._read_sizes((*path, "sizes"), table.get("sizes", {}), model)
+            self.columns |= dict.fromkeys(map(kind.column, [*model.sorts, *model.params]))
+            instances = self._read_instances((*path, "instance"), table.get("instance"), model)
+            for key, values in settings.items():
+                self._check_fit((*path, key), kind.keys[key].fits, model, values)
+            count = prod(map(len, (instances, *sizes.values(), *settings.values(), repetitions)))
+            if count > MAX_RUNS:
+                self.errors.note(path, f"{count:,} runs, but the limit is {MAX_RUNS:,}")
+                continue
+            base = SweepRun(command, self._resolve_spec(name), source=source, **limits)
+            grid = product(instances, _combinations(sizes), _combinations(settings), repetitions)
+            for instance, run_sizes, run_settings, n in grid:
+                yield replace(
+                    base, instance=instance, sizes=run_sizes, settings=run_settings, repetition=n
+                )
+
+    def _read_limits(self, path: KeyPath, table: Mapping[str, Any]) -> dict[str, Any]:
+        """The limits that a table sets."""
+        limits = {
+            key: self._read_value(path, table, key, read, None) for key, read in LIMITS.items()
+        }
+        return {key: value for key, value in limits.items() if value is not None}
+
+    def _check_fit(
+        self,
+        path: KeyPath,
+        fits: Callable[[Model, Any], object] | None,
+        model: SweptSpec,
+        values: list[Any],
+    ) -> None:
+        """Reports the values that are invalid for this spec."""
+        if fits is None or isinstance(model, SweptModule):  # then each run reports a misfit
+            return
+        for value in values:
+            try:
+                fits(model, value)
+            except UsageError as error:
+                self.errors.note(path, error.text.removeprefix("--faults "), error.hint)
+
+    def _resolve_spec(self, spec: str) -> str:
+        """Resolves a spec's path against the folder of the sweep file, if it exists there."""
+        sibling = self.folder / spec
+        return str(sibling) if is_file(sibling) else spec
+
+    def _load(self, path: KeyPath, spec: str) -> tuple[str, SweptSpec] | None:
+        """The hash of a spec's texts, and its model; None if it cannot be loaded."""
+        if spec not in self.loaded:
+            self.loaded[spec] = None
+            try:
+                if spec == "-":
+                    raise UsageError("a sweep reads specs from files")
+                file = self._resolve_spec(spec)
+                model = SweptModule(file) if is_tla(file) else load(file)
+                self.loaded[spec] = hash_spec(model), model
+            except Error as error:
+                hint = f"`spectrace check {spec}` shows them" if error.kind == "spec" else None
+                self.errors.note(path, error.text, error.hint or hint)
+        return self.loaded[spec]
+
+    def _read_instances(self, path: KeyPath, given: Any, model: SweptSpec) -> list[str | None]:
+        """The named instances; by default the first."""
+        if given == "*":
+            return list(model.instances) or [None]
+        if given is None:
+            return [next(iter(model.instances), None)]
+        if isinstance(model, SweptModule):
+            return self._read_axis(path, given, lambda name: model.find_config(read_name(name)))
+        return self._read_axis(
+            path, given, lambda name: validate_instance_name(model, read_name(name))
+        )
+
+    def _read_sizes(self, path: KeyPath, given: Any, model: SweptSpec) -> dict[str, list[Any]]:
+        if not isinstance(given, Mapping):
+            self.errors.note(
+                path, f"{quote_value(given)} is not a table", "for example sizes = { N = 3 }"
+            )
+            return {}
+
+        def read(name: str, value: Any) -> Any:
+            if isinstance(model, SweptModule):
+                return model.validate_constant(name, value)
+            return validate_sizes(model, {name: value})[name]
+
+        return {
+            name: self._read_axis((*path, name), value, partial(read, name))
+            for name, value in given.items()
+        }
+
+    # ── plots ──
+
+    def _read_plot(self, path: KeyPath, table: dict[str, Any]) -> Plot:
+        names = tuple(Plot.__dataclass_fields__)
+        self._check_keys(path, table, names)
+        kind = self._read_value(path, table, "kind", choice_reader("line", "bar", "grid"), "line")
+        columns = {
+            k: tuple(self._read_columns((*path, k), table.get(k, []), self.columns))
+            for k in ("x", "y", "by", "value")
+        }
+        for key in ("x", "y"):
+            if key not in table:
+                self.errors.note(
+                    path, f"`{key}` is missing", "the name of a column, such as a size or a figure"
+                )
+        single_valued = ("x", "value", "y") if kind == "grid" else ("x", "value")
+        for key in single_valued:
+            if len(columns[key]) > 1:
+                self.errors.note((*path, key), "expected a single column")
+        where = table.get("where", {})
+        if not isinstance(where, Mapping):
+            self.errors.note(
+                (*path, "where"),
+                f"{quote_value(where)} is not a table",
+                'for example where = { verdict = "holds" }',
+            )
+            where = {}
+        self._read_columns((*path, "where"), list(where), self.columns)
+
+        def read(key: str, validate: Callable[[Any], Any], default: Any = "") -> Any:
+            return self._read_value(path, table, key, validate, default)
+
+        return Plot(
+            title=read("title", read_name),
+            x_label=read("x_label", read_name),
+            y_label=read("y_label", read_name),
+            width=read("width", _read_centimetres, Plot.width),
+            height=read("height", _read_centimetres, Plot.height),
+            name=read("name", _read_file_name, str(int(path[1]) + 1)),
+            log=read("log", choice_reader("x", "y", "xy")),
+            kind=kind,
+            x=next(iter(columns["x"]), ""),
+            y=columns["y"],
+            by=columns["by"],
+            value=next(iter(columns["value"]), "verdict"),
+            where=dict(where),
+        )
+
+    def _check_plot_names(self, plots: list[Plot]) -> None:
+        names = [p.name for p in plots]
+        for n, name in enumerate(names):
+            if name in names[:n]:
+                self.errors.note(("plot", n, "name"), f"two plots have the name {name}")
+
+    # ── values ──
+
+    def _read_tables(self, key: str) -> list[dict[str, Any]]:
+        """The tables of this name."""
+        given = self.data.get(key, [])
+        tables = _as_tables(given)
+        entries = len(given) if isinstance(given, list | tuple) else 1
+        if len(tables) < entries:
+            self.errors.note((key,), "expected a table", f"write [[{key}]] above its keys")
+        return tables
+
+    def _check_keys(self, path: KeyPath, table: Mapping[str, Any], allowed: Iterable[str]) -> None:
+        allowed = list(allowed)
+        for key in table:
+            if key not in allowed:
+                self.errors.note(
+                    (*path, str(key)),
+                    "unknown key",
+                    suggest_name(str(key), allowed) or f"valid keys: {', '.join(allowed)}",
+                )
+
+    def _read_value(
+        self, path: KeyPath, table: Mapping[str, Any], key: str, read: Any, default: Any
+    ) -> Any:
+        """The value of a key, validated by `read`; `default` if it is missing or invalid.
+
+        Notes the error.
+        """
+        if key not in table:
+            return default
+        try:
+            return read(table[key])
+        except UsageError as error:
+            self.errors.note((*path, key), error.text, error.hint)
+            return default
+
+    def _read_axis(self, path: KeyPath, given: Any, read: Any) -> list[Any]:
+        """All values of a setting: one, a list, or a range."""
+        distinct: dict[tuple[type, Any], None] = {}  # keyed by type too, because True == 1
+        invalid = 0
+        for value in _flatten(given):
+            if invalid == MAX_INVALID:
+                break
+            try:
+                if isinstance(value, UsageError):
+                    raise value
+                value = read(value)
+                distinct[type(value), value] = None
+            except Error as error:
+                invalid += 1
+                # The validators name flags, and a sweep file has keys instead.
+                hint = re.sub(r"-D (\w+)=", r"\1 = ", error.hint) if error.hint else None
+                ends = MISSPELT_RANGE.fullmatch(value) if isinstance(value, str) else None
+                if ends:
+                    hint = f'a range is written "{ends[1]}..{ends[2]}"'
+                self.errors.note(path, re.sub(r"^(-D|--\w+) ", "", error.text), hint)
+        if not distinct and given in ([], ()):
+            self.errors.note(path, "an empty list: nothing would run")
+        return [value for _, value in distinct]
+
+    def _read_columns(self, path: KeyPath, given: Any, allowed: Iterable[str]) -> list[str]:
+        """The valid column names in `given`, a name or a list.
+
+        Notes an error for each other one.
+        """
+        names = [given] if isinstance(given, str) else given
+        allowed = list(allowed)
+        if not isinstance(names, list | tuple) or not all(isinstance(x, str) for x in names):
+            self.errors.note(path, f"{quote_value(given)} is neither a name nor a list of names")
+            return []
+        for name in names:
+            if name not in allowed:
+                self.errors.note(
+                    path,
+                    f"there is no column `{name}`",
+                    suggest_name(name, allowed) or f"valid columns: {', '.join(allowed)}",
+                )
+        return [name for name in names if name in allowed]
+
+
+def hash_spec(model: SweptSpec, release: str | None = None) -> str:
+    """A hash of all texts of a spec. release: with the shipped specs of that release."""
+    texts = "\0".join(_collect_texts(model, release))
+    return hashlib.sha256(texts.encode()).hexdigest()[:16]
+
+
+def _collect_texts(model: SweptSpec, release: str | None) -> list[str]:
+    """The texts of a spec, its imported modules, its run file, and the specs that it refines."""
+    if isinstance(model, SweptModule):
+        return model.texts
+    if release and (text := find_released_text(model, release)):
+        texts = [text]
+    else:
+        texts = [model.source.text, *(module.text for module in model.source.imported)]
+    if file := run_file(model.source.name):
+        texts.append(read_toml(file))
+    for refinement in model.refinements:
+        texts += _collect_texts(refinement.spec, release)
+    return texts
+
+
+def _combinations(axes: Mapping[str, list[Any]]) -> list[dict[str, Any]]:
+    """Each combination of the values."""
+    return [dict(zip(axes, values)) for values in product(*axes.values())]
+
+
+def _as_tables(given: Any) -> list[dict[str, Any]]:
+    listed = given if isinstance(given, list | tuple) else [given]
+    return [dict(t) for t in listed if isinstance(t, Mapping)]
+
+
+def _flatten(given: Any) -> Iterator[Any]:
+    """The values in `given`, with lists and ranges such as "1..5" expanded.
+
+    Yields a UsageError in place of an invalid range.
+    """
+    if isinstance(given, list | tuple | range | set):
+        if isinstance(given, range) and given[MAX_RUNS:]:
+            count = (given[-1] - given[0]) // given.step + 1  # `len` fails for a huge range
+            yield UsageError(f"{count:,} values, but the limit is {MAX_RUNS:,} runs")
+            return
+        for item in given:
+            yield from _flatten(item)
+    elif isinstance(given, str) and (ends := RANGE.fullmatch(given)):
+        first = int(ends[1])
+        last = int(ends[2])
+        if first > last:
+            yield UsageError(f"the range {given} is empty", f"write {last}..{first}")
+        else:
+            yield from _flatten(range(first, last + 1))
+    else:
+        yield given
+
+
+def _read_centimetres(value: Any) -> float:
+    if isinstance(value, bool) or not isinstance(value, int | float) or not 2 <= value <= 100:
+        raise UsageError(f"{quote_value(value)} is not a length from 2 to 100 cm")
+    return float(value)
+
+
+def _read_file_name(value: Any) -> str:
+    if not re.fullmatch(r"[\w-]{1,60}", str(value)):
+        raise UsageError(
+            f"{quote_value(value)} cannot be part of a file name", "use letters, digits, - and _"
+        )
+    return str(value)

@@ -1,0 +1,169 @@
+"""The result of a sweep: its rows, and the tables, plots and files derived from them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from spectrace.core.base.command_result import CommandResult
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.base.files import is_dir
+from spectrace.core.base.spec_files import write
+from spectrace.core.report.text import format_count
+from spectrace.experiments.sweeps import table
+from spectrace.experiments.sweeps.kind import FAILED, Row
+from spectrace.experiments.sweeps.plan import SweepPlan
+
+MAX_LINES = 60  # of a table in the terminal
+MAX_REASONS = 5  # distinct failure messages shown
+IMAGE_FORMATS = (".svg", ".png", ".pdf")
+FORMATS = (".csv", ".json", ".parquet", ".html", *IMAGE_FORMATS)
+
+
+@dataclass
+class Sweep(CommandResult):
+    """The results of a sweep, one row for each run, in the order of the file.
+
+    `pandas.DataFrame(sweep.rows)` and `polars.DataFrame(sweep.columns)` are tables of them."""
+
+    rows: list[Row]
+    plan: SweepPlan = field(repr=False)
+    ran: int = 0
+    """The number of runs executed now rather than read from the store."""
+    released: int = 0
+    """The number of stored runs that were made with an earlier text of a shipped spec."""
+
+    verdict = "done"
+
+    def __len__(self) -> int:
+        return len(self.rows)
+
+    def __iter__(self) -> Iterator[Row]:
+        return iter(self.rows)
+
+    @property
+    def columns(self) -> dict[str, list[Any]]:
+        """The results by column."""
+        return table.to_columns(self.rows, table.figures_of(self.plan), bool(self.plan.measure))
+
+    def tables(self) -> list[tuple[str, list[list[str]]]]:
+        """Titles and cells, with repetitions aggregated."""
+        return table.build_tables(self.rows, table.figures_of(self.plan))
+
+    def lines(self) -> list[str]:
+        lines = [self.plan.title] if self.plan.title else []
+        for title, cells in self.tables():
+            shown = cells[: MAX_LINES + 1]
+            rest = len(cells) - MAX_LINES - 1
+            if lines:
+                lines.append("")
+            lines.append(title)
+            lines += [f"  {line}" for line in table.align_table(shown)]
+            if rest > 0:
+                lines.append(f"  … and {rest:,} more lines; -o FILE.csv writes all")
+        for row in find_distinct_failures(row for row in self.rows if row["verdict"] in FAILED):
+            lines += ["", f"{row['verdict']}: {row['message']}", f"  {row['repeated_by']}"]
+        for row in self.rows:
+            if row["verdict"] not in FAILED and row.get("exit") == Exit.BUG:
+                problem = "a bug in spectrace has left this result without its audit or a hint"
+                lines += ["", f"{row['verdict']}: {problem}", f"  {row['repeated_by']}"]
+        return [*lines, "", self._format_totals()]
+
+    def _format_totals(self) -> str:
+        totals = format_count(len(self.rows), "run")
+        if failed := sum(row["verdict"] in FAILED for row in self.rows):
+            totals += f", {failed:,} failed"
+        if stored := len(self.rows) - self.ran:
+            totals += f", {stored:,} of them from the store"
+        if self.released:
+            totals += f", {self.released:,} of them with an earlier release's text of the spec"
+        return totals
+
+    def data(self) -> dict[str, Any]:
+        columns = self.columns
+        rows = [
+            dict(zip(columns, values, strict=True))
+            for values in zip(*columns.values(), strict=True)
+        ]
+        return {
+            "verdict": self.verdict,
+            "title": self.plan.title,
+            "ran": self.ran,
+            "seconds": self.total,
+            "runs": rows,
+        }
+
+    def _repr_html_(self) -> str:
+        """For notebooks."""
+        from spectrace.experiments.sweeps.page import render_results
+        from spectrace.experiments.sweeps.plots import is_installed
+
+        return render_results(self.plan, self.rows, self.tables(), plots=is_installed())
+
+    def save(self, output: str | Path) -> list[str]:
+        """Writes a file in the format of its extension: csv, json, parquet, html, svg, png or pdf.
+
+        `-` is csv on stdout. With several plots, each file name also has the plot's name. Returns
+        the files. Raises UsageError.
+        """
+        path = validate_output(output, self.plan)
+        if path.suffix in IMAGE_FORMATS:
+            from spectrace.experiments.sweeps.plots import draw
+
+            several = len(self.plan.plots) > 1
+            files = {
+                path.with_stem(f"{path.stem}-{p.name}") if several else path: p
+                for p in self.plan.plots
+            }
+            for file, plot in files.items():
+                write(file, draw(plot, self.rows, path.suffix[1:]))
+            return [str(file) for file in files]
+        match path.suffix:
+            case ".csv" | "":
+                write(path, table.to_csv(self.columns))
+            case ".json":
+                write(path, msgspec.json.format(msgspec.json.encode(self.data()), indent=1) + b"\n")
+            case ".parquet":
+                write(path, table.to_parquet(self.columns))
+            case _:
+                from spectrace.experiments.sweeps.page import render_page
+
+                write(path, render_page(self.plan, self.rows, self.tables(), self.columns))
+        return [str(path)]
+
+
+def find_distinct_failures(failed: Iterable[Row]) -> list[Row]:
+    """The first run with each message, for the first few messages."""
+    by_message: dict[str, Row] = {}
+    for row in failed:
+        by_message.setdefault(row["message"] or row["verdict"], row)
+    return list(by_message.values())[:MAX_REASONS]
+
+
+def validate_output(output: str | Path, plan: SweepPlan) -> Path:
+    """Checks that this output can be written for the plan, and returns its path.
+
+    Raises UsageError.
+    """
+    path = Path(output)
+    if not is_dir(path.parent):
+        raise UsageError(f"cannot write {output}: there is no folder {path.parent}")
+    if path.suffix not in FORMATS and str(path) != "-":
+        raise UsageError(
+            f"{output}: the file extension must name a known format", f"one of {', '.join(FORMATS)}"
+        )
+    if path.suffix in IMAGE_FORMATS and not plan.plots:
+        raise UsageError(
+            f"{output}: the sweep describes no plot",
+            "begin one with [[plot]], and name its columns x and y",
+        )
+    if path.suffix in IMAGE_FORMATS or (path.suffix == ".html" and plan.plots):
+        from spectrace.experiments.sweeps.plots import check_installed
+
+        check_installed()
+    return path

@@ -1,0 +1,252 @@
+"""The store of a sweep: a SQLite file with one row for each finished run."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import platform
+import sqlite3
+import threading
+import time
+from collections.abc import Iterable, Iterator
+from importlib.metadata import PackageNotFoundError, version
+from pathlib import Path
+
+from spectrace.core.base.data_inputs import find_changed_data
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.base.version import __version__
+from spectrace.core.system.cores import name_processor
+from spectrace.core.system.files import lock_file
+from spectrace.experiments.sweeps.kind import DATA, FAILED, Row, SweepRun
+
+FORMAT = 1
+COLUMNS = {
+    "key": "TEXT PRIMARY KEY",  # see `plan.key_of`
+    "command": "TEXT",
+    "spec": "TEXT",
+    "source": "TEXT",  # hash of the spec's text
+    "instance": "TEXT",
+    "sizes": "TEXT",  # JSON, like `settings` and `figures`
+    "settings": "TEXT",
+    "seed": "INTEGER",
+    "repetition": "INTEGER",
+    "time_limit": "REAL",
+    "max_memory": "INTEGER",
+    "verdict": "TEXT",
+    "property": "TEXT",
+    "message": "TEXT",
+    "stopped_by": "TEXT",
+    "exit": "INTEGER",
+    "figures": "TEXT",
+    "seconds": "REAL",
+    "started": "TEXT",
+    "versions": "TEXT",
+    "machine": "TEXT",
+    "repeated_by": "TEXT",  # the command line that reproduces this run
+}
+RESULT_COLUMNS = ("verdict", "property", "message", "stopped_by", "exit", "seconds", "started")
+# Commits are batched once they take over FREE_COMMIT_SECONDS plus COMMIT_SHARE of the total time.
+FREE_COMMIT_SECONDS = 1.0
+COMMIT_SHARE = 0.05
+COMMIT_DELAY = 0.2  # seconds until a postponed commit
+
+
+class RunStore:
+    """The stored runs.
+
+    Each is committed when it is added, so a sweep that is killed loses none. If runs finish so fast
+    that commits would slow the sweep down, a timer commits them in batches.
+    """
+
+    def __init__(self, path: Path | None) -> None:
+        """path: None keeps the runs in memory. Raises UsageError."""
+        self.path = path
+        self._opened = time.monotonic()
+        self._commit_seconds = 0.0
+        self._pending: list[Row] = []
+        self._timer: threading.Timer | None = None
+        self._failed = False
+        self._lock = threading.RLock()
+        with (
+            self._reporting_errors("use", "--store names another file"),
+            contextlib.ExitStack() as cleanup,
+        ):
+            if path is not None:
+                cleanup.enter_context(_lock_store(path))
+                # SQLite would not say why it fails
+                os.close(os.open(path, os.O_RDWR | os.O_CREAT, 0o666))
+            self.db = sqlite3.connect(
+                ":memory:" if path is None else path,
+                isolation_level=None,
+                timeout=30,
+                check_same_thread=False,
+            )
+            cleanup.callback(self.db.close)
+            self._prepare()
+            self._cleanup = cleanup.pop_all()
+        self.versions = get_versions()
+        self.machine = describe_machine()
+
+    def __enter__(self) -> RunStore:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        with self._lock, self._cleanup:
+            self.commit()
+
+    @contextlib.contextmanager
+    def _reporting_errors(self, verb: str, hint: str) -> Iterator[None]:
+        """Turns errors of SQLite and of the system into UsageError."""
+        try:
+            yield
+        except (sqlite3.Error, OSError) as error:
+            text = getattr(error, "strerror", None) or str(error)
+            raise UsageError(f"cannot {verb} {self.path}: {text.lower()}", hint) from None
+
+    def _prepare(self) -> None:
+        (stored_format,) = self.db.execute("PRAGMA user_version").fetchone()
+        tables = [name for (name,) in self.db.execute("SELECT name FROM sqlite_master")]
+        if stored_format not in (0, FORMAT) or (tables and not stored_format):
+            raise sqlite3.DatabaseError(
+                "it was written by another program, or by a later version of spectrace"
+            )
+        if not stored_format:
+            columns = ", ".join(f"{name} {kind}" for name, kind in COLUMNS.items())
+            self.db.execute("BEGIN IMMEDIATE")
+            self.db.execute(f"CREATE TABLE runs ({columns})")
+            self.db.execute(f"PRAGMA user_version = {FORMAT}")
+            self.db.execute("COMMIT")
+
+    def rows(self, keys: Iterable[str]) -> dict[str, Row]:
+        """The stored runs with these keys."""
+        wanted = set(keys)
+        rows = {}
+        with self._lock, self._reporting_errors("read", "--store names another file"):
+            self.commit()
+            stored = self.db.execute(f"SELECT {', '.join(COLUMNS)} FROM runs").fetchall()
+        for values in stored:
+            row = dict(zip(COLUMNS, values, strict=True))
+            if row["key"] in wanted:
+                row |= {name: json.loads(row[name]) for name in ("sizes", "settings", "figures")}
+                row[DATA] = row["figures"].pop(DATA, {})
+                rows[row["key"]] = row
+        return rows
+
+    def add(self, key: str, run: SweepRun, spec: str, measured: Row, repeated_by: str) -> None:
+        """Stores a finished run. Raises UsageError."""
+        figures = {name: value for name, value in measured.items() if name not in COLUMNS}
+        row = {
+            **{name: measured.get(name) for name in RESULT_COLUMNS},
+            "key": key,
+            "command": run.command,
+            "spec": spec,
+            "source": run.source,
+            "instance": run.instance,
+            "sizes": json.dumps({**run.sizes, **measured.get("sizes", {})}),
+            "settings": json.dumps(run.settings),
+            "seed": run.settings.get("seed"),
+            "repetition": run.repetition,
+            "time_limit": run.time_limit,
+            "max_memory": run.max_memory,
+            "figures": json.dumps(figures),
+            "versions": self.versions,
+            "machine": measured.get("machine", self.machine),
+            "repeated_by": repeated_by,
+        }
+        with self._lock:
+            self._pending.append(row)
+            allowed = FREE_COMMIT_SECONDS + COMMIT_SHARE * (time.monotonic() - self._opened)
+            if self._commit_seconds < allowed or self._failed:
+                self.commit()
+            elif self._timer is None:
+                self._timer = threading.Timer(COMMIT_DELAY, self._commit_later)
+                self._timer.start()
+
+    def commit(self) -> None:
+        """Writes the pending runs. Raises UsageError."""
+        with self._lock:
+            if self._timer is not None:
+                self._timer.cancel()
+                self._timer = None
+            if not self._pending:
+                return
+            started = time.monotonic()
+            names = ", ".join(f":{name}" for name in COLUMNS)
+            insert = f"INSERT OR REPLACE INTO runs ({', '.join(COLUMNS)}) VALUES ({names})"
+            hint = "the stored runs are kept; once there is space, the same command resumes"
+            with self._reporting_errors("write", hint), self.db:
+                self.db.execute("BEGIN IMMEDIATE")
+                self.db.executemany(insert, self._pending)
+            self._pending.clear()
+            self._commit_seconds += time.monotonic() - started
+
+    def _commit_later(self) -> None:
+        try:
+            self.commit()
+        except UsageError:
+            self._failed = True  # the next `add` tries again, and reports it
+
+
+def is_done(run: SweepRun, row: Row | None, retry: bool) -> bool:
+    """Can the stored row be reused for this run?
+
+    Not if its data has changed, if a limit that it hit was raised, or, with `retry`, if it failed.
+    """
+    if row is None or (retry and (row["verdict"] in FAILED or row["exit"] == Exit.BUG)):
+        return False
+    if find_changed_data(row.get(DATA, {})):
+        return False
+    if row["stopped_by"] == "time":
+        return not _is_raised(row["time_limit"], run.time_limit)
+    if row["stopped_by"] == "memory":
+        return not _is_raised(row["max_memory"], run.max_memory)
+    return True
+
+
+def _is_raised(old_limit: float | None, new_limit: float | None) -> bool:
+    """Is the new limit higher than the old one? None means no limit."""
+    return old_limit is not None and (new_limit is None or new_limit > old_limit)
+
+
+@contextlib.contextmanager
+def _lock_store(path: Path) -> Iterator[None]:
+    """Locks a store against other sweeps, with a temporary lock file beside it.
+
+    On macOS, BSD and NFS a lock on the database itself would block SQLite's own locks."""
+    store = Path(os.path.realpath(path))
+    lock = store.parent / f".{store.name[:200]}.lock"
+    with contextlib.ExitStack() as cleanup:
+        # In a read-only folder, or without locks, only SQLite protects the store.
+        with contextlib.suppress(OSError):
+            while not _try_lock(lock, cleanup):
+                cleanup.close()
+            cleanup.callback(lock.unlink, missing_ok=True)
+        yield
+
+
+def _try_lock(lock: Path, cleanup: contextlib.ExitStack) -> bool:
+    """Locks a file until `cleanup` closes. False if its last owner has deleted it meanwhile."""
+    descriptor = os.open(lock, os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW, 0o666)
+    cleanup.callback(os.close, descriptor)
+    try:
+        lock_file(descriptor, wait=False)
+    except BlockingIOError:
+        raise sqlite3.OperationalError("another sweep is writing to it") from None
+    return lock.exists() and os.path.samestat(os.fstat(descriptor), lock.stat())
+
+
+def get_versions() -> str:
+    """The versions of spectrace, Python, llvmlite and Z3."""
+    versions = [f"spectrace {__version__}", f"Python {platform.python_version()}"]
+    for name in ("llvmlite", "z3-solver"):
+        with contextlib.suppress(PackageNotFoundError):
+            versions.append(f"{name} {version(name)}")
+    return ", ".join(versions)
+
+
+def describe_machine() -> str:
+    """Processor, cores and system."""
+    processor = name_processor() or platform.processor() or platform.machine()
+    return f"{os.cpu_count()} × {processor}, {platform.system()} {platform.release()}"

@@ -1,0 +1,82 @@
+"""A worker process that executes runs one after another, so that it starts up only once."""
+
+from __future__ import annotations
+
+import gc
+import time
+from dataclasses import replace
+from functools import cache
+from pathlib import Path
+from typing import NamedTuple
+
+import msgspec
+
+from spectrace.core.base.data_inputs import record_data
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.base.errors import AssumptionFails
+from spectrace.core.base.source import Source
+from spectrace.core.base.spec_files import is_tla
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.report.failures import failure_from
+from spectrace.core.spec.language.model_cache import model_of
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.memory import volunteer_for_oom_kill
+from spectrace.core.system.signals import ignore_interrupts
+from spectrace.experiments.sweeps.kind import DATA, Row, SweepRun
+from spectrace.experiments.sweeps.registry import kind_of
+
+
+class Request(NamedTuple):
+    key: str
+    run: SweepRun
+    spec_name: str
+    spec_text: str
+    memory: int
+
+
+def prepare_process() -> None:
+    ignore_interrupts()
+    gc.set_threshold(100_000, 5, 100)  # most objects are long-lived, so collect rarely
+    volunteer_for_oom_kill()  # the parent holds the results
+
+
+@with_deep_stack
+def work(request: Request) -> bytes:
+    """The row as JSON, the form in which it is stored."""
+    model = _load(request.spec_name, request.spec_text)
+    return msgspec.json.encode(measure_run(model, replace(request.run, max_memory=request.memory)))
+
+
+@cache
+def _load(name: str, text: str) -> Model | Path:
+    return Path(name) if is_tla(name) else model_of(Source(name, text))
+
+
+def measure_run(model: Model | Path, run: SweepRun) -> Row:
+    """Executes a run and returns its figures. An exception becomes a verdict."""
+    started = perf_counter()
+    when = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    with record_data() as hashes:
+        try:
+            figures = kind_of(run.command).measure(model, run)
+        except Exception as error:
+            figures = _row_for_error(error)
+    if hashes:
+        figures[DATA] = hashes
+    return {**figures, "seconds": perf_counter() - started, "started": when}
+
+
+def _row_for_error(error: Exception) -> Row:
+    failure = failure_from(error)
+    verdict = "impossible" if isinstance(error, AssumptionFails) else "error"
+    limit = None
+    if isinstance(error, TimeLimitExceeded | MemoryLimitExceeded | MemoryError):
+        verdict = "unknown"
+        limit = "time" if isinstance(error, TimeLimitExceeded) else "memory"
+    return {
+        "verdict": verdict,
+        "message": failure.message,
+        "stopped_by": limit,
+        "exit": int(failure.exit),
+    }

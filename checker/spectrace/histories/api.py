@@ -1,0 +1,193 @@
+"""`linearizable`: searches for a linearization of a history of clients."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+from spectrace.core.base import arguments
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.errors import NoReplyError, UsageError
+from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.system.clocks import perf_counter
+from spectrace.histories.choice import choose_objects, make_subhistories
+from spectrace.histories.isolation_result import IsolationResult, check_isolation, parse_level
+from spectrace.histories.objects.clock import length_of
+from spectrace.histories.objects.histories import read_history
+from spectrace.histories.objects.initial_values import InitialValues, Json
+from spectrace.histories.objects.linearize import LinearizationResult, Subhistory
+from spectrace.histories.objects.operations import History
+from spectrace.histories.objects.plain_register import AcceptedKey
+from spectrace.histories.result import MAX_STATES, HistoryResult
+from spectrace.logs.files.lines import Log
+
+# configurations in the first search of each key, and the factor for each retry
+FIRST_SEARCH_STATES = 5_000
+RETRY_FACTOR = 10
+STATES_PER_OPERATION = 4  # in addition, as even an easy history needs about two
+
+
+@arguments.validate_arguments
+def linearizable(
+    history: str | Path | Iterable[str | Path],
+    object: str | Path | Model | None = None,
+    instance: str | None = None,
+    *,
+    whole: bool = False,
+    max_states: int | None = MAX_STATES,
+    initial: Json | None = None,
+    any_initial: bool = False,
+    uncertainty: float | str = 0.0,
+    time_limit: float | None = None,
+    isolation: str | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    strict: bool = False,
+) -> HistoryResult | IsolationResult:
+    """Is a history of clients linearizable?
+
+        assert spectrace.linearizable("history.ndjson", "register", initial=0).verdict == "accept"
+
+    Args:
+        history: requests and responses of clients, as NDJSON, JSON, CSV or EDN (also compressed).
+            Several files need timestamps.
+        object: the sequential spec of the object (default: a shipped one with these operations).
+        instance: the name of an instance of that spec.
+        whole: treat all keys as one object, and all transactions as those of one store.
+        max_states: the maximum number of configurations for each key.
+        initial: the initial value, or a dict of values by key (None: every other key).
+        any_initial: keys without an initial value may hold anything.
+        uncertainty: the maximum clock skew, in seconds or as "5ms".
+        time_limit: in seconds.
+        isolation: check transactions for "serializable", "snapshot-isolation" or "read-committed"
+            instead of strict serializability.
+        config, library: for an object in TLA+, as for `check`.
+        strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    Raises UsageError for a history that cannot be read, whatever `bind` raises, and NoReplyError
+    if the time limit is reached before the search starts.
+    """
+    arguments.check_numbers(1, max_states=max_states)
+    seconds = arguments.validate_seconds(time_limit=time_limit)
+    names = arguments.validate_paths(history=history)
+    first_values = InitialValues.of_json(initial, any_initial)
+    skew = _parse_uncertainty(uncertainty)
+    level = parse_level(isolation)
+    tla = find_tla_options(object, instance, config=config, library=library)
+    if level and (object or instance):
+        raise UsageError("--isolation takes neither --object nor --instance")
+
+    started = perf_counter()
+    deadline = None if seconds is None else started + seconds
+    with _before_search(deadline):
+        logs = [Log(name) for name in names]
+        recorded = read_history(logs, whole, skew, first_values.values)
+    if level:
+        return check_isolation(recorded, level, whole, first_values, started, deadline)
+
+    def check(reading: History) -> HistoryResult:
+        parts: dict[str, Subhistory] = {}
+        accepted: dict[str, AcceptedKey] = {}
+        bound = max_states or arguments.MAX_COUNT
+        with _before_search(deadline):
+            objects = choose_objects(
+                reading, object, instance, whole, first_values, tla, bound, accepted
+            )
+            for obj, groups in objects:
+                parts |= make_subhistories(obj, groups, first_values)
+        results = {key: LinearizationResult("inconclusive", 0) for key in parts}
+        interrupted = False
+        try:
+            with suppress(TimeLimitExceeded), enforce_deadline(deadline):
+                _search(parts, bound, results)
+        except KeyboardInterrupt:
+            interrupted = True
+
+        now = perf_counter()
+        limit = None if deadline is not None and now >= deadline else max_states
+        first_object, _ = objects[0]
+        return HistoryResult(
+            reading,
+            first_object,
+            parts,
+            results,
+            now - started,
+            limit,
+            first_values,
+            interrupted,
+            accepted,
+        )
+
+    result = check(recorded)
+    if not recorded.questions or result.verdict == "inconclusive":
+        return result
+    second = None
+    with suppress(UsageError, NoReplyError):  # without a second verdict, nothing is accepted
+        with _before_search(deadline):
+            again = read_history(logs, whole, skew, first_values.values)
+        again.is_second_reading = True
+        second = check(again)
+    return _reconcile(result, second)
+
+
+def _reconcile(first: HistoryResult, second: HistoryResult | None) -> HistoryResult:
+    """The result for two readings of a history. It is accepted only if both are."""
+    if second is not None and second.reason == "interrupted":
+        return second
+    questions = first.history.questions
+    accepted = [x for x in (first, second) if x is not None and x.verdict == "accept"]
+    result = accepted[0] if accepted else first
+    if len(accepted) == 1:
+        result.verdict = "inconclusive"
+        result.reason = f"the history is ambiguous: {'; '.join(questions)}"
+    elif second is not None and second.verdict == "inconclusive":
+        result.warnings += questions
+    if second is not None:
+        result.seconds = second.seconds
+    return result
+
+
+@contextmanager
+def _before_search(deadline: float | None) -> Iterator[None]:
+    """Raises NoReplyError at the deadline, as there is no result to return yet."""
+    try:
+        with enforce_deadline(deadline):
+            yield
+    except TimeLimitExceeded:
+        raise NoReplyError("time limit reached before the search started") from None
+
+
+def _search(
+    parts: dict[str, Subhistory], max_states: int, results: dict[str, LinearizationResult]
+) -> None:
+    """Searches the parts until one is rejected, and updates `results` on the way.
+
+    Each part gets a short search before any gets a longer one, since one bad key decides the
+    verdict.
+    """
+    undecided = list(parts)
+    bound = FIRST_SEARCH_STATES
+    while undecided:
+        for key in undecided:
+            linear = STATES_PER_OPERATION * len(parts[key].operations)
+            # On timeout, the previous result stays.
+            results[key] = parts[key].search(min(bound + linear, max_states))
+            if results[key].verdict == "reject":
+                return
+            results[key].seen.clear()
+        if bound >= max_states:
+            return
+        undecided = [key for key in undecided if results[key].verdict == "inconclusive"]
+        bound *= RETRY_FACTOR
+
+
+def _parse_uncertainty(uncertainty: float | str) -> float:
+    """A length of time: seconds, or a text with a unit. Raises UsageError."""
+    seconds = length_of(uncertainty)
+    if seconds is None or seconds < 0:
+        raise UsageError(
+            f"uncertainty: `{uncertainty}` is not a duration", "for example 5ms, or 0.005"
+        )
+    return seconds

@@ -1,0 +1,230 @@
+"""Chooses the sequential objects for a history, and splits it into independent subhistories."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from itertools import chain
+from pathlib import Path
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.loading.api import load, model_of
+from spectrace.core.models.loading.instances import locating_errors
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.models.plain.scalars import normalize
+from spectrace.core.spec.typed.model import Model
+from spectrace.histories.objects import conventions, quick_search
+from spectrace.histories.objects.columns import have_types
+from spectrace.histories.objects.fields import action_key, is_read, possible_actions
+from spectrace.histories.objects.history_values import are_transactions
+from spectrace.histories.objects.initial_values import InitialValues
+from spectrace.histories.objects.json_values import format_key, format_value, identity_name
+from spectrace.histories.objects.linearize import (
+    Subhistory,
+)
+from spectrace.histories.objects.operations import ClientOperation, History, select_named
+from spectrace.histories.objects.plain_register import ACTIONS, AcceptedKey, PlainRegister
+from spectrace.histories.objects.queue import Queue, Stack, without_unobserved
+from spectrace.histories.objects.replies import resolve_outer_keys
+from spectrace.histories.objects.spec_object import SpecObject
+from spectrace.histories.objects.store import NAME, StoreObject, components
+from spectrace.histories.objects.transactions import kind
+from spectrace.histories.spec.instance import OBJECTS, has_operation
+from spectrace.histories.spec.objects import TypedObject
+from spectrace.logs.events.expressions import MISSING
+
+READ_TYPES = {"counter": int, "element_set": list}  # the type that a read of these objects returns
+STACK = "lifo_stack"
+CONTAINERS = {"fifo_queue": Queue, STACK: Stack}
+STACK_OPERATIONS = {"push", "pop", "peek", "top"}
+NAMED_LOCKS = "named_locks"  # a `mutex` for each argument
+
+
+def _list_objects_with(names: Collection[str]) -> Iterator[str]:
+    """The shipped objects that have all these operations."""
+    is_stack = bool(names) and STACK_OPERATIONS.issuperset(map(action_key, names))
+    candidates = (n for n in OBJECTS if (n == STACK) == is_stack)
+    return (n for n in candidates if all(has_operation(load(n), f) for f in names))
+
+
+def _apply_conventions(history: History, spec: str | Path | Model | None, whole: bool) -> None:
+    """Translates the operations for a shipped object. Raises UsageError."""
+    if all(map(kind, {operation.f for operation in history.operations + history.aborted})):
+        return  # reads, writes and transactions need no translation
+    if spec in (None, "deletable_register", "register", "append_register", NAME):
+        conventions.read_deletes(history, None if spec is None else spec == "deletable_register")
+    if spec in (None, "mutex", NAMED_LOCKS) and not whole:
+        conventions.read_lock_names(history, spec == NAMED_LOCKS)
+    if spec in (None, "counter"):
+        conventions.read_decrements(history)
+
+
+def _find_matching_object(operations: list[ClientOperation]) -> str | None:
+    """The first shipped object that has all these operations and matches their results."""
+    names = {operation.f for operation in operations}
+    if any(kind(f) == "txn" for f in names):
+        return NAME
+    candidates = list(_list_objects_with(names))
+    # Without writes, only the type of the values read identifies the object.
+    if not {"write", "cas"} & {n for f in names for n in possible_actions(f)}:
+        reads = [op for op in select_named(operations, is_read) if op.known]
+        read = [normalize(op.answer) for op in reads if op.answer not in (None, MISSING)]
+        candidates = [
+            n for n in candidates if all(isinstance(x, READ_TYPES.get(n, object)) for x in read)
+        ]
+    reads_empty = "" in [operation.answer for operation in operations]
+    if reads_empty and all(op.given != "" for op in operations) and "append_register" in candidates:
+        return "append_register"
+    return next(iter(candidates), None)
+
+
+def _choose_container(history: History, operations: list[ClientOperation]) -> str:
+    """Some libraries call the operations of a queue `push` and `pop`, too."""
+    if any("peek" in possible_actions(operation.f) for operation in operations):
+        history.warnings.append("`push`, `pop` and `peek` are checked as a stack")
+        return STACK
+    history.questions.append(
+        "`push` and `pop` may be those of a stack (--object lifo_stack) "
+        "or of a queue (--object fifo_queue)"
+    )
+    return "fifo_queue" if history.is_second_reading else STACK
+
+
+def choose_objects(
+    history: History,
+    spec: str | Path | Model | None,
+    instance: str | None,
+    whole: bool,
+    initial: InitialValues,
+    tla: TlaOptions | None,
+    max_states: int,
+    accepted: dict[str, AcceptedKey],
+) -> list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]]:
+    """The objects, each with its operations by key, or by group of connected keys.
+
+    The keys of a long history that are linearized without a spec go into `accepted` instead.
+    """
+    operations = history.operations
+    if spec in (None, NAME) and are_transactions(operations):
+        for operation in operations:
+            operation.f = operation.f if kind(operation.f) == "txn" else "txn"
+    _apply_conventions(history, spec, whole)
+    if spec == NAMED_LOCKS:
+        spec = "mutex"
+    if spec is None and (spec := _find_matching_object(operations)) == STACK:
+        spec = _choose_container(history, operations)
+    if spec == NAME:
+        history.warnings += resolve_outer_keys(operations, whole)
+        store = StoreObject(operations, initial)
+        operations = list(filter(store.matters, operations))
+        connected = [operations] if whole else components(store, operations)
+        return [(store, {store.names(g): g for g in connected})]
+    groups = {"": operations} if whole and operations else _group_by_key(operations)
+    if tla:
+        from spectrace.histories.tla import TlaObject
+
+        obj = TlaObject(tla, operations, initial.values)
+        return [(obj, {"": operations} if obj.has_keys else groups)]
+    is_long = len(operations) >= quick_search.MIN_OPERATIONS
+    if is_long and spec in tuple(ACTIONS) and not instance:
+        register = PlainRegister(str(spec), initial)
+        for k, group in groups.items():
+            if configurations := register.search(group, max_states):
+                accepted[k] = AcceptedKey(group, configurations)
+        groups = {k: group for k, group in groups.items() if k not in accepted}
+        remaining = set(map(id, chain.from_iterable(groups.values())))
+        operations = [op for op in operations if id(op) in remaining] if remaining else []
+    if spec is not None or not operations:
+        return [(_load_object(spec or OBJECTS[0], operations, instance, initial), groups)]
+    # each key is an object of its own, perhaps of another kind
+    by_object: dict[str, dict[str, list[ClientOperation]]] = {}
+    for k, group in groups.items():
+        name = _find_matching_object(group) or _find_object_by_names(group)
+        by_object.setdefault(name, {})[k] = group
+    objects: list[tuple[SpecObject | StoreObject, dict[str, list[ClientOperation]]]] = []
+    for name, own_groups in by_object.items():
+        own_operations = [operation for group in own_groups.values() for operation in group]
+        if name == STACK:
+            name = _choose_container(history, own_operations)
+        objects.append((_load_object(name, own_operations, instance, initial), own_groups))
+    return objects
+
+
+def _group_by_key(operations: list[ClientOperation]) -> dict[str, list[ClientOperation]]:
+    """The operations by the first spelling of each key."""
+    keys = [operation.key for operation in operations]
+    if not (have_types(keys, str) or have_types(keys, int)):
+        keys = list(map(identity_name, keys))
+    groups = defaultdict(list)
+    for key, operation in zip(keys, operations, strict=True):
+        groups[key].append(operation)
+    return {format_value(group[0].key): group for group in groups.values()}
+
+
+def _load_object(
+    spec: str | Path | Model,
+    operations: list[ClientOperation],
+    instance: str | None,
+    initial: InitialValues,
+) -> SpecObject:
+    model = model_of(spec)
+    with locating_errors(model, given=True):
+        obj = TypedObject(model, operations, instance, initial.values)
+        if model.sorts and not (isinstance(spec, str) and spec in OBJECTS):
+            # Unlike the shipped objects, it may count the members of a sort, or choose among them.
+            members = obj.find_members(operations, initial.values)
+            obj = TypedObject(model, operations, instance, initial.values, members)
+    for name, container in CONTAINERS.items():
+        if (
+            instance is None
+            and has_operation(model, "push")
+            and model.actions == load(name).actions
+        ):
+            obj.container = container
+    return obj
+
+
+def _find_object_by_names(operations: list[ClientOperation]) -> str:
+    """The first shipped object that has these operations, whatever their results.
+
+    Raises UsageError.
+    """
+    names = list(dict.fromkeys(operation.f for operation in operations))
+    if name := next(_list_objects_with(names), None):
+        return name
+    unsupported = (
+        op for op in operations if not any(has_operation(load(n), op.f) for n in OBJECTS)
+    )
+    culprit = next(unsupported, operations[0])
+    listed = ", ".join(f"`{name}`" for name in (names if culprit is operations[0] else [culprit.f]))
+    hint = (
+        "--object takes a spec whose global actions are the operations, "
+        "see `spectrace docs linearizable`"
+    )
+    raise UsageError(
+        f"{culprit.at.place}: no shipped object has {listed}{format_key(culprit.key)}", hint
+    )
+
+
+def make_subhistories(
+    obj: SpecObject | StoreObject, groups: dict[str, list[ClientOperation]], initial: InitialValues
+) -> dict[str, Subhistory]:
+    if isinstance(obj, StoreObject):
+        if initial.anything:
+            raise UsageError(
+                "--any-initial is for single operations, not for transactions",
+                "--initial KEY=VALUE gives the initial values",
+            )
+        return {k: Subhistory(obj, group) for k, group in groups.items()}
+    parts = {}
+    for k, group in groups.items():
+        value = initial.of(group[0].key)
+        peeks = (op for op in group if "peek" in possible_actions(op.f))
+        if obj.container and value is MISSING and not any(peeks):
+            enqueues = {op.f for op in group if "enqueue" in possible_actions(op.f)}
+            group = without_unobserved(group, enqueues)
+        if value is MISSING and initial.anything:
+            parts[k] = Subhistory(obj, group, obj.anything(group))
+        else:
+            parts[k] = Subhistory(obj, group, None if value is MISSING else obj.starting(value))
+    return parts

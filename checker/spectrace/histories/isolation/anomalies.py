@@ -1,0 +1,74 @@
+"""Dependencies between transactions, and the anomalies that they form."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from spectrace.histories.isolation.transactions import Transaction
+
+READ_COMMITTED = "read-committed"
+SNAPSHOT_ISOLATION = "snapshot-isolation"
+SERIALIZABLE = "serializable"
+LEVELS = (READ_COMMITTED, SNAPSHOT_ISOLATION, SERIALIZABLE)  # the weakest first
+
+
+class Dependency(NamedTuple):
+    """An edge of the dependency graph: `before` must precede `after`."""
+
+    kind: str
+    """"ww": it overwrote the other's write; "wr": it read it; "rw": it overwrote what the other
+    read."""
+    before: Transaction
+    after: Transaction
+    key: Any
+    is_inferred: bool = False
+    """Does it rest on an order of two writes that no read shows?"""
+
+
+@dataclass
+class Anomaly(Exception):  # the field's word
+    """Why a history does not have an isolation level."""
+
+    name: str
+    """Adya's name, such as "G1a", or another one that Elle uses."""
+    description: str
+    """What it is usually called, such as "write skew"."""
+    level: str
+    """The weakest level that forbids it."""
+    transactions: list[Transaction]
+    explanation: str = ""
+    """For an anomaly without a cycle. `{0}` and `{1}` stand for the first two transactions."""
+    details: tuple[str, ...] = ()
+    """The texts for `{2}`, `{3}` and so on, which come from the history."""
+    cycle: list[Dependency] = field(default_factory=list)
+    is_shortest: bool = True
+    """False if the search for a shorter cycle reached its limit."""
+
+
+def name_cycle(cycle: list[Dependency], is_shortest: bool = True) -> Anomaly:
+    """The anomaly that a cycle is."""
+    first = min(range(len(cycle)), key=lambda i: cycle[i].before.number)
+    cycle = cycle[first:] + cycle[:first]
+    transactions = [edge.before for edge in cycle]
+    name, description, level = _classify(cycle)
+    return Anomaly(name, description, level, transactions, cycle=cycle, is_shortest=is_shortest)
+
+
+def _classify(cycle: list[Dependency]) -> tuple[str, str, str]:
+    kinds = [edge.kind for edge in cycle]
+    anti_dependencies = kinds.count("rw")
+    if anti_dependencies == 0:
+        if "wr" in kinds:
+            return "G1c", "circular information flow", READ_COMMITTED
+        return "G0", "write cycle", READ_COMMITTED
+    if anti_dependencies == 1:
+        is_one_key = all(edge.key == cycle[0].key for edge in cycle)
+        description = "lost update" if is_one_key and "wr" not in kinds else "read skew"
+        return "G-single", description, SNAPSHOT_ISOLATION
+    if not any(kinds[i - 1] == kind == "rw" for i, kind in enumerate(kinds)):
+        description = "long fork" if "ww" not in kinds else "anti-dependency cycle"
+        return "G-nonadjacent", description, SNAPSHOT_ISOLATION
+    if any(edge.before.is_read_only for edge in cycle):
+        return "G2-item", "read-only anomaly", SERIALIZABLE
+    return "G2-item", "write skew", SERIALIZABLE

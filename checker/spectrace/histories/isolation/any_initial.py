@@ -1,0 +1,108 @@
+"""`--any-initial`: searches for initial values with which a history has an isolation level.
+
+A register from which a value was read that nobody wrote began with that value. Any other may have
+begun with any value that was read, even if it is also written. To avoid trying all combinations,
+only the reads of the transactions in the anomalies so far are considered: if no choice explains
+these, none explains the history.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+from itertools import count, product
+from typing import Any, NamedTuple
+
+from spectrace.histories.isolation.anomalies import Anomaly
+from spectrace.histories.isolation.check import MAX_TRIED_TRANSACTIONS, find_anomaly
+from spectrace.histories.isolation.runs import TooManyOrders
+from spectrace.histories.isolation.transactions import (
+    Access,
+    Transaction,
+    abbreviate,
+    hashable,
+    key_text,
+)
+from spectrace.histories.objects.initial_values import InitialValues
+from spectrace.logs.events.expressions import MISSING
+
+MIN_CHECKS = 10  # that are tried, however long the history is
+
+Choice = tuple[tuple[Any, Any], ...]  # keys with their initial values
+
+
+class Outcome(NamedTuple):
+    """The anomaly, or why the result is inconclusive, or else the assumptions that were needed."""
+
+    anomaly: Anomaly | None
+    reason: str | None
+    warnings: list[str]
+
+
+def find_anomaly_from_any_start(
+    transactions: list[Transaction], level: str, initial: InitialValues, deadline: float | None
+) -> Outcome:
+    """Raises TooManyOrders, UsageError."""
+    known = replace(initial, keys=(*initial.keys, *_find_unwritten(transactions, initial)))
+    checks = count()
+
+    def check(history: list[Transaction], choice: Choice) -> Anomaly | None:
+        if next(checks) > max(MIN_CHECKS, MAX_TRIED_TRANSACTIONS // (len(history) + 1)):
+            raise TooManyOrders("the initial values are not known; give them with --initial")
+        return find_anomaly(history, level, replace(known, keys=(*known.keys, *choice)), deadline)
+
+    first = anomaly = check(transactions, ())
+    if not any(_list_choices(transactions, known)):
+        return Outcome(anomaly, None, [])
+    suspects: set[int] = set()
+    choice: Choice | None = ()
+    while anomaly is not None:
+        numbers = {t.number for t in anomaly.transactions}
+        suspects |= {t.number for t in transactions} if numbers <= suspects else numbers
+        reduced = [t if t.number in suspects else _without_reads(t) for t in transactions]
+        choice = next((c for c in _list_choices(reduced, known) if not check(reduced, c)), None)
+        if choice is None:
+            return Outcome(anomaly, None, [])
+        anomaly = check(transactions, choice)
+    if first is None or not choice:
+        return Outcome(None, None, [])
+    values = " and ".join(f"{key_text(key)} began with {abbreviate(x)}" for key, x in choice[:3])
+    if first.name in ("G1a", "G1b"):  # that is far more likely than the coincidence
+        return Outcome(None, f"{first.description}, unless {values}; give --initial", [])
+    return Outcome(None, None, [f"this assumes that {values} (also written in the history)"])
+
+
+def _list_outer_reads(transactions: Collection[Transaction]) -> Iterator[Access]:
+    """The reads of what the reader has not written itself."""
+    for transaction in transactions:
+        own = set()
+        for access in transaction.accesses:
+            if access.kind != "r":
+                own.add(hashable(access.key))
+            elif hashable(access.key) not in own:
+                yield access
+
+
+def _find_unwritten(transactions: list[Transaction], initial: InitialValues) -> Choice:
+    """For each key without an initial value, the first value read that nobody wrote."""
+    writes = (access for t in transactions for access in t.accesses if access.kind != "r")
+    written = {(hashable(key), hashable(value)) for _, key, value in writes}
+    found: dict[Any, tuple[Any, Any]] = {}
+    for _, key, value in _list_outer_reads(transactions):
+        if (hashable(key), hashable(value)) not in written and initial.of(key) is MISSING:
+            found.setdefault(hashable(key), (key, value))
+    return tuple(found.values())
+
+
+def _list_choices(transactions: list[Transaction], known: InitialValues) -> Iterator[Choice]:
+    """All ways to give each other key a value that was read from it, the earliest ones first."""
+    values: dict[Any, dict[Any, tuple[Any, Any]]] = defaultdict(dict)
+    for _, key, value in _list_outer_reads(transactions):
+        if known.of(key) is MISSING:
+            values[hashable(key)].setdefault(hashable(value), (key, value))
+    return product(*(by_value.values() for by_value in values.values()))
+
+
+def _without_reads(transaction: Transaction) -> Transaction:
+    return replace(transaction, accesses=[a for a in transaction.accesses if a.kind != "r"])

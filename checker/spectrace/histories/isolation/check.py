@@ -1,0 +1,196 @@
+"""Decides whether a history of transactions has an isolation level."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator
+from functools import cache, partial
+from itertools import pairwise, product
+
+from spectrace.histories.isolation.anomalies import (
+    LEVELS,
+    READ_COMMITTED,
+    SNAPSHOT_ISOLATION,
+    Anomaly,
+    Dependency,
+    name_cycle,
+)
+from spectrace.histories.isolation.graph import DependencyGraph
+from spectrace.histories.isolation.orders import order_runs
+from spectrace.histories.isolation.runs import Run, TooManyOrders
+from spectrace.histories.isolation.transactions import Transaction, key_text
+from spectrace.histories.isolation.versions import KeyVersions, Writer, find_versions
+from spectrace.histories.objects.initial_values import InitialValues
+from spectrace.histories.objects.linearize import Subhistory
+from spectrace.histories.objects.store import StoreObject, components
+
+# If values are written more than once: the most transactions, over all choices of who read whom.
+MAX_TRIED_TRANSACTIONS = 500_000
+FEW_TRANSACTIONS = 8  # with more, real time is asked first who read whom
+MAX_CONFIGURATIONS = 2_000_000  # of the search for a strict serialization, as by default
+FIRST_CONFIGURATIONS = 50  # for each transaction, before the sources of reads are tried
+
+Readers = dict[Writer, list[Transaction]]
+
+
+def find_anomaly(
+    transactions: list[Transaction], level: str, initial: InitialValues, deadline: float | None
+) -> Anomaly | None:
+    """Why the history does not have the level; None if it has. Raises TooManyOrders, UsageError."""
+    try:
+        keys = find_versions(transactions, initial)
+    except Anomaly as direct:
+        return direct
+    is_strict_within = partial(_is_strictly_serializable, transactions, initial)
+    is_strict = cache(lambda: is_strict_within(MAX_CONFIGURATIONS))
+    mildest: list[tuple[_History, Anomaly]] = []
+    is_ambiguous = any(len(read.sources) > 1 for key in keys for read in key.reads)
+    # Where many transactions overlap, the strict search is by far the harder one.
+    first_limit = min(MAX_CONFIGURATIONS, FIRST_CONFIGURATIONS * len(transactions))
+    if is_ambiguous and len(transactions) > FEW_TRANSACTIONS and is_strict_within(first_limit):
+        return None
+    try:
+        for readers in _choose_sources(keys, len(transactions)):
+            history = _History(transactions, keys, readers, deadline, is_strict)
+            anomaly = history.check(level)
+            if anomaly is None:
+                return None
+            mildest.append((history, anomaly))
+            mildest = [max(mildest, key=lambda pair: LEVELS.index(pair[1].level))]
+    except TooManyOrders:
+        if is_strict():
+            return None
+        raise
+    history, anomaly = mildest[0]
+    if is_ambiguous:
+        return anomaly
+    # An anomaly that a weaker level forbids as well says more.
+    weaker = (history.check(other, solve=False) for other in LEVELS[: LEVELS.index(anomaly.level)])
+    return next(filter(None, weaker), anomaly)
+
+
+def _is_strictly_serializable(
+    transactions: list[Transaction], initial: InitialValues, limit: int
+) -> bool:
+    """That implies every level. False also stands for unknown."""
+    if initial.anything:
+        return False
+    operations = [t.operation for t in transactions if t.status != "fail"]
+    store = StoreObject(operations, initial)
+    groups = components(store, list(filter(store.matters, operations)))
+    return all(Subhistory(store, g).search(limit).verdict == "accept" for g in groups)
+
+
+def _choose_sources(keys: list[KeyVersions], transaction_count: int) -> Iterator[list[Readers]]:
+    """The readers of each version of each key, for each choice of who wrote what was read."""
+    ambiguous = [read for key in keys for read in key.reads if len(read.sources) > 1]
+    for tried, sources in enumerate(product(*(read.sources for read in ambiguous))):
+        if tried * transaction_count > MAX_TRIED_TRANSACTIONS:
+            raise TooManyOrders("values are written more than once, so reads have many sources")
+        chosen = dict(zip(map(id, ambiguous), sources, strict=True))
+        readers: list[Readers] = [defaultdict(list) for _ in keys]
+        for key, by_source in zip(keys, readers, strict=True):
+            for read in key.reads:
+                by_source[chosen.get(id(read), read.sources[0])].append(read.reader)
+        yield readers
+
+
+class _History:
+    """A history in which each read has one source."""
+
+    def __init__(
+        self,
+        transactions: list[Transaction],
+        keys: list[KeyVersions],
+        readers: list[Readers],
+        deadline: float | None,
+        is_strict: Callable[[], bool],
+    ) -> None:
+        self.transactions = transactions
+        self.keys = list(zip(keys, readers, strict=True))
+        self.deadline = deadline
+        self.is_strict = is_strict
+        # A transaction with an unknown outcome is taken to have committed only if it was seen.
+        self.committed = {t for t in transactions if t.status == "ok"}
+        for key, by_source in self.keys:
+            self.committed.update(key.observed, filter(None, by_source))
+
+    def check(self, level: str, solve: bool = True) -> Anomaly | None:
+        """Without `solve`, only cycles that need no search for an order are found."""
+        graph = DependencyGraph(level)
+        for transaction in self.transactions:
+            if transaction in self.committed:
+                graph.add_transaction(transaction)
+        groups = []
+        try:
+            for key, readers in self.keys:
+                runs = self._add_key(graph, key, readers)
+                if len(runs) > 1:
+                    groups.append(runs)
+        except Anomaly as direct:
+            return direct
+        if anomaly := graph.find_anomaly():
+            return anomaly
+        if not solve or level == READ_COMMITTED:  # any topological order of the writes will do
+            return None
+        return order_runs(graph, groups, self.transactions, self.deadline, self.is_strict)
+
+    def _add_key(self, graph: DependencyGraph, key: KeyVersions, readers: Readers) -> list[Run]:
+        """Adds the known dependencies of a key, and returns the runs whose order is open."""
+        for source, transactions in readers.items():
+            for reader in transactions if source else ():
+                assert source is not None
+                graph.add(Dependency("wr", source, reader, key.key))
+        observed = set(key.observed)
+        unordered = [w for w in key.writers if w in self.committed and w not in observed]
+        steps = list(pairwise([None, *key.observed]))
+        successors = {}
+        if graph.level != READ_COMMITTED:
+            successors = _find_successors(key, readers, set(unordered))
+        runs = []
+        preceded = set(successors.values())
+        for first in [None, *(writer for writer in unordered if writer not in preceded)]:
+            last = first or next(reversed(key.observed), None)
+            while last in successors:
+                steps.append((last, successors[last]))
+                last = successors.pop(last)
+            runs.append(Run(key.key, first, last, readers.get(last, [])))
+        # These follow an earlier version than the last, or form a cycle.
+        steps += successors.items()
+        for before, after in steps:
+            assert after is not None
+            version = Run(key.key, before, before, readers.get(before, []))
+            for edge in version.precede(Run(key.key, after, after, []), is_inferred=False):
+                graph.add(edge)
+        initial, *others = runs
+        stale = [Run(key.key, w, w, []) for w in successors.values()]
+        for run in others + stale:
+            for edge in initial.precede(run, is_inferred=initial.last in preceded):
+                graph.add(edge)
+        return others
+
+
+def _find_successors(
+    key: KeyVersions, readers: Readers, unordered: set[Transaction]
+) -> dict[Writer, Transaction]:
+    """For a version, the transaction that read it and then wrote the key. Raises Anomaly.
+
+    Above read committed, no other write can come between the two.
+    """
+    successors: dict[Writer, Transaction] = {}
+    sources: dict[Transaction, Writer] = {}
+    for source, transactions in readers.items():
+        for reader in transactions:
+            if sources.setdefault(reader, source) is not source:
+                text = "{0} read {2} twice, and got versions from different transactions"
+                details = (key_text(key.key),)
+                raise Anomaly(
+                    "internal", "non-repeatable read", SNAPSHOT_ISOLATION, [reader], text, details
+                )
+            if (
+                reader in unordered
+                and (rival := successors.setdefault(source, reader)) is not reader
+            ):
+                overwrites = Dependency("ww", rival, reader, key.key, is_inferred=True)
+                raise name_cycle([overwrites, Dependency("rw", reader, rival, key.key, True)])
+    return successors

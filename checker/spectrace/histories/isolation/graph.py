@@ -1,0 +1,180 @@
+"""The dependency graph for one isolation level. The level holds if the graph has no cycle.
+
+For snapshot isolation each transaction has two nodes, its start and its commit. An anti-dependency
+leads from a start to a commit, and the other dependencies from a commit to a start. So only cycles
+without two anti-dependencies in a row remain (Cerone and Gotsman, *Analysing snapshot isolation*,
+2016). Read committed leaves anti-dependencies out.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict, deque
+from collections.abc import Callable, Collection, Iterable, Iterator
+from heapq import heapify, heappop, heappush
+
+from spectrace.histories.isolation.anomalies import (
+    READ_COMMITTED,
+    SNAPSHOT_ISOLATION,
+    Anomaly,
+    Dependency,
+    name_cycle,
+)
+from spectrace.histories.isolation.transactions import Transaction
+
+MAX_VISITS = 3_000_000  # edges that are followed in search of a shorter cycle
+
+
+class DependencyGraph:
+    """Nodes are numbers. The edge from a start to its commit has no dependency."""
+
+    def __init__(self, level: str) -> None:
+        self.level = level
+        self.edges: dict[int, dict[int, Dependency | None]] = defaultdict(dict)
+        self._is_split = level == SNAPSHOT_ISOLATION
+
+    def start(self, transaction: Transaction) -> int:
+        return 2 * transaction.number
+
+    def commit(self, transaction: Transaction) -> int:
+        return 2 * transaction.number + self._is_split
+
+    def ends(self, edge: Dependency) -> tuple[int, int]:
+        if edge.kind == "rw":
+            return self.start(edge.before), self.commit(edge.after)
+        return self.commit(edge.before), self.start(edge.after)
+
+    def add_transaction(self, transaction: Transaction) -> None:
+        commit = self.commit(transaction)
+        self.edges.setdefault(commit, {})
+        if self._is_split:
+            self.edges[self.start(transaction)][commit] = None
+
+    def add(self, edge: Dependency) -> None:
+        if edge.before is edge.after or (edge.kind == "rw" and self.level == READ_COMMITTED):
+            return
+        source, target = self.ends(edge)
+        present = self.edges[source].get(target)
+        if present is None or (present.kind == "rw" and edge.kind != "rw"):
+            self.edges[source][target] = edge
+
+    def restrict(self, nodes: Collection[int]) -> DependencyGraph:
+        """A copy with only these nodes."""
+        graph = DependencyGraph(self.level)
+        for node in nodes:
+            graph.edges[node] = {n: e for n, e in self.edges[node].items() if n in nodes}
+        return graph
+
+    def copy(self) -> DependencyGraph:
+        graph = DependencyGraph(self.level)
+        graph.edges.update((node, targets.copy()) for node, targets in self.edges.items())
+        return graph
+
+    def find_path(self, first: int, last: int, nodes: Collection[int]) -> list[int]:
+        """A shortest path within a strongly connected component."""
+        previous = {first: first}
+        queue = deque([first])
+        while last not in previous:
+            node = queue.popleft()
+            for target in self.edges[node]:
+                if target in nodes and target not in previous:
+                    previous[target] = node
+                    queue.append(target)
+        path = [last]
+        while path[-1] != first:
+            path.append(previous[path[-1]])
+        return path[::-1]
+
+    def sort(self, priority: Callable[[int], int] = int) -> list[int] | None:
+        """The nodes in topological order, by priority where it is free; None for a cycle."""
+        waiting = dict.fromkeys(self.edges, 0)
+        for targets in self.edges.values():
+            for target in targets:
+                waiting[target] += 1
+        ready = [(priority(node), node) for node, count in waiting.items() if not count]
+        heapify(ready)
+        order = []
+        while ready:
+            _, node = heappop(ready)
+            order.append(node)
+            for target in self.edges[node]:
+                waiting[target] -= 1
+                if not waiting[target]:
+                    heappush(ready, (priority(target), target))
+        return order if len(order) == len(waiting) else None
+
+    def find_anomaly(self) -> Anomaly | None:
+        """The anomaly with the shortest cycle, if there is a cycle."""
+        best: list[Dependency] = []
+        visits = 0
+        for component in find_components(self.edges, self.edges.__getitem__):
+            for start in sorted(node for node in component if node % 2 == 0):
+                if best and (len(best) == 2 or visits > MAX_VISITS):
+                    return name_cycle(best, len(best) == 2)
+                cycle, work = self._cycle_through(start, component, len(best) or len(component) + 1)
+                best = cycle or best
+                visits += work
+                component.remove(start)  # all cycles through it are known now
+        return name_cycle(best) if best else None
+
+    def _cycle_through(
+        self, start: int, nodes: set[int], bound: int
+    ) -> tuple[list[Dependency], int]:
+        """A shortest cycle with fewer than `bound` dependencies, and the work that it took."""
+        reached_by: dict[int, tuple[int, Dependency]] = {}
+        level = [start]
+        work = 0
+        for _ in range(bound - 1):
+            next_level = []
+            for node in level:
+                for target, edge in self._dependencies(node):
+                    work += 1
+                    if target in nodes and target not in reached_by:
+                        reached_by[target] = (node, edge)
+                        next_level.append(target)
+            if start in reached_by or not next_level:
+                break
+            level = next_level
+        cycle: list[Dependency] = []
+        node = start
+        while node in reached_by and (node != start or not cycle):
+            node, edge = reached_by[node]
+            cycle.append(edge)
+        return cycle[::-1], work
+
+    def _dependencies(self, node: int) -> Iterator[tuple[int, Dependency]]:
+        for target, edge in self.edges[node].items():
+            if edge is None:
+                yield from self._dependencies(target)
+            else:
+                yield target, edge
+
+
+def find_components(
+    nodes: Iterable[int], successors: Callable[[int], Iterable[int]]
+) -> Iterator[set[int]]:
+    """The strongly connected components with more than one node (Gabow's path-based algorithm)."""
+    position: dict[int, int] = {}  # in `stack`; -1 once the node's component is known
+    stack: list[int] = []
+    roots: list[int] = []
+    for first in list(nodes):
+        path = [] if first in position else [(first, iter(successors(first)))]
+        while path:
+            node, targets = path[-1]
+            if node not in position:
+                position[node] = len(stack)
+                roots.append(len(stack))
+                stack.append(node)
+            for target in targets:
+                if target not in position:
+                    path.append((target, iter(successors(target))))
+                    break
+                while 0 <= position[target] < roots[-1]:
+                    roots.pop()
+            else:
+                path.pop()
+                if roots[-1] == position[node]:
+                    component = set(stack[roots[-1] :])
+                    del stack[roots.pop() :]
+                    position.update(dict.fromkeys(component, -1))
+                    if len(component) > 1:
+                        yield component

@@ -1,0 +1,148 @@
+"""Searches for an order of the writes that no read has ordered, such that no cycle arises.
+
+The problem is NP-complete (Papadimitriou, 1979), but real histories are easy. The graph is split
+into the parts that the open orders can connect. In each part, a search that follows real time comes
+first; see `runs`. If it finds no order, those that would close a cycle are ruled out, as in Cobra
+(Tan and others, 2020). Z3 decides what is left.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass
+from itertools import chain, combinations, pairwise
+
+from spectrace.core.system.clocks import perf_counter
+from spectrace.histories.isolation.anomalies import Anomaly
+from spectrace.histories.isolation.graph import DependencyGraph, find_components
+from spectrace.histories.isolation.runs import Edge, OpenOrders, Run, TooManyOrders
+from spectrace.histories.isolation.transactions import Transaction
+
+MAX_NODES = 50_000  # of a part, as its reachability takes the square of that in bits
+SMALL_PART = 1_000  # nodes; of a larger one, only the conflict is searched for the anomaly
+MAX_PAIRS = 2_000_000  # of runs in a part
+SOLVER_RESOURCES = 200_000_000  # Z3's `rlimit`, which is about a minute
+
+
+def order_runs(
+    graph: DependencyGraph,
+    groups: list[list[Run]],
+    transactions: list[Transaction],
+    deadline: float | None,
+    is_strict: Callable[[], bool],
+) -> Anomaly | None:
+    """An anomaly if every order of the runs in each group gives a cycle. Raises TooManyOrders.
+
+    `is_strict` tries to show strict serializability, which implies that there is an order.
+    """
+    possible: dict[int, list[int]] = defaultdict(list)  # enough edges to connect what orders can
+    for group in groups:
+        for a, b in pairwise([*group, group[0]]):
+            for source, target in map(graph.ends, a.precede(b)):
+                possible[source].append(target)
+    parts = list(find_components(possible, lambda n: chain(graph.edges[n], possible.get(n, ()))))
+    part_of = {node: index for index, part in enumerate(parts) for node in part}
+    groups_by_part: dict[int, list[list[Run]]] = defaultdict(list)
+    for group in groups:
+        assert group[0].first is not None
+        groups_by_part[part_of[graph.start(group[0].first)]].append(group)
+    for index, part_groups in groups_by_part.items():
+        part = _Part(graph.restrict(parts[index]), part_groups, transactions, deadline)
+        try:
+            conflict = part.find_conflict()
+        except TooManyOrders:
+            if is_strict():
+                return None
+            conflict = part
+        if conflict is None:
+            continue
+        if anomaly := (part if len(parts[index]) <= SMALL_PART else conflict).solve():
+            return anomaly
+    return None
+
+
+@dataclass
+class _Part(OpenOrders):
+    """A part of the graph. No cycle can leave it, whatever the orders are."""
+
+    deadline: float | None
+
+    def solve(self) -> Anomaly | None:
+        pair_count = sum(len(group) * (len(group) - 1) // 2 for group in self.groups)
+        if len(self.graph.edges) > MAX_NODES or pair_count > MAX_PAIRS:
+            raise TooManyOrders
+        pairs = [pair for group in self.groups for pair in combinations(group, 2)]
+        while (order := self.graph.sort()) is not None:
+            still_open = self._rule_out(pairs, order)
+            if len(still_open) == len(pairs):
+                guess = self._guess()
+                if guess.sort() is not None or self._has_solution(pairs):
+                    return None
+                return guess.find_anomaly()
+            pairs = still_open
+        return self.graph.find_anomaly()
+
+    def _time(self, node: int) -> int:
+        operation = self.transactions[node // 2].operation
+        is_commit = node == self.graph.commit(self.transactions[node // 2])
+        return operation.ret if is_commit and operation.known else operation.call
+
+    def _guess(self) -> DependencyGraph:
+        """The graph with the runs in the order of real time, as far as the dependencies allow."""
+        position = {node: i for i, node in enumerate(self.graph.sort(self._time) or ())}
+        graph = self.graph.copy()
+        for a, b in self.list_neighbors(position):
+            for edge in self.dependencies(a, b):
+                graph.add(edge)
+        return graph
+
+    def _rule_out(self, pairs: list[tuple[Run, Run]], order: list[int]) -> list[tuple[Run, Run]]:
+        """Orders each pair that has a cycle the other way round, and returns the other pairs."""
+        position = {node: i for i, node in enumerate(reversed(order))}
+        reachable: dict[int, int] = {}  # as bits, by position
+        for node in position:
+            bits = 0
+            for target in self.graph.edges[node]:
+                bits |= reachable[target] | 1 << position[target]
+            reachable[node] = bits
+
+        def closes_cycle(a: Run, b: Run) -> bool:
+            return any(reachable[to] >> position[source] & 1 for source, to in self.edges(a, b))
+
+        still_open = []
+        for a, b in pairs:
+            if closes_cycle(a, b):
+                forced = self.dependencies(b, a)
+            elif closes_cycle(b, a):
+                forced = self.dependencies(a, b)
+            else:
+                still_open.append((a, b))
+                continue
+            for edge in forced:
+                source, target = self.graph.ends(edge)
+                if not reachable[source] >> position[target] & 1:
+                    self.graph.add(edge)
+        return still_open
+
+    def _has_solution(self, pairs: list[tuple[Run, Run]]) -> bool:
+        """Asks Z3 for a time for each node, such that all edges lead forwards."""
+        import z3
+
+        def forwards(edges: list[Edge]) -> str:
+            return "(and true " + " ".join(f"(< n{a} n{b})" for a, b in edges) + ")"
+
+        lines = [f"(declare-const n{node} Int)" for node in self.graph.edges]
+        for node, targets in self.graph.edges.items():
+            lines.append(f"(assert {forwards([(node, target) for target in targets])})")
+        for a, b in pairs:
+            lines.append(f"(assert (or {forwards(self.edges(a, b))} {forwards(self.edges(b, a))}))")
+        solver = z3.SolverFor("QF_IDL", ctx=z3.Context())
+        solver.set(rlimit=SOLVER_RESOURCES)
+        if self.deadline is not None:
+            solver.set(timeout=max(1, int(1000 * (self.deadline - perf_counter()))))
+        solver.from_string("\n".join(lines))
+        answer = solver.check()
+        if answer == z3.unknown:
+            raise TooManyOrders
+        return bool(answer == z3.sat)

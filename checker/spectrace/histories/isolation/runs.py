@@ -1,0 +1,186 @@
+"""Orders the runs of versions of each key, guided by real time.
+
+Most stores commit a transaction between its call and its response. So each node of the graph has a
+window in time, which its edges narrow. Sorted by the ends of their windows, the nodes are nearly an
+execution. Where two runs overlap in it, the order that leaves more time becomes a constraint, and
+the nodes are sorted again (Smith and Cheng, *Slack-based heuristics for constraint satisfaction
+scheduling*, 1993). If the constraints form a cycle, Z3 chooses which of them to reverse.
+
+Real time only guides the choices, so wrong times cannot cause a wrong answer.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import Any, Self
+
+from spectrace.histories.isolation.anomalies import Dependency
+from spectrace.histories.isolation.graph import DependencyGraph, find_components
+from spectrace.histories.isolation.transactions import Transaction
+
+MAX_ROUNDS = 150
+SOLVER_RESOURCES = 5_000_000  # Z3's `rlimit` in each round, which is about a second
+AGAINST_REAL_TIME = 10  # the cost of such an order, where others cost 1
+
+Edge = tuple[int, int]
+
+
+class TooManyOrders(Exception):
+    """The search for an order of the writes reached a limit."""
+
+    def __init__(self, reason: str = "too many writes have no known order") -> None:
+        super().__init__(reason)
+
+
+@dataclass(eq=False)
+class Run:
+    """Versions of a key that directly follow each other."""
+
+    key: Any
+    first: Transaction | None
+    """The writer of the first version; None for the initial one."""
+    last: Transaction | None
+    readers: list[Transaction]
+    """Those who read the last version."""
+
+    def precede(self, other: Run, is_inferred: bool = True) -> Iterator[Dependency]:
+        """The dependencies if this run comes before another."""
+        assert other.first is not None
+        if self.last is not None:
+            yield Dependency("ww", self.last, other.first, self.key, is_inferred)
+        for reader in self.readers:
+            yield Dependency("rw", reader, other.first, self.key, is_inferred)
+
+
+Pair = tuple[Run, Run]
+
+
+@dataclass
+class OpenOrders:
+    """A graph without a cycle, and for each key the runs whose order is open."""
+
+    graph: DependencyGraph
+    groups: list[list[Run]]
+    transactions: list[Transaction]
+
+    def dependencies(self, a: Run, b: Run) -> list[Dependency]:
+        return [edge for edge in a.precede(b) if self.graph.ends(edge)[0] in self.graph.edges]
+
+    def edges(self, a: Run, b: Run) -> list[Edge]:
+        return [edge for edge in map(self.graph.ends, a.precede(b)) if edge[0] in self.graph.edges]
+
+    def list_neighbors(self, position: dict[int, int]) -> Iterator[Pair]:
+        """The runs that directly follow each other in an order of the nodes."""
+
+        def committed_at(run: Run) -> int:
+            assert run.first is not None
+            return position[self.graph.commit(run.first)]
+
+        for group in self.groups:
+            yield from pairwise(sorted(group, key=committed_at))
+
+    def find_conflict(self) -> Self | None:
+        """Some runs whose every order gives a cycle, if there are such. Raises TooManyOrders."""
+        pairs: list[Pair] = []  # the constraints, each in its preferred order
+        costs: list[int] = []  # of reversing each
+        reversed_pairs: set[int] | None = set()
+        cycles: list[dict[int, bool]] = []  # the pairs of each, and whether they were reversed
+        on_cycles: set[int] = set()
+        for _ in range(MAX_ROUNDS):
+            if reversed_pairs is None:
+                return self._restrict([pairs[n] for n in set[int]().union(*cycles)], on_cycles)
+            graph, causes = self._constrain(pairs, reversed_pairs)
+            order = graph.sort()
+            if order is None:
+                for cycle in _list_cycles(graph, causes):
+                    numbers = [causes[edge] for edge in pairwise(cycle) if edge in causes]
+                    cycles.append({number: number in reversed_pairs for number in numbers})
+                    on_cycles.update(cycle)
+                reversed_pairs = _avoid_cycles(cycles, costs)
+            elif overlapping := dict(self._order_overlapping(graph, order)):
+                pairs += overlapping
+                costs += overlapping.values()
+            else:
+                return None
+        raise TooManyOrders
+
+    def _restrict(self, pairs: list[Pair], nodes: set[int]) -> Self:
+        writers = [run.first for pair in pairs for run in pair if run.first]
+        nodes = {*nodes, *map(self.graph.start, writers), *map(self.graph.commit, writers)}
+        return replace(self, graph=self.graph.restrict(nodes), groups=list(map(list, pairs)))
+
+    def _constrain(
+        self, pairs: list[Pair], reversed_pairs: set[int]
+    ) -> tuple[DependencyGraph, dict[Edge, int]]:
+        """The graph with these orders, and for each new edge the number of its pair."""
+        graph = self.graph.copy()
+        causes = {}
+        for number, pair in enumerate(pairs):
+            for edge in self.dependencies(*(pair[::-1] if number in reversed_pairs else pair)):
+                source, target = graph.ends(edge)
+                if target not in graph.edges[source]:
+                    causes[source, target] = number
+                    graph.add(edge)
+        return graph, causes
+
+    def _order_overlapping(
+        self, graph: DependencyGraph, order: list[int]
+    ) -> Iterator[tuple[Pair, int]]:
+        """The runs that overlap if each node is as late as possible.
+
+        Each pair comes in its better order, with the cost of the other one.
+        """
+        earliest = {node: self.transactions[node // 2].operation.call for node in order}
+        latest = {node: self.transactions[node // 2].operation.ret for node in order}
+        for node in order:
+            for target in graph.edges[node]:
+                if earliest[target] < earliest[node]:
+                    earliest[target] = earliest[node]
+        for node in reversed(order):
+            for target in graph.edges[node]:
+                if latest[target] < latest[node]:
+                    latest[node] = latest[target]
+        # The sort is stable, so the order stays topological.
+        position = {node: i for i, node in enumerate(sorted(order, key=latest.__getitem__))}
+
+        def find_slack(pair: Pair) -> int:
+            return min(latest[target] - earliest[source] for source, target in self.edges(*pair))
+
+        for a, b in self.list_neighbors(position):
+            if any(position[source] > position[target] for source, target in self.edges(a, b)):
+                better = max((a, b), (b, a), key=find_slack)
+                yield better, 1 if find_slack(better[::-1]) >= 0 else AGAINST_REAL_TIME
+
+
+def _list_cycles(graph: DependencyGraph, edges: Collection[Edge]) -> Iterator[list[int]]:
+    """For each of these edges that lies on a cycle, the nodes of a shortest one."""
+    components = find_components([source for source, _ in edges], graph.edges.__getitem__)
+    component_of = {node: component for component in components for node in component}
+    for source, target in edges:
+        if target in component_of.get(source, ()):
+            yield [source, *graph.find_path(target, source, component_of[source])]
+
+
+def _avoid_cycles(cycles: list[dict[int, bool]], costs: list[int]) -> set[int] | None:
+    """The cheapest pairs to reverse, so that none of the cycles arises. Raises TooManyOrders."""
+    import z3
+
+    numbers = set[int]().union(*cycles)
+    lines = [
+        f"(declare-const p{n} Bool) (assert-soft (not p{n}) :weight {costs[n]})" for n in numbers
+    ]
+    for cycle in cycles:
+        changes = (f"(not p{n})" if was_reversed else f"p{n}" for n, was_reversed in cycle.items())
+        lines.append(f"(assert (or {' '.join(changes)}))")
+    solver = z3.Optimize(ctx=z3.Context())
+    solver.set(rlimit=SOLVER_RESOURCES, ctrl_c=False)
+    solver.from_string("\n".join(lines))
+    answer = solver.check()
+    if answer == z3.unknown:
+        raise TooManyOrders
+    if answer == z3.unsat:
+        return None
+    model = solver.model()
+    return {int(name.name()[1:]) for name in model if z3.is_true(model[name])}

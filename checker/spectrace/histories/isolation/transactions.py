@@ -1,0 +1,95 @@
+"""The transactions of a history, with what each of them read and wrote."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.scalars import normalize
+from spectrace.histories.objects.conventions import read_deletes
+from spectrace.histories.objects.history_values import are_transactions
+from spectrace.histories.objects.json_values import identity_name, value_text
+from spectrace.histories.objects.operations import ClientOperation, History
+from spectrace.histories.objects.replies import list_written, read_transaction, resolve_outer_keys
+from spectrace.histories.objects.results import place_of
+from spectrace.histories.objects.transactions import kind
+
+MAX_SHOWN_ITEMS = 6  # of a list that was read
+
+
+class Access(NamedTuple):
+    """One step of a transaction."""
+
+    kind: str
+    """"r", "w" or "append"."""
+    key: Any
+    value: Any
+    """What was read or written."""
+
+    def __str__(self) -> str:
+        verb = {"r": "read", "w": "write", "append": "append"}[self.kind]
+        sign = "=" if self.kind == "r" else "←"
+        return f"{verb} {key_text(self.key)} {sign} {abbreviate(self.value)}"
+
+
+@dataclass(eq=False, slots=True)
+class Transaction:
+    """A transaction. Unless it committed, its reads are unknown and left out."""
+
+    number: int
+    status: str
+    """"ok", "fail", or "info" if the outcome is unknown."""
+    accesses: list[Access]
+    operation: ClientOperation
+
+    @property
+    def place(self) -> str:
+        return place_of(self.operation)
+
+    @property
+    def is_read_only(self) -> bool:
+        return all(access.kind == "r" for access in self.accesses)
+
+
+def hashable(value: Any) -> Any:
+    """A key that is equal for the forms of one value, and only for those."""
+    if type(value) is str or type(value) is float:
+        value = normalize(value)
+    return value if type(value) is int or type(value) is str else (identity_name(value),)
+
+
+def key_text(key: Any) -> str:
+    if key is None:
+        return "the value"
+    return key if isinstance(key, str) and key.isidentifier() else f"key {value_text(key)}"
+
+
+def abbreviate(value: Any) -> str:
+    if isinstance(value, list) and len(value) > MAX_SHOWN_ITEMS:
+        return "[…," + value_text(value[-MAX_SHOWN_ITEMS:])[1:]
+    return value_text(value)
+
+
+def read_transactions(history: History, whole: bool) -> list[Transaction]:
+    """All transactions, the aborted ones last. Raises UsageError."""
+    operations = [*history.operations, *history.aborted]
+    if any(kind(op.f) != "txn" for op in operations) and are_transactions(operations):
+        for operation in operations:
+            operation.f = "txn"
+    read_deletes(history, check_results=False)
+    history.warnings += resolve_outer_keys(operations, whole)
+    written = list_written(history.operations)
+    return [_read(number, operation, written) for number, operation in enumerate(operations)]
+
+
+def _read(number: int, operation: ClientOperation, written: set[str]) -> Transaction:
+    txn, done = read_transaction(operation, written)
+    if txn.expects:
+        raise UsageError(
+            f"{operation.at.place}: isolation levels are not checked for conditional writes",
+            "write the condition as a read, or check strict serializability without --isolation",
+        )
+    accesses = [Access(*step) for step in txn.steps if done or step[0] != "r"]
+    status = "ok" if done else "fail" if operation.failed else "info"
+    return Transaction(number, status, accesses, operation)

@@ -1,0 +1,277 @@
+"""`linearizable --isolation`: its result as text, JSON and a diagram."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.report.units import format_count, format_seconds
+from spectrace.core.system.clocks import perf_counter
+from spectrace.histories.isolation.anomalies import (
+    LEVELS,
+    READ_COMMITTED,
+    SERIALIZABLE,
+    SNAPSHOT_ISOLATION,
+    Anomaly,
+    Dependency,
+)
+from spectrace.histories.isolation.any_initial import find_anomaly_from_any_start
+from spectrace.histories.isolation.check import find_anomaly
+from spectrace.histories.isolation.runs import TooManyOrders
+from spectrace.histories.isolation.transactions import Transaction, key_text, read_transactions
+from spectrace.histories.objects.caveats import reading_warnings
+from spectrace.histories.objects.initial_values import InitialValues
+from spectrace.histories.objects.operations import History
+from spectrace.logs.api.text import Report, ReportedResult, section
+
+if TYPE_CHECKING:
+    from spectrace.core.report.diagrams.diagram import Diagram
+
+STRICT = "strict-serializable"
+SPELLINGS = {
+    "serializability": SERIALIZABLE,
+    "serialisable": SERIALIZABLE,
+    "snapshot": SNAPSHOT_ISOLATION,
+    "si": SNAPSHOT_ISOLATION,
+    "rc": READ_COMMITTED,
+    "strict-serializability": STRICT,
+}
+TITLES = {
+    READ_COMMITTED: "read committed",
+    SNAPSHOT_ISOLATION: "snapshot isolation",
+    SERIALIZABLE: "serializability",
+}
+REASONS = {
+    "ww": "{after} wrote {key} after {before} did",
+    "wr": "{after} read what {before} wrote to {key}",
+    "rw": "{before} read {key} without the write of {after}",
+}
+OUTCOMES = {"ok": "", "fail": ", aborted", "info": ", outcome unknown"}
+OPEN_ORDER = "* No read shows the order of these writes, but every other order also gives a cycle."
+
+
+def parse_level(text: str | None) -> str | None:
+    """The isolation level; None for strict serializability. Raises UsageError."""
+    name = re.sub(r"[\s_]+", "-", (text or STRICT).strip().lower())
+    name = SPELLINGS.get(name, name)
+    if name not in (*LEVELS, STRICT):
+        hint = suggest_name(name, (*LEVELS, STRICT)) or f"there are {', '.join(LEVELS)}, {STRICT}"
+        raise UsageError(f"`{text}` is not an isolation level", hint)
+    return None if name == STRICT else name
+
+
+class IsolationResult(ReportedResult):
+    """The result of `linearizable` with an isolation level.
+
+    Attributes:
+        verdict: "accept", "reject", or "inconclusive" (a limit was reached, or nothing was read).
+        isolation: the level that was checked.
+        anomaly: why the history is rejected, if it is.
+        reason: why the result is inconclusive, if it is.
+        warnings: what else limits the verdict.
+    """
+
+    def __init__(self, history: History, transactions: list[Transaction], isolation: str) -> None:
+        self.verdict = "accept"
+        self.history = history
+        self.isolation = isolation
+        self.outcomes = Counter(transaction.status for transaction in transactions)
+        self.anomaly: Anomaly | None = None
+        self.reason: str | None = None
+        self.warnings: list[str] = []
+        self.seconds = 0.0
+
+    def _names(self) -> dict[Transaction, str]:
+        transactions = dict.fromkeys(self.anomaly.transactions if self.anomaly else ())
+        return {transaction: f"T{i}" for i, transaction in enumerate(transactions, 1)}
+
+    def _claim(self) -> str:
+        title = TITLES[self.isolation]
+        if self.anomaly:
+            return f"violates {title}: {self.anomaly.description} ({self.anomaly.name})"
+        return self.reason or f"the history satisfies {title}"
+
+    def _list_details(self) -> list[str]:
+        counts = self.outcomes
+        facts = [
+            f"{counts['ok']:,} committed, {counts['fail']:,} aborted, {counts['info']:,} unknown"
+        ]
+        if self.history.ignored:
+            facts.append(f"{format_count(self.history.ignored, 'other line')} ignored")
+        is_certain = self.anomaly and not any(edge.is_inferred for edge in self.anomaly.cycle)
+        if self.anomaly and is_certain and self.anomaly.level != self.isolation:
+            facts.append(f"{TITLES[self.anomaly.level]} forbids this, too")
+        if self.anomaly and self.anomaly.name == "garbage-read":
+            facts.append("if a register began with this value, give --initial or --any-initial")
+        size = format_count(counts.total(), "transaction")
+        return [*facts, f"{size}, {format_seconds(self.seconds)}"]
+
+    def _describe(self, edge: Dependency) -> str:
+        names = self._names()
+        key = key_text(edge.key)
+        return REASONS[edge.kind].format(
+            before=names[edge.before], after=names[edge.after], key=key
+        )
+
+    def _explanation(self) -> list[str]:
+        anomaly = self.anomaly
+        assert anomaly is not None
+        names = self._names()
+        if not anomaly.cycle:
+            first, last = (names[anomaly.transactions[i]] for i in (0, -1))
+            return [anomaly.explanation.format(first, last, *anomaly.details)]
+        lines = []
+        for edge in anomaly.cycle:
+            arrow = f"{names[edge.before]} -{edge.kind}-> {names[edge.after]}"
+            lines.append(f"{arrow}  {self._describe(edge)}{' *' if edge.is_inferred else ''}")
+        if any(edge.is_inferred for edge in anomaly.cycle):
+            lines.append(OPEN_ORDER)
+        return lines
+
+    def report(self, verbose: bool = False) -> Report:
+        details = self._list_details()
+        report = Report(
+            self.isolation, self.history.name, self.verdict, self._claim(), details, self.warnings
+        )
+        if anomaly := self.anomaly:
+            rows = []
+            for transaction, name in self._names().items():
+                rows.append(f"{name}  {transaction.place}{OUTCOMES[transaction.status]}")
+                rows += [f"      {access}" for access in transaction.accesses]
+            heading = "why:"
+            if anomaly.cycle:
+                heading = "shortest cycle:" if anomaly.is_shortest else "a short cycle:"
+            report.body = section(heading, self._explanation()) + section("transactions:", rows)
+            report.place = anomaly.transactions[0].place
+        return report
+
+    @property
+    def verdict_exit(self) -> int:
+        return Exit.INTERRUPTED if self.reason == "interrupted" else super().verdict_exit
+
+    def data(self) -> dict[str, Any]:
+        return {
+            "history": self.history.name,
+            "isolation": self.isolation,
+            "verdict": self.verdict,
+            "reason": self.reason,
+            "committed": self.outcomes["ok"],
+            "aborted": self.outcomes["fail"],
+            "unknown": self.outcomes["info"],
+            "ignored": self.history.ignored,
+            "seconds": round(self.seconds, 3),
+            "warnings": self.warnings,
+            "anomaly": self.anomaly and self._anomaly_data(self.anomaly),
+        }
+
+    def _anomaly_data(self, anomaly: Anomaly) -> dict[str, Any]:
+        names = self._names()
+        return {
+            "name": anomaly.name,
+            "description": anomaly.description,
+            "explanation": self._explanation(),
+            "transactions": [
+                {
+                    "name": name,
+                    "place": t.place,
+                    "status": t.status,
+                    "value": [*map(list, t.accesses)],
+                }
+                for t, name in names.items()
+            ],
+            "cycle": [
+                {
+                    "from": names[e.before],
+                    "to": names[e.after],
+                    "kind": e.kind,
+                    "key": e.key,
+                    "inferred": e.is_inferred,
+                }
+                for e in anomaly.cycle
+            ],
+        }
+
+    def pictured(self) -> bool:
+        return self.anomaly is not None
+
+    def draw(self, form: str = "html") -> str:
+        from spectrace.core.report.diagrams.formats import render_diagram
+
+        return render_diagram(self._diagram(), form)
+
+    def _diagram(self) -> Diagram:
+        """A lane for each transaction, and an arrow for each dependency of the cycle."""
+        from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep, mark_failure
+        from spectrace.core.report.trace.events import TakenMessage, TraceEvent
+
+        report = self.report()
+        if self.anomaly is None:
+            return Diagram(report.files, report.claim, False, report.facts)
+        names = self._names()
+        cycle = self.anomaly.cycle
+        steps = []
+        for i, transaction in enumerate([*names, *(edge.after for edge in cycle[-1:])]):
+            name = names[transaction]
+            arrow = None
+            if cycle and i:
+                edge = cycle[i - 1]
+                arrow = TakenMessage(
+                    f"{edge.kind} {key_text(edge.key)}", names[edge.before], name, i
+                )
+            label = f"{name}: {', '.join(map(str, transaction.accesses))}"
+            if i == len(names):
+                label = f"{name} again: it would have to come before itself"
+            event = TraceEvent(name, "action", arrow.text if arrow else name, arrow)
+            steps.append(DrawnStep(label, event))
+        return Diagram(
+            report.files,
+            report.claim,
+            True,
+            report.facts,
+            processes=list(names.values()),
+            steps=mark_failure(steps),
+            why=self._explanation(),
+            begin="the cycle" if cycle else "the transactions",
+        )
+
+
+def check_isolation(
+    history: History,
+    level: str,
+    whole: bool,
+    initial: InitialValues,
+    started: float,
+    deadline: float | None,
+) -> IsolationResult:
+    """Checks a history that has been read. Raises UsageError."""
+    transactions = read_transactions(history, whole)
+    result = IsolationResult(history, transactions, level)
+    try:
+        with enforce_deadline(deadline):
+            if initial.anything:
+                found = find_anomaly_from_any_start(transactions, level, initial, deadline)
+                result.anomaly, result.reason, result.warnings = found
+            else:
+                result.anomaly = find_anomaly(transactions, level, initial, deadline)
+    except TimeLimitExceeded:
+        result.reason = "time limit reached"
+    except KeyboardInterrupt:
+        result.reason = "interrupted"
+    except TooManyOrders as limit:
+        result.reason = str(limit)
+    if not any(access.kind == "r" for t in transactions for access in t.accesses):
+        result.reason = "no committed transaction reads anything"
+    if result.anomaly:
+        result.verdict = "reject"
+    elif result.reason:
+        result.verdict = "inconclusive"
+    keys = [access.key for t in transactions for access in t.accesses]
+    result.warnings += initial.warn_of_unused(keys)
+    result.warnings += reading_warnings(history, result.verdict, keys)
+    result.seconds = perf_counter() - started
+    return result

@@ -1,0 +1,143 @@
+"""Reads what the lines of a history say about their operations: names, arguments and results."""
+
+from __future__ import annotations
+
+from itertools import repeat
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.histories.objects.columns import Columns
+from spectrace.histories.objects.envelopes import (
+    SoleField,
+)
+from spectrace.histories.objects.fields import (
+    ANSWERS,
+    ARGUMENTS,
+    BEGIN,
+    CHANGED,
+    KEYS,
+    NAMES,
+    NEW,
+    OLD,
+    arguments,
+    field_name,
+    first,
+    first_name,
+    is_blank,
+    is_operation,
+    normalize_fields,
+    parse_outcome,
+)
+from spectrace.histories.objects.json_values import value_text
+from spectrace.histories.objects.operations import (
+    ClientOperation,
+    TimedOperation,
+)
+from spectrace.histories.objects.transactions import from_micro_operations, kind
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.files.lines import LogLine
+
+CODES = ("get", "put", "append")  # the numbers of operations in Porcupine's key-value store
+
+
+def read_responses(spans: list[TimedOperation], columns: Columns, statuses: list[str]) -> None:
+    """Completes each operation with the result in its line."""
+    may_say_changed = columns.has_any(CHANGED)
+    answers = columns.first_filled(ANSWERS)
+    for span, line, answer, status in zip(spans, columns.lines, answers, statuses, strict=True):
+        operation = span.operation
+        operation.done = line
+        if answer is MISSING:
+            operation.answer = line.data.get("value", None if "number" in line.data else MISSING)
+        else:
+            operation.answer = answer
+            operation.explicit = True
+        if may_say_changed:
+            flags = map(line.data.get, CHANGED)
+            operation.changed = next((flag for flag in flags if not is_blank(flag)), MISSING)
+        span.set_status(status)
+
+
+def read_calls(columns: Columns, process_fields: tuple[str, ...]) -> list[ClientOperation]:
+    """The operation that each line calls. Raises UsageError."""
+    processes = columns.first(process_fields)
+    names = columns.first(NAMES)
+    is_nested = any(dict in set(map(type, columns.first([name]))) for name in ("input", "value"))
+    if is_nested or columns.has_any(("number", *OLD)) or set(map(type, names)) != {str}:
+        return list(map(_operation, columns.rows, columns.lines, processes))
+    given = columns.first_filled((*ARGUMENTS, NEW[0]))
+    keys = columns.first(KEYS)
+    return list(map(ClientOperation, names, keys, given, processes, repeat(0), columns.lines))
+
+
+def _operation(data: dict[str, Any], line: LogLine, process: Any) -> ClientOperation:
+    f, key, given = split_call(data)
+    if type(f) is int and 0 <= f < len(CODES):
+        f = CODES[f]
+    # some histories leave it out if all operations are transactions
+    if f is None and from_micro_operations(given):
+        f = "txn"
+    if not isinstance(f, str):
+        fields = ", ".join(f"`{k}`" for k in data)
+        if name := first_name(data, NAMES):
+            hint = "each line is a call; a table has no rows of units, totals or notes"
+            raise UsageError(
+                f"{line.place}: `{name}` is {value_text(f):.60}, which is not an operation", hint
+            )
+        raise UsageError(
+            f"{line.place}: this call does not name its operation (`f`)",
+            f"name the field `op`, `operation` or `method`; the line has {fields}",
+        )
+    return ClientOperation(f, key, given, process, 0, line)
+
+
+def split_call(data: dict[str, Any]) -> tuple[Any, Any, Any]:
+    """The operation that is called, its key and its argument."""
+    f = first(data, NAMES)
+    key = first(data, KEYS)
+    is_named = f is not None
+    reported = data.get("type")
+    if (
+        f is None
+        and isinstance(reported, str)
+        and reported.lower() not in BEGIN
+        and parse_outcome(reported) is None
+    ):
+        f = reported
+        is_named = is_operation(f)
+    given = data.get("input", MISSING)
+    if given is MISSING and isinstance(value := data.get("value"), dict):
+        inner = first(normalize_fields(value), NAMES)
+        if inner is not None and (not is_named or (is_operation(inner) and not is_operation(f))):
+            given = value
+    if isinstance(given, dict):
+        return _unpack_input(given, f, key, is_named)
+    is_of_record = "number" in data and isinstance(data.get("args"), list)  # of `spectrace run`
+    if is_of_record and data["args"] and kind(f) != "txn":
+        key, *more = data["args"]
+        return f, key, more[0] if len(more) == 1 else more or None
+    return f, key, arguments(data, kind(f) == "cas")
+
+
+def _unpack_input(given: dict[str, Any], f: Any, key: Any, is_named: bool) -> tuple[Any, Any, Any]:
+    """The operation, key and argument of an input object. `f`, `key`: what the line itself says.
+
+    A field such as `name` or `path` belongs to the argument if the line has that information.
+    """
+    parts = normalize_fields(given)
+    taken = set[str]()
+    name = first_name(parts, (*NAMES, "type", "kind"))
+    if name and (
+        not is_named or parts[name] == f or (is_operation(parts[name]) and not is_operation(f))
+    ):
+        f = parts[name]
+        taken.add(name)
+    name = first_name(parts, KEYS)
+    if name and (taken or key is None or parts[name] == key):
+        key = parts[name]
+        taken.add(name)
+    rest = {k: v for k, v in given.items() if field_name(k) not in taken}
+    if len(rest) != 1:
+        return f, key, rest if rest or not taken else None
+    ((name, value),) = rest.items()
+    return f, key, value if field_name(name) in ARGUMENTS else SoleField(rest)

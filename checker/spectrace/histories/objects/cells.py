@@ -1,0 +1,164 @@
+"""The rows of a table as lines of a history.
+
+Tools write `NULL`, `NA` or `<nil>` where there is no value. Such a placeholder is an empty cell,
+unless an operation writes it. Two spellings that are both written are two values.
+
+A bare `true` is a truth value, but `"true"` inside a JSON cell is a string. If a table has both,
+the bare cell may be either, so the table is refused.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.scalars import ROUNDED
+from spectrace.histories.objects import fields
+from spectrace.histories.objects.json_values import canonical, identity_name, parts_of, value_text
+from spectrace.logs.files.lines import LogLine
+from spectrace.logs.files.tables import ROUNDED_HINT, CsvTable, cell_value
+
+VALUES = {*fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
+TIMES = {*fields.FIRST, *fields.LAST, *fields.LENGTHS, *fields.STAMPS} - VALUES
+COMPARED = {*VALUES, *fields.KEYS, *fields.CALL_IDS, *fields.CLIENTS}
+WITHOUT_ARGUMENT = {"read", "dequeue", "acquire", "release", "increment", "decrement"}
+WITHOUT_ARGUMENT |= {"remove", "peek"}
+DECIMAL_COMMA = re.compile(r" *-?\d+,\d+(?:[eE][+-]?\d+)? *", re.ASCII)
+
+
+def table_lines(table: CsvTable) -> list[LogLine]:
+    """The rows of a table. An empty cell is null. Raises UsageError."""
+    names = {column: fields.field_name(column) for column in table.columns}
+    if table.padded:
+        table.strip_padding(_cells_with_own_spaces(table, names))
+    lines = list(_decode_rows(table, names))
+    _check_unambiguous(table, names, lines)
+    return lines
+
+
+def _cells_with_own_spaces(table: CsvTable, names: dict[str, str]) -> set[str]:
+    """The cells whose spaces are no padding: parts of texts, or the only difference."""
+    rows = [{names[column]: cell for column, cell in row.items()} for _, row in table.rows]
+    if _appends_texts(table, names):
+        return {cell for cells in rows for name, cell in cells.items() if name in VALUES}
+    written = {cells.get(name, "") for cells in rows for name in _written_columns(cells)} | {""}
+    spellings = Counter(cell.strip() for cell in written)
+    return {cell for cell in written if spellings[cell.strip()] > 1}
+
+
+def _decode_rows(table: CsvTable, names: dict[str, str]) -> Iterator[LogLine]:
+    texts = _cells_that_stay_text(table, names)
+    decimal_comma = _has_decimal_commas(table, names)
+    holds_texts = _appends_texts(table, names)
+    for number, row in table.rows:
+        data: dict[str, Any] = dict.fromkeys(table.columns)
+        for column, cell in row.items():
+            if not cell:
+                continue
+            name = names[column]
+            if name in COMPARED and ROUNDED.fullmatch(cell):
+                what = f"`{column}` is {cell}: a spreadsheet has rounded it"
+                raise UsageError(f"{table.name}:{number}: {what}", ROUNDED_HINT)
+            if decimal_comma and name in TIMES and DECIMAL_COMMA.fullmatch(cell):
+                cell = cell.replace(",", ".")
+            if cell in texts and name in COMPARED:
+                data[column] = cell
+            elif not (name in VALUES and fields.is_placeholder(cell)):
+                value = cell_value(cell)
+                is_piece = holds_texts and name in VALUES and isinstance(value, int | float)
+                data[column] = cell if is_piece else value
+        yield LogLine(table.name, number, data)
+
+
+def _check_unambiguous(table: CsvTable, names: dict[str, str], lines: list[LogLine]) -> None:
+    """Raises UsageError if a cell that is not read as a string is a string in a JSON cell."""
+    columns = [column for column in table.columns if names[column] in VALUES]
+    line_of_string: dict[str, int] = {}
+    for line in lines:
+        for column in columns:
+            if isinstance(line.data[column], list | dict):
+                for part in parts_of(line.data[column]):
+                    if isinstance(part, str):
+                        line_of_string.setdefault(part, line.number)
+    if not line_of_string:
+        return
+    for line, (_, row) in zip(lines, table.rows, strict=True):
+        for column in columns:
+            cell = row.get(column)
+            if not cell or cell not in line_of_string:
+                continue
+            value = line.data[column]
+            if identity_name(value) == identity_name(cell):
+                continue
+            if names[column] in fields.ANSWERS and not _returns_stored_value(row, names):
+                continue
+            raise UsageError(
+                f"{line.place}: `{column}` is ambiguous: the cell {cell} is read as "
+                f"{value_text(value)}, but line {line_of_string[cell]} has the string "
+                f"{value_text(cell)}",
+                "write the value the same way in both cells, or save the history as NDJSON",
+            )
+
+
+def _returns_stored_value(row: dict[str, str], names: dict[str, str]) -> bool:
+    """May the result in a row be a stored value, and not just say whether an update succeeded?"""
+    cells = {names[column]: cell for column, cell in row.items()}
+    return {"cas", "write", "enqueue"}.isdisjoint(_possible_actions(cells))
+
+
+def _possible_actions(cells: dict[str, str]) -> Collection[str]:
+    return fields.possible_actions(fields.first(cells, (*fields.NAMES, "type"), "").strip())
+
+
+def _appends_texts(table: CsvTable, names: dict[str, str]) -> bool:
+    """Does the history append to texts? Then `1.0` and `true` are pieces of one."""
+    operations = [column for column in table.columns if names[column] in fields.NAMES]
+    if not any(
+        row.get(c, "").strip().lower() == "append" for _, row in table.rows for c in operations
+    ):
+        return False
+    return not any(cell.startswith("[") for _, row in table.rows for cell in row.values())
+
+
+def _has_decimal_commas(table: CsvTable, names: dict[str, str]) -> bool:
+    """Spreadsheets use semicolons where the comma is the decimal mark."""
+    times = (cell for _, row in table.rows for c, cell in row.items() if names[c] in TIMES)
+    return table.separator == ";" and not any("." in cell for cell in times)
+
+
+def _cells_that_stay_text(table: CsvTable, names: dict[str, str]) -> set[str]:
+    """The written cells that would otherwise be mistaken for no value, or for another value."""
+    written: dict[str, set[str]] = defaultdict(set)
+    for _, row in table.rows:
+        cells = {names[column]: cell for column, cell in row.items()}
+        for name in _written_columns(cells):
+            if cells.get(name):
+                written[name].add(cells[name])
+        if "cas" in _possible_actions(cells):
+            match cell_value(fields.first(cells, fields.ARGUMENTS, "")):
+                case [_, str(new)] if fields.is_placeholder(new):
+                    written["new"].add(new)
+    texts = set()
+    for column in written.values():
+        spellings = defaultdict(list)
+        for cell in column:
+            value = cell_value(cell)
+            if not isinstance(value, str | list | dict):
+                spellings[value_text(canonical(value))].append(cell)
+            if value is not None and fields.is_placeholder(cell):
+                texts.add(cell)
+        for usual, same in spellings.items():
+            if len(same) > 1:
+                texts |= set(same) - {usual}
+    return texts
+
+
+def _written_columns(cells: dict[str, str]) -> tuple[str, ...]:
+    """The columns of a row whose values the operation can store."""
+    actions = _possible_actions(cells)
+    if "cas" in actions:
+        return (fields.first_name(cells, fields.NEW) or "",)
+    return () if WITHOUT_ARGUMENT.intersection(actions) else fields.ARGUMENTS

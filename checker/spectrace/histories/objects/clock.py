@@ -1,0 +1,253 @@
+"""Converts the times in a history to integer ticks, without losing digits.
+
+A time may be a number in any unit, or a date.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
+from decimal import Context, Decimal
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.floats import to_decimal
+from spectrace.histories.objects.columns import Columns, have_types
+from spectrace.histories.objects.fields import (
+    FIRST,
+    LAST,
+    LENGTHS,
+    STAMPS,
+    TIMES,
+    UNITS,
+    is_blank,
+)
+from spectrace.logs.files.lines import LogLine
+from spectrace.logs.files.tables import ROUNDED_HINT
+from spectrace.logs.files.times import below_microseconds, parse_date
+
+NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?(e[+-]?\d\d?)?", re.ASCII | re.IGNORECASE)
+DURATION = re.compile(r"([0-9]+(?:\.[0-9]+)?) ?([a-zµ]+)")
+# a larger time without a unit is taken as milliseconds, microseconds or nanoseconds
+MAX_SECONDS = 10**11
+UNIX_SECONDS = range(10**9, 10**10)  # seconds in this range are taken as Unix time: 2001 to 2286
+UNIT_HINT = "put the unit in the field's name, as in `start_ms` or `duration_us`"
+TICK_PLACES = 18  # decimal places of a tick, in seconds
+EXACT = Context(prec=100)
+EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+ROUNDED_FROM = 10**11  # spreadsheets write larger numbers with an exponent
+ROUNDED_DIGITS = 9  # and with fewer digits than these
+DAY_AND_TIME = re.compile(r"(.+?),? +(\d\d?:\d\d(?::\d\d(?:[.,]\d+)?)?) ?([AP]M)?", re.ASCII)
+DAY_FORMATS = ("%Y-%m-%d", "%Y/%m/%d", "%d.%m.%Y", "%d %b %Y", "%d-%b-%Y", "%b %d, %Y")
+AMBIGUOUS_DAY = re.compile(r"\d\d?/\d\d?/(?:\d\d){1,2}", re.ASCII)
+
+SECONDS_PER_UNIT = {name: 10.0**-places for name, places in UNITS.items()}
+SECONDS_PER_UNIT |= {"µs": 1e-6, "m": 60.0, "h": 3600.0}
+
+
+class HistoryClock:
+    """Reads times.
+
+    `units`: for each file, and each field whose name has a unit, the decimal places of that unit (3
+        for milliseconds).
+    `uncertainty`: the seconds by which two clocks may differ.
+    """
+
+    def __init__(self, units: dict[str, dict[str, int]], uncertainty: float = 0.0) -> None:
+        self.units = units
+        self.uncertainty = uncertainty
+        self.margin = round(uncertainty * 5e8) * 10 ** (TICK_PLACES - 9)  # half of the uncertainty
+        # the unit of times in all other fields, guessed from the first such time
+        self.places: int | None = None
+        self.dated = False  # the times are Unix times or dates
+        self.notation = ""  # of the first time; see `_check_notation`
+
+    def read(self, line: LogLine, name: str) -> int | None:
+        """The time in a field; None if there is none. Raises UsageError."""
+        x = line.data.get(name)
+        if (number := _number(x)) is not None:
+            self._check_notation(line, name, "absolute")
+            places = self.units[line.file].get(name)
+            return _scale(number, self._unit(int(number)) if places is None else places)
+        if is_blank(x) or isinstance(x, float):  # NaN and infinity mean no time
+            return None
+        if isinstance(x, str) and (parsed := _parse_date(x.strip())):
+            moment, notation = parsed
+            self._check_notation(line, name, notation)
+            self.dated = True
+            microseconds = (moment - EPOCH) // timedelta(microseconds=1)
+            return _scale(microseconds, 6) + _scale(below_microseconds(x), 0)
+        raise UsageError(
+            f"{line.place}: `{name}` should be a time, not {x!r:.60}: a number, "
+            "or a date as in ISO 8601"
+        )
+
+    def read_all(self, columns: Columns, name: str) -> list[int | None]:
+        """The time in a field of each line; None for no name. Raises UsageError."""
+        values = columns.first([name] if name else [])
+        numbers = [x for x in values if x is not None]
+        if not numbers:
+            return values
+        if have_types(numbers, int) and len({x.get(name) for x in self.units.values()}) == 1:
+            line = columns.lines[values.index(numbers[0])]
+            self.read(line, name)  # the first time decides the unit
+            places = self.units[line.file].get(name, self.places or 0)
+            seconds = (x // 10**places for x in (min(numbers), max(numbers)))
+            if not self.dated or all(x in UNIX_SECONDS for x in seconds):
+                scale = _scale(1, places)
+                return [None if x is None else x * scale for x in values]
+        return [self.read(line, name) for line in columns.lines]
+
+    def _check_notation(self, line: LogLine, name: str, notation: str) -> None:
+        """Raises UsageError if a time cannot be compared with the first one."""
+        self.notation = self.notation or notation
+        if notation == self.notation:
+            return
+        if {notation, self.notation} == {"absolute", "local"}:
+            why = "only some times have a time zone"
+        else:
+            why = "the day or the month may come first"
+        what = f"`{name}` is {line.data[name]!r:.60}, and {why}"
+        raise UsageError(
+            f"{line.place}: {what}",
+            "write all times in the same format, as in 2026-03-04T10:00:01Z",
+        )
+
+    def _unit(self, x: int) -> int:
+        """The unit of the first number, or of this one if both are Unix times."""
+        if self.places is not None and (not self.dated or x // 10**self.places in UNIX_SECONDS):
+            return self.places
+        places = next((p for p in (0, 3, 6) if abs(x) < MAX_SECONDS * 10**p), 9)
+        is_unix_time = x // 10**places in UNIX_SECONDS
+        if self.places is None:
+            self.places = places
+            self.dated = is_unix_time
+        return places if self.dated and is_unix_time else self.places
+
+    def length(self, line: LogLine, name: str) -> int | None:
+        """The duration in a field: a number, or a string such as `1.5ms`. Raises UsageError.
+
+        None if the field is empty.
+        """
+        x = line.data.get(name)
+        if is_blank(x):
+            return None
+        units = self.units[line.file]
+        if (number := _number(x)) is not None:
+            is_below_nanoseconds = self.places == 9 and number != int(number)
+            if name not in units and (not self.dated or is_below_nanoseconds):
+                raise UsageError(f"{line.place}: the unit of `{name}` is unknown", UNIT_HINT)
+            return _scale(number, units.get(name, self.places or 0))
+        if (seconds := length_of(x)) is None:
+            raise UsageError(
+                f"{line.place}: `{name}` should be a duration, not {x!r:.60}", UNIT_HINT
+            )
+        return _scale(round(seconds * 1e9), 9)
+
+    def check_unit(self, line: LogLine, name: str) -> None:
+        """Raises UsageError if an uncertainty is given, but the unit of the times is unknown."""
+        if self.uncertainty and name not in self.units[line.file] and not self.dated:
+            raise UsageError(
+                f"{line.place}: the unit of `{name}` is unknown, but the clocks may differ by "
+                f"{self.uncertainty:g} s",
+                UNIT_HINT,
+            )
+
+
+def check_not_rounded(columns: Columns, name: str) -> None:
+    """Raises UsageError for a time such as 1.79801E+18, whose last digits are lost."""
+    values = columns.first([name])
+    for line, x in () if have_types(values, int) else zip(columns.lines, values, strict=True):
+        if "e" not in str(x).lower() or not isinstance(number := _number(x), Decimal):
+            continue
+        has_few_digits = len(number.as_tuple().digits) < ROUNDED_DIGITS
+        if has_few_digits and number >= ROUNDED_FROM:
+            what = f"`{name}` is {x}: a spreadsheet has rounded the times, and their order is lost"
+            raise UsageError(f"{line.place}: {what}", ROUNDED_HINT)
+
+
+def _parse_date(text: str) -> tuple[datetime, str] | None:
+    """A date and its notation: only those of one notation can be compared.
+
+    That is "absolute", "local" without a time zone, or the day itself if it is ambiguous.
+    """
+    if moment := parse_date(text):
+        return (moment, "absolute") if moment.tzinfo else (moment.replace(tzinfo=UTC), "local")
+    parts = DAY_AND_TIME.fullmatch(text)
+    if parts is None:
+        return None
+    day, time, half = parts.groups()
+    hours, rest = time.split(":", 1)
+    hour = int(hours)
+    if half:
+        hour = hour % 12 + (12 if half == "PM" else 0)
+    moment = parse_date(f"1970-01-01 {hour:02}:{rest}Z")
+    if moment is None:
+        return None
+    if AMBIGUOUS_DAY.fullmatch(day):
+        return moment, day
+    for form in DAY_FORMATS:
+        with suppress(ValueError):
+            return datetime.combine(datetime.strptime(day, form), moment.timetz()), "local"
+    return None
+
+
+def length_of(x: Any) -> float | None:
+    """A duration in seconds, from a number or a string such as `1.5ms` or `2m3s`.
+
+    None for anything else.
+    """
+    if (number := _number(x)) is not None:
+        return float(number)
+    parts = DURATION.findall(x) if isinstance(x, str) else []
+    has_known_units = all(unit in SECONDS_PER_UNIT for _, unit in parts)
+    if not parts or not has_known_units or DURATION.sub("", x).strip():
+        return None
+    return float(sum(float(n) * SECONDS_PER_UNIT[unit] for n, unit in parts))
+
+
+def _number(x: Any) -> int | Decimal | None:
+    """A finite number with all the digits that were written."""
+    if isinstance(x, int):
+        return None if isinstance(x, bool) else x
+    if isinstance(x, float) and math.isfinite(x):
+        return to_decimal(x)
+    if isinstance(x, str) and NUMBER.fullmatch(x := x.strip()):
+        return int(x) if x.lstrip("-").isdigit() else Decimal(x)
+    return None
+
+
+def _scale(x: int | Decimal, places: int) -> int:
+    """Converts to ticks from a unit of 10**-places seconds."""
+    scale: int = 10 ** (TICK_PLACES - places)
+    return x * scale if isinstance(x, int) else round(EXACT.multiply(x, scale))
+
+
+def is_time(x: Any) -> bool:
+    if type(x) is int or _number(x) is not None:
+        return True
+    return isinstance(x, str) and _parse_date(x.strip()) is not None
+
+
+def find_interval_fields(columns: Columns) -> tuple[str, str, str] | None:
+    """The names of the start, end and duration fields, one of which is empty.
+
+    None if calls and responses have separate lines. Raises UsageError.
+    """
+    for names in (TIMES, [(a, b) for a in (*FIRST, *LAST, *STAMPS) for b in LENGTHS]):
+        for a, b in names:
+            if not {a, b} <= columns.names:
+                continue
+            both = next((x for x in columns.lines if a in x.data and b in x.data), None)
+            if both is None or any(isinstance(both.data[x], dict | list) for x in (a, b)):
+                continue
+            if a in STAMPS:
+                what = f"did the operation begin or end at `{a}`, which took `{b}`?"
+                hint = "name it `start` or `end`, or write two times"
+                raise UsageError(f"{both.place}: {what}", hint)
+            if b not in LENGTHS:
+                return a, b, ""
+            return (a, "", b) if a in FIRST else ("", a, b)
+    return None

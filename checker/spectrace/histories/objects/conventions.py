@@ -1,0 +1,195 @@
+"""Translates the usual ways of logging deletes, locks and decrements for the shipped objects.
+
+A spec of the user's own gets the operations as they are written.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.scalars import normalize
+from spectrace.histories.objects import fields, results
+from spectrace.histories.objects.json_values import canonical, identity_name, value_text
+from spectrace.histories.objects.operations import ClientOperation, History, select_named
+from spectrace.histories.objects.transactions import is_delete, kind
+from spectrace.logs.events.expressions import MISSING
+
+LOCK_FIELDS = ("lock", "lockname", "mutex")  # as `action_key` writes them
+EXISTED = ("deleted", "existed", "removed", "found")
+DELETE_WORDS = {"deleted": True, "notfound": False}
+IGNORE_DELETES = "--object register (or append_register, transactions) ignores them"
+
+
+def _select_actions(operations: list[ClientOperation], *actions: str) -> list[ClientOperation]:
+    return select_named(operations, lambda f: set(actions) & set(fields.possible_actions(f)))
+
+
+def read_deletes(history: History, check_results: bool | None) -> None:
+    """Turns each delete of a key into a write of null, unless its reply says what was there.
+
+    `check_results`: whether replies are taken to say that; None: the user has not chosen.
+    Raises UsageError.
+    """
+    operations = [*history.operations, *history.aborted]
+    deletes = _find_deletes(operations)
+    if not deletes:
+        return
+    written = {identity_name(op.given) for op in operations if kind(op.f) == "w"}
+    replies = {id(op): x for op in deletes if (x := _reply_to_delete(op)) is not MISSING}
+    distinct = set(map(identity_name, replies.values()))
+    are_flags = distinct <= {"false", "true", "0", "1"}
+    is_checked = False
+    if replies:
+        first = next(op for op in deletes if id(op) in replies)
+        example = f"{value_text(replies[id(first)]):.40}"
+        what = f"{results.place_of(first)}: the results of `{first.f}`, such as {example},"
+        is_register = not any(kind(op.f) in ("txn", "append") for op in operations)
+        can_check = is_register and (are_flags or bool(distinct & written))
+        # Replies that are all true, or all 0, may only acknowledge; 0 and 1 may be deleted values.
+        is_evident = "false" in distinct or (distinct == {"0", "1"} and "0" not in written)
+        if check_results is False:
+            history.warnings.append(f"{what} are not checked; each counts as done")
+        elif (
+            check_results or history.is_second_reading or (is_register and are_flags and is_evident)
+        ):
+            if not can_check:
+                raise UsageError(f"{what} cannot be checked", IGNORE_DELETES)
+            is_checked = True
+        else:
+            check = "--object deletable_register checks them, and " if can_check else ""
+            history.questions.append(f"{what} may say what was there: {check}{IGNORE_DELETES}")
+        if are_flags and (bare := [op for op in deletes if op.known and id(op) not in replies]):
+            history.warnings.append(
+                f"{results.place_of(bare[0])}: this `{bare[0].f}` does not say if there was a value"
+            )
+    for operation in deletes:
+        reply = replies.get(id(operation), MISSING)
+        if not are_flags and operation.known and operation.answer is None and reply is MISSING:
+            reply = None
+        if reply is not MISSING or not results.is_failure(operation.answer):
+            operation.answer = operation.envelope = None
+        _rewrite_delete(operation, reply if is_checked else MISSING, are_flags)
+
+
+def _rewrite_delete(operation: ClientOperation, reply: Any, is_flag: bool) -> None:
+    """`reply`: whether there was a value, or that value; MISSING if it is not checked."""
+    operation.given = None
+    if reply is MISSING:
+        operation.rename("write")
+        return
+    operation.explicit = True
+    if is_flag:
+        operation.rename("unset")
+        operation.answer = bool(reply)
+    else:
+        operation.rename("cas")
+        operation.given = [reply, None]
+        operation.answer = True
+
+
+def _find_deletes(operations: list[ClientOperation]) -> list[ClientOperation]:
+    """The operations that delete a key, and not an element of a set. Raises UsageError."""
+    candidates = select_named(operations, is_delete)
+    if not candidates:
+        return []
+    sets = {identity_name(op.key) for op in _select_actions(operations, "add", "contains")}
+    written = {identity_name(op.key) for op in operations if kind(op.f) in ("w", "cas", "append")}
+    deletes = []
+    for operation in candidates:
+        key = identity_name(operation.key)
+        if key in written and type(operation.given) is bool and operation.has_result_as_argument:
+            operation.given = None
+        is_on_store = key in written or (operation.key is None and written and key not in sets)
+        if operation.has_argument and is_on_store:
+            raise UsageError(
+                f"{operation.at.place}: `{operation.f}` has the argument "
+                f"{value_text(operation.given):.40}, but takes only a key",
+                "name the key `key` and a reply `result`; a conditional delete is a `cas` to null",
+            )
+        if not operation.has_argument and key not in sets:
+            deletes.append(operation)
+    return deletes
+
+
+def _reply_to_delete(operation: ClientOperation) -> Any:
+    """What a delete returned; MISSING if that only says whether it was done."""
+    if not (operation.known and operation.done):
+        return MISSING
+    reply = operation.envelope or operation.answer
+    parts = fields.normalize_fields(reply) if isinstance(reply, dict) else operation.done.data
+    if (existed := fields.first(parts, EXISTED)) is not None:
+        return normalize(existed)
+    reply = operation.answer
+    if reply is MISSING or fields.is_blank(reply) or results.is_echo(operation):
+        return MISSING
+    if isinstance(reply, str) and (word := fields.action_key(reply)) in DELETE_WORDS:
+        return DELETE_WORDS[word]
+    is_outcome = results.is_acknowledgement(reply) or results.is_failure(reply)
+    return MISSING if is_outcome and reply is not False else normalize(reply)
+
+
+def read_lock_names(history: History, are_named: bool) -> None:
+    """Makes the name of a lock its key, if all operations on locks have a name and no key.
+
+    `are_named`: the user has said that the arguments are names, and not owners or tokens.
+    """
+    operations = _select_actions(history.operations, "acquire", "release")
+    if any(op.key is not None for op in operations):
+        return
+    names = [_find_lock_field(op, LOCK_FIELDS) for op in operations]
+    if None in names:
+        names = list(map(_find_possible_name, operations))
+        if not all(type(name) in (str, int) and not fields.is_blank(name) for name in names):
+            return
+        uses = {(identity_name(x), identity_name(op.process)) for x, op in zip(names, operations)}
+        if not are_named and all(name == client for name, client in uses):
+            return
+        if not are_named and _may_be_owners(uses):
+            if history.is_second_reading:
+                return
+            history.questions.append(
+                f"{operations[0].at.place}: {value_text(names[0]):.40} may be the name of a lock "
+                "(--object named_locks), or an owner or token of a single lock (--whole)"
+            )
+    for name, operation in zip(names, operations):
+        operation.key = canonical(name)
+        history.unread = ()
+
+
+def _may_be_owners(uses: set[tuple[str, str]]) -> bool:
+    """Has each name one client, as tokens do; or each client one name, such as that of its host?"""
+    names = {name for name, _ in uses}
+    clients = {client for _, client in uses}
+    return len(names) > 1 and len(uses) in (len(names), len(clients))
+
+
+def _find_lock_field(operation: ClientOperation, names: tuple[str, ...]) -> Any:
+    """The value of a field that names a lock, in the line or in the argument; None if none does."""
+    argument = operation.given if isinstance(operation.given, dict) else {}
+    outer = {fields.action_key(name): x for name, x in operation.at.data.items()}
+    inner = {fields.action_key(name): x for name, x in argument.items()}
+    return fields.first(outer, names, fields.first(inner, (*names, *fields.KEYS, "name")))
+
+
+def _find_possible_name(operation: ClientOperation) -> Any:
+    if (lock_id := _find_lock_field(operation, (*LOCK_FIELDS, "lockid"))) is not None:
+        return lock_id
+    if operation.has_argument:
+        given = operation.given
+        return given[0] if isinstance(given, list) and len(given) == 1 else given
+    name = operation.at.data.get("name")
+    return None if name == operation.f else name
+
+
+def read_decrements(history: History) -> None:
+    """Turns a decrement by an amount into the addition of its negative."""
+    for operation in _select_actions(history.operations, "decrement"):
+        if operation.has_result_as_argument:
+            continue
+        amount = normalize(operation.given)
+        if type(amount) is int and amount >= 0:
+            if results.is_echo(operation):
+                operation.answer = None
+            operation.given = -amount
+            operation.f = "add"

@@ -1,0 +1,305 @@
+"""The known field names of histories, and the known words for the outcome of an operation.
+
+Names are compared in lower case with `_` between words, and without a unit or `_time` at the end:
+`startTimeMs` is `start`.
+"""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.histories.objects.json_values import is_nan
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.files.lines import LogLine
+
+NAMES = (
+    "f",
+    "op",
+    "op_type",
+    "operation",
+    "method",
+    "name",
+    "action",
+    "func",
+    "fn",
+    "function",
+    "command",
+    "cmd",
+)
+CLIENTS = ("process", "client", "clientid", "client_id", "thread", "worker", "session")
+# the same for a call and its response
+CALL_IDS = ("id", "request_id", "req_id", "call_id", "op_id")
+KINDS = ("type", "kind", "event", "phase")  # is it a call or a response?
+KEYS = ("key", "k", "register", "resource", "object", "path")
+ARGUMENTS = (
+    "input",
+    "args",
+    "arg",
+    "argument",
+    "arguments",
+    "params",
+    "value",
+    "val",
+    "v",
+    "body",
+    "payload",
+)
+ANSWERS = ("output", "result", "answer", "returned", "return_value", "reply", "response")
+# did the operation change anything?
+CHANGED = ("succeeded", "success", "swapped", "applied", "acquired", "committed")
+OLD = ("old", "expected", "expect", "from", "prev", "previous", "old_value")
+NEW = ("new", "desired", "to", "update", "new_value", "value", "val", "v")
+TIMES = (
+    ("call", "return"),
+    ("call", "ret"),
+    ("called", "returned"),
+    ("start", "end"),
+    ("start", "finish"),
+    ("start", "stop"),
+    ("started", "ended"),
+    ("started", "finished"),
+    ("begin", "end"),
+    ("begin", "finish"),
+    ("invoke", "return"),
+    ("invoke", "complete"),
+    ("invoke", "response"),
+    ("invoked", "returned"),
+    ("invoked", "completed"),
+    ("invocation", "response"),
+    ("request", "response"),
+    ("sent", "received"),
+)
+FIRST = tuple(dict.fromkeys(a for a, _ in TIMES))
+LAST = tuple(dict.fromkeys(b for _, b in TIMES))
+LENGTHS = ("duration", "latency", "elapsed", "took", "response_time")
+STAMPS = ("time", "ts", "timestamp")
+KNOWN = {*NAMES, *CLIENTS, *FIRST, *LAST, *LENGTHS, *STAMPS}
+UNITS = {
+    "s": 0,
+    "sec": 0,
+    "secs": 0,
+    "seconds": 0,
+    "ms": 3,
+    "millis": 3,
+    "us": 6,
+    "micros": 6,
+    "ns": 9,
+    "nanos": 9,
+}
+UNIT = re.compile(rf"(?<=_)({'|'.join(UNITS)})$")
+
+BEGIN = {"invoke", "call", "invocation", "start", "begin", "request"}
+END = dict.fromkeys(("ok", "return", "response", "end", "success", "succeeded"), "ok")
+END |= dict.fromkeys(("done", "complete", "completed", "finish"), "ok")
+END |= {"fail": "fail"}
+# With these outcomes, the operation may have taken effect.
+END |= dict.fromkeys(("info", "unknown", "timeout", "timed_out", "timedout", "error"), "info")
+END |= dict.fromkeys(("failed", "failure", "exception", "crash", "crashed", "cancelled"), "info")
+OUTCOMES = ("type", "status", "outcome")
+ERRORS = ("error", "err", "exception")
+KEYWORDS = {*NAMES, *KINDS, *OUTCOMES, *CLIENTS}  # fields whose values are words, not data
+OTHER_FIELDS = {*KEYS, *CALL_IDS, *ARGUMENTS, *ANSWERS, *CHANGED, *OLD, *NEW, *ERRORS, *KEYWORDS}
+
+PLACEHOLDERS = {"null", "nil", "<nil>", "(nil)", "<null>", "(null)", "none", "undefined"}
+PLACEHOLDERS |= {"na", "n/a", "#n/a", "<na>", "nan", "nat", "\\n", "-"}  # in lower case
+NO_ERROR = {"", "0", "false", "no", "ok", "success", "no error"}
+TRUTH = dict.fromkeys(("true", "t", "yes", "y", "1"), True)
+TRUTH |= dict.fromkeys(("false", "f", "no", "n", "0"), False)
+
+SYNONYMS = (  # the first name of each row is an action of a shipped object
+    ("read", "get", "r", "fetch", "load", "members", "smembers"),
+    ("write", "put", "set", "w", "store", "save"),
+    ("cas", "compareandset", "compareandswap"),
+    ("acquire", "lock", "trylock"),
+    ("release", "unlock"),
+    ("enqueue", "push", "offer", "rpush", "send", "publish"),
+    ("dequeue", "pop", "poll", "lpop", "receive", "consume"),
+    ("add", "sadd", "insert"),
+    ("add", "incr", "incrby", "inc", "increment"),
+    ("increment", "incr", "inc"),
+    ("decrement", "decr", "dec"),
+    ("remove", "srem", "delete", "del", "erase", "discard"),
+    ("peek", "top"),
+    ("contains", "sismember", "has"),
+)
+
+
+def action_key(name: str) -> str:
+    """The name of an action or parameter, however its words are joined."""
+    return name.lower().replace("_", "").replace("-", "")
+
+
+@lru_cache(maxsize=1024)
+def possible_actions(f: str) -> tuple[str, ...]:
+    """The names of actions that an operation can mean."""
+    name = action_key(f)
+    return tuple(dict.fromkeys([name, *(n for names in SYNONYMS if name in names for n in names)]))
+
+
+def is_read(f: str) -> bool:
+    return "read" in possible_actions(f)
+
+
+def is_operation(f: Any) -> bool:
+    """Is this the name of an operation of a shipped object?"""
+    return isinstance(f, str) and (
+        len(possible_actions(f)) > 1 or action_key(f) in ("append", "txn")
+    )
+
+
+def normalize_fields(data: dict[str, Any]) -> dict[str, Any]:
+    """A line or an envelope with the usual names of its fields. Keywords lose EDN's colon."""
+    result = {}
+    for key, value in data.items():
+        name = field_name(key)
+        is_keyword = type(value) is str and name in KEYWORDS
+        result[name] = value.strip().removeprefix(":") if is_keyword else value
+    return result
+
+
+def _snake_case(key: str) -> str:
+    words = re.sub(r"(?<=[a-z])(?=[A-Z])", "_", key).lower()
+    return re.sub(r"[\s:()\[\]_-]+", "_", words).strip("_")
+
+
+@lru_cache(maxsize=4096)
+def field_name(key: str) -> str:
+    """`ClientId` as `client_id`, `Start time (ms)` as `start`, if that is a field of a history."""
+    if key.startswith("_"):
+        return key
+    words = _snake_case(key)
+    if words in OTHER_FIELDS:
+        return words
+    plain = UNIT.sub("", words).rstrip("_")
+    for name in (words, plain, re.sub(r"_(time|timestamp|ts|at)$", "", plain)):
+        if name in KNOWN:
+            return name
+    return key.lower() if key[:1].isupper() else key.lstrip(":")
+
+
+def unit_of(key: str) -> dict[str, int]:
+    """The unit in the name of a field, in decimal places: {"start": 3} for `start_ms`."""
+    match = UNIT.search(_snake_case(key))
+    return {field_name(key): UNITS[match[0]]} if match else {}
+
+
+def first(data: dict[str, Any], names: tuple[str, ...], default: Any = None) -> Any:
+    for name in names:
+        if name in data:
+            return data[name]
+    return default
+
+
+def first_name(data: dict[str, Any], names: tuple[str, ...]) -> str | None:
+    return next(filter(data.__contains__, names), None)
+
+
+def find_answer(data: dict[str, Any]) -> str | None:
+    """The field with the result. A table may have several such columns, and fill one of them."""
+    names = [name for name in ANSWERS if name in data]
+    return next((name for name in names if data[name] is not None), names[0]) if names else None
+
+
+def find_flag(reply: Any) -> Any:
+    """The field of a reply that says whether it had an effect; MISSING if there is none."""
+    if not isinstance(reply, dict):
+        return MISSING
+    return first(normalize_fields(reply), (*CHANGED, "ok"), MISSING)
+
+
+def is_placeholder(x: Any) -> bool:
+    """Is this what some tool writes where it has no value?"""
+    return x is None or is_nan(x) or (isinstance(x, str) and x.strip().lower() in PLACEHOLDERS)
+
+
+def is_blank(x: Any) -> bool:
+    return is_placeholder(x) or (isinstance(x, str) and not x.strip())
+
+
+def is_error(x: Any) -> bool:
+    """Does this value of a field `error` report one?"""
+    if not x or is_placeholder(x):
+        return False
+    return not isinstance(x, str) or x.strip().lower() not in NO_ERROR
+
+
+def parse_bool(x: Any) -> bool | None:
+    """True or false, however it is written; None for anything else."""
+    if isinstance(x, str):
+        return TRUTH.get(x.strip().lower())
+    return bool(x) if x in (0, 1) else None
+
+
+def old_and_new(given: Any) -> Any:
+    """The argument of a `cas` as [old, new], if it is an object that names both."""
+    if isinstance(given, dict):
+        parts = normalize_fields(given)
+        pair = [first(parts, OLD, MISSING), first(parts, NEW, MISSING)]
+        if MISSING not in pair:
+            return pair
+    return given
+
+
+def parse_outcome(reported: Any) -> str | None:
+    """Returns "ok", "fail" or "info" (outcome unknown); None for an unrecognized value.
+
+    A number is an HTTP status.
+    """
+    if isinstance(reported, bool):
+        return "ok" if reported else "info"
+    if isinstance(reported, int):
+        if not 200 <= reported < 600:
+            return None
+        return "ok" if reported < 300 else "info"
+    if isinstance(reported, str):
+        return END.get(reported.lower().replace("-", "_").replace(" ", "_"))
+    return None
+
+
+def arguments(data: dict[str, Any], is_cas: bool) -> Any:
+    """The arguments of an operation, from the fields of a line; MISSING if no field gives them."""
+    if is_cas and not isinstance(first(data, ARGUMENTS), list):
+        pair = first(data, OLD, MISSING), first(data, NEW, MISSING)
+        if MISSING not in pair:
+            return list(pair)
+    given = [data[n] for n in (*ARGUMENTS, *NEW[:1]) if n in data]
+    return next((x for x in given if x is not None), None) if given else MISSING
+
+
+def find_unread_keys(rows: list[dict[str, Any]]) -> list[str]:
+    """Unrecognized fields that could be keys, because a few values recur in many lines."""
+    known = {*KNOWN, *OTHER_FIELDS, "index"}
+    candidates = []
+    for name in dict.fromkeys(k for data in rows for k in data if k not in known):
+        values = [data[name] for data in rows if isinstance(data.get(name), str | int)]
+        if 1 < len({*values}) <= len(values) / 2:
+            candidates.append(name)
+    return candidates
+
+
+def outcome_of(data: dict[str, Any], line: LogLine) -> str:
+    """The outcome in a response: "ok", "fail" or "info" (unknown). Raises UsageError."""
+    for name in OUTCOMES:
+        if name not in data or is_blank(reported := data[name]):
+            continue
+        outcome = parse_outcome(reported)
+        if outcome in ("fail", "info") or reported == "ok":
+            return outcome or "ok"
+        if outcome is None and name != "type":
+            known = ", ".join(dict.fromkeys(END))
+            raise UsageError(
+                f"{line.place}: `{name}` is {reported!r:.60}, "
+                "which is not an outcome of an operation",
+                f"the outcomes are {known}",
+            )
+    if not is_blank(reported := data.get("ok")):
+        if parse_bool(reported) is None and parse_outcome(reported) is None:
+            raise UsageError(
+                f"{line.place}: `ok` is {reported!r:.60}, which is neither true nor false"
+            )
+        if not parse_bool(reported) and parse_outcome(reported) != "ok":
+            return "info"
+    return "info" if any(is_error(data[n]) for n in ERRORS if n in data) else "ok"

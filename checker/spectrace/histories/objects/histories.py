@@ -1,0 +1,404 @@
+"""Reads histories: the operations that clients called on an object, with results and times.
+
+`history_files` reads the lines, `fields` has the names that their fields can have, and
+`history_values` interprets arguments and results. Three layouts are known:
+  events    {"process": 0, "type": "invoke" | "ok" | "fail" | "info", "f": "write",
+             "key": "x", "value": 1}, as Jepsen writes;
+            without a `key`, values that are all pairs are [key, value]
+  pairs     {"kind": "call" | "return", "id": 7, "client": 0, ...};
+            also the record of a run with clients
+  complete  {"client": 0, "input": {"op": "put", ...}, "output": ..., "call": 10, "return": 20},
+            as Porcupine has them
+
+Several files are one history if their lines have times.
+Invariant: `call` and `ret` of an operation are positions in one total order of real time; equal
+times are concurrent.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Sequence
+from itertools import chain, compress, repeat
+from operator import attrgetter
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.scalars import is_same
+from spectrace.histories.objects.calls import read_calls, read_responses, split_call
+from spectrace.histories.objects.clock import (
+    HistoryClock,
+    check_not_rounded,
+    find_interval_fields,
+    is_time,
+)
+from spectrace.histories.objects.columns import Columns, have_types
+from spectrace.histories.objects.fields import (
+    BEGIN,
+    CALL_IDS,
+    CLIENTS,
+    END,
+    ERRORS,
+    KEYS,
+    KEYWORDS,
+    KINDS,
+    NAMES,
+    OUTCOMES,
+    STAMPS,
+    field_name,
+    find_unread_keys,
+    first,
+    first_name,
+    is_blank,
+    is_operation,
+    normalize_fields,
+    outcome_of,
+    possible_actions,
+    unit_of,
+)
+from spectrace.histories.objects.history_files import HINT, read_lines
+from spectrace.histories.objects.history_values import read_values, split_keys
+from spectrace.histories.objects.json_values import value_text
+from spectrace.histories.objects.operations import (
+    ClientOperation,
+    History,
+    TimedOperation,
+)
+from spectrace.logs.events.expressions import MISSING, key_of
+from spectrace.logs.files.lines import Log, LogLine
+
+PROCESSES = (*CLIENTS, "node")
+STATUS_FIELDS = (*OUTCOMES, "ok", *ERRORS)  # that `outcome_of` reads
+
+
+def read_history(
+    logs: Log | Sequence[Log],
+    whole: bool = False,
+    uncertainty: float = 0.0,
+    initial: Sequence[Any] = (),
+) -> History:
+    """Reads a history from one or more files.
+
+    `whole`: do not split pairs into key and value.
+    `uncertainty`: the maximum clock skew between clients, in seconds.
+    `initial`: the values that the object holds at first. Raises UsageError.
+    """
+    logs = [logs] if isinstance(logs, Log) else logs
+    try:
+        return _read(logs, whole, uncertainty, initial)
+    except RecursionError:
+        raise UsageError(f"{', '.join(log.name for log in logs)}: nested too deeply") from None
+
+
+def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequence[Any]) -> History:
+    name = ", ".join(log.name for log in logs)
+    history = History(name, [], several=len(logs) > 1)
+    units: dict[str, dict[str, int]] = defaultdict(dict)
+    lines = list[LogLine]()
+    written_names = set[str]()
+    for log in logs:
+        file_lines = list(read_lines(log))
+        if not file_lines:
+            raise UsageError(f"{log.name}: there are no lines to read", HINT)
+        history.warnings += log.warnings.values()
+        if log.truncated_line:
+            history.warnings.append(f"{log.name}:{log.truncated_line} is cut off, and was left out")
+        for key in dict.fromkeys(chain.from_iterable([line.data for line in file_lines])):
+            written_names.add(key)
+            units[log.name] |= unit_of(key)
+        lines += file_lines
+    columns = Columns(lines, written_names)
+    if not _is_normalized(columns):
+        history.warnings += _normalize_lines(lines)
+        columns = Columns(lines)
+    history.fields = set(columns.names)
+    clock = HistoryClock(units, uncertainty)
+    names = find_interval_fields(columns)
+    if names:
+        history.time_fields = names
+        spans = _read_complete(history, columns, names, clock)
+    else:
+        spans = _read_events(history, columns, clock)
+    read_values(spans, initial)
+    _rank_times(history, spans, clock.margin)
+    if not history.operations and not history.failed:
+        fields = ", ".join(f"`{k}`" for k in lines[0].data)
+        shapes = "a line has `op`, `start` and `end`; or `op` and `type`, which is `invoke` or `ok`"
+        raise UsageError(
+            f"{name}: the history has no operations",
+            f"{shapes}. The first one has {fields or 'no fields'}",
+        )
+    if not whole:
+        split_keys(history.operations, history.aborted)
+    if all(operation.key is None for operation in history.operations):
+        history.unread = tuple(find_unread_keys(columns.rows))
+    return history
+
+
+def _is_normalized(columns: Columns) -> bool:
+    if any(field_name(name) != name for name in columns.names):
+        return False
+    values = chain.from_iterable(columns.first([name]) for name in columns.names & KEYWORDS)
+    words = {value for value in values if type(value) is str}
+    return all(word == word.strip().removeprefix(":") for word in words)
+
+
+def _normalize_lines(lines: list[LogLine]) -> list[str]:
+    """Gives the fields their usual names. Returns a warning for each that hides another."""
+    warnings: dict[str, str] = {}
+    for line in lines:
+        written = line.data
+        line.data = normalize_fields(written)
+        if len(line.data) == len(written):
+            continue
+        last = {field_name(key): key for key in written}
+        for key, value in written.items():
+            other = last[field_name(key)]
+            if key != other and not is_blank(value) and not is_same(value, written[other]):
+                what = f"`{key}` and `{other}` are one field with two values"
+                warnings.setdefault(key, f"{line.place}: {what}, and only the last is read")
+    return list(warnings.values())
+
+
+# ── events ──
+
+
+def _event_kind(data: dict[str, Any]) -> str | None:
+    kind = first(data, KINDS)
+    if kind in (0, 1) and "id" in data:  # as Porcupine writes events
+        return "return" if kind else "call"
+    return kind.lower() if isinstance(kind, str) else None
+
+
+def _real_time_positions(history: History, columns: Columns, clock: HistoryClock) -> list[int]:
+    """The position of each event in real time.
+
+    That is its timestamp with several files, with clock skew, or if the timestamps are out of order
+    and no `index` orders the lines. Otherwise it is the position in the file.
+    """
+    events = columns.lines
+    stamp = next((s for s in STAMPS if all(map(is_time, columns.first([s])))), "")
+    if events and not stamp and (history.several or clock.uncertainty):
+        what = "with several files or clocks, each call and response needs a `time`"
+        raise UsageError(f"{events[0].place}: {what}", HINT)
+    is_numbered = any("index" in x.data or "number" in x.data for x in events)
+    if not is_numbered:
+        check_not_rounded(columns, stamp)
+        if not stamp and (partial := next((s for s in STAMPS for x in events if s in x.data), "")):
+            line = next(x for x in events if not is_time(x.data.get(partial)))
+            history.warnings.append(
+                f"{line.place}: `{partial}` is not a time, so the order of the lines was used"
+            )
+    times = [time or 0 for time in clock.read_all(columns, stamp)]
+    if clock.uncertainty and events:
+        clock.check_unit(events[0], stamp)
+    elif not history.several and (is_numbered or times == sorted(times)):
+        return list(range(len(events)))
+    return times
+
+
+def _list_call_ids(events: Columns) -> list[Any]:
+    """What says which response belongs to which call."""
+    for name in filter(events.names.__contains__, CALL_IDS):
+        ids = events.first([name])
+        calls = Counter(x for x in ids if isinstance(x, str | int))
+        if ids and calls.total() == len(ids) and max(calls.values()) == 2:
+            return ids
+    ids = events.first(PROCESSES)
+    for index, data in enumerate(events.rows if events.has_any(("id", "number")) else ()):
+        if "id" in data and "type" not in data:
+            ids[index] = data["id"]
+        elif "number" in data:
+            ids[index] = (str(ids[index]), str(data["number"]))
+    return ids
+
+
+def _read_events(history: History, columns: Columns, clock: HistoryClock) -> list[TimedOperation]:
+    kinds = columns.derive((*KINDS, "id"), lambda line: _event_kind(line.data) or "")
+    has_kind = [kind in BEGIN or kind in END for kind in kinds]
+    is_of_client = _find_client_events(history, columns, kinds, has_kind)
+    events = columns.select(has_kind)
+    positions = _real_time_positions(history, events, clock)
+    ids = _list_call_ids(events)
+    if not have_types(ids, int):
+        ids = list(map(key_of, ids))
+    if history.several:
+        ids = [(line.file, x) for line, x in zip(events.lines, ids, strict=True)]
+    calls = columns.select([x and kind in BEGIN for x, kind in zip(is_of_client, kinds)])
+    spans = list(map(TimedOperation, read_calls(calls, PROCESSES), repeat(0)))
+
+    uncalled = iter(spans)
+    pending: dict[Any, TimedOperation] = {}
+    answered = []
+    responses = []
+    rows = zip(events.lines, compress(kinds, has_kind), positions, ids, strict=True)
+    for line, kind, position, call_id in compress(rows, compress(is_of_client, has_kind)):
+        if kind in BEGIN:
+            pending[call_id] = span = next(uncalled)
+            span.begin = position
+        elif call_id in pending:
+            span = pending.pop(call_id)
+            if position < span.begin:
+                raise UsageError(
+                    f"{line.place}: this response comes before its call, "
+                    f"at {span.operation.at.place}"
+                )
+            span.end = position
+            answered.append(span)
+            responses.append(line)
+        elif END[kind] == "info":  # Jepsen reports other things as `info`, too
+            history.ignored += 1
+        else:
+            raise UsageError(
+                f"{line.place}: process {call_id} gets a response without a call", HINT
+            )
+    _read_event_responses(answered, Columns(responses, columns.names))
+    return spans
+
+
+def _find_client_events(
+    history: History, columns: Columns, kinds: list[str], has_kind: list[bool]
+) -> list[bool]:
+    """Which lines are calls or responses of clients. Raises UsageError."""
+    processes = columns.first(PROCESSES)
+    # With `action` and `clock`, it is the step of a node in a record of `spectrace run`.
+    is_of_client = [
+        is_event and process != "nemesis" and not ("action" in data and "clock" in data)
+        for is_event, process, data in zip(has_kind, processes, columns.rows, strict=True)
+    ]
+    if others := [index for index, is_event in enumerate(is_of_client) if not is_event]:
+        called = {key_of(f) for f, kind in zip(columns.first(NAMES), kinds) if kind in BEGIN}
+        called.discard(MISSING)
+        for index in others:
+            _check_not_an_operation(columns.lines[index], processes[index], called)
+    history.ignored += len(others)
+    return is_of_client
+
+
+def _read_event_responses(spans: list[TimedOperation], responses: Columns) -> None:
+    def read_status(line: LogLine) -> str:
+        status = END[_event_kind(line.data) or ""]
+        return outcome_of(line.data, line) if status == "ok" else status
+
+    calls = Columns([span.operation.at for span in spans], responses.names)
+    for name in sorted(responses.names.intersection((*NAMES, *KEYS))):
+        for span, line, a, b in zip(
+            spans, responses.lines, calls.first([name]), responses.first([name])
+        ):
+            if b is not None and (type(b) is not str or a != b) and not is_same(a, b):
+                _check_same_operation(span.operation, line)
+    read_responses(spans, responses, responses.derive((*KINDS, *STATUS_FIELDS), read_status))
+
+
+def _check_not_an_operation(line: LogLine, process: Any, called: set[Any]) -> None:
+    """Raises UsageError if a line to be ignored looks like an event with a misspelt kind.
+
+    `called`: the names of the history's operations.
+    """
+    kind = _event_kind(line.data)
+    name = first(line.data, NAMES)
+    if type(process) is int and name is not None and kind is not None:
+        kinds = sorted({*BEGIN, *END})
+        hint = suggest_name(kind, kinds) or f"the kinds are {', '.join(kinds)}"
+        raise UsageError(f"{line.place}: `{kind}` is not a kind of event", hint)
+    is_client = first(line.data, CLIENTS) not in (None, "nemesis")
+    if is_client and key_of(name) in called:
+        reported = value_text(first(line.data, KINDS))
+        hint = "`type` is `invoke`, `ok`, `fail` or `info`"
+        raise UsageError(f"{line.place}: {reported} is not a kind of event", hint)
+
+
+def _check_same_operation(operation: ClientOperation, response: LogLine) -> None:
+    """Raises UsageError if a response names another operation or key than its call."""
+    for names in (NAMES, KEYS):
+        name = first_name(operation.at.data, names) or ""
+        in_call = operation.at.data.get(name)
+        in_response = response.data.get(name)
+        if is_blank(in_call) or is_blank(in_response) or is_same(in_call, in_response):
+            continue
+        if names is NAMES and (
+            not is_operation(in_response)
+            or possible_actions(in_response)[0] in possible_actions(operation.f)
+        ):
+            continue
+        what = (
+            f"this response has `{name}` {in_response!r:.60}, "
+            f"but its call at {operation.at.place} has {in_call!r:.60}"
+        )
+        raise UsageError(
+            f"{response.place}: {what}", "calls of one client that overlap need an `id` each"
+        )
+
+
+# ── operations with two times ──
+
+
+def _read_complete(
+    history: History, columns: Columns, names: tuple[str, str, str], clock: HistoryClock
+) -> list[TimedOperation]:
+    start_field, end_field, duration_field = names
+    time_field = start_field or end_field
+    is_call = [
+        (time_field in data or _looks_like_a_call(data, names)) and client != "nemesis"
+        for data, client in zip(columns.rows, columns.first(CLIENTS), strict=True)
+    ]
+    history.ignored += is_call.count(False)
+    columns = columns.select(is_call)
+    check_not_rounded(columns, time_field)
+    begins = clock.read_all(columns, start_field)
+    ends = clock.read_all(columns, end_field)
+    for index, line in enumerate(columns.lines if duration_field or clock.uncertainty else ()):
+        clock.check_unit(line, time_field)
+        duration = clock.length(line, duration_field) if duration_field else None
+        if duration is not None and (end := ends[index]) is not None:
+            begins[index] = end - duration
+        elif duration is not None and (begin := begins[index]) is not None:
+            ends[index] = begin + duration
+
+    columns.names -= set(names)  # `response` may be a time, and is no result then
+    operations = read_calls(columns, CLIENTS)
+    spans = list(map(TimedOperation, operations, [begin or 0 for begin in begins], ends))
+    statuses = columns.derive(STATUS_FIELDS, lambda line: outcome_of(line.data, line))
+    read_responses(spans, columns, statuses)
+    for operation, begin, end in zip(operations, begins, ends, strict=True):
+        if begin is None and not operation.failed:
+            what = f"the time of the call (`{start_field or duration_field}`) is missing"
+            raise UsageError(f"{operation.at.place}: {what}", HINT)
+        if end is not None and end < (begin or 0):
+            raise UsageError(f"{operation.at.place}: it returns before it is called")
+    return spans
+
+
+def _looks_like_a_call(data: dict[str, Any], times: tuple[str, ...]) -> bool:
+    """Is a line an operation, though it lacks the time of its call?"""
+    f, _, _ = split_call(data)
+    return is_operation(f) or (f is not None and any(name in data for name in times))
+
+
+def _rank_times(history: History, spans: list[TimedOperation], margin: int) -> None:
+    """Fills the history with the operations that did not fail, their times replaced by ranks.
+
+    `margin`: the ticks by which the interval of each operation is widened at both ends.
+    """
+    history.aborted = [span.operation for span in spans if span.operation.failed]
+    history.failed = len(history.aborted)
+    if history.failed:
+        spans = [span for span in spans if not span.operation.failed]
+    spans = sorted(spans, key=attrgetter("begin"))
+    answered = [span for span in spans if span.end is not None]
+    begins = [span.begin for span in spans]
+    ends = [span.end + 2 * margin for span in spans if span.end is not None]
+    history.order_lost = bool(ends) and 0 <= min(ends) - begins[-1] < 2 * margin
+    times = begins + ends
+    rank = -2
+    latest = None
+    for index in sorted(range(len(times)), key=times.__getitem__):
+        if times[index] != latest:
+            latest = times[index]
+            rank += 2
+        if index < len(spans):
+            spans[index].operation.call = rank
+        else:
+            answered[index - len(spans)].operation.ret = rank + 1
+    history.operations = [span.operation for span in spans]

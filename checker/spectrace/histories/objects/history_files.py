@@ -1,0 +1,100 @@
+"""The lines of a history in any format: NDJSON, a JSON array, a table, EDN, or Jepsen's columns."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+import msgspec
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.floats import JSON_DECODER
+from spectrace.histories.objects.cells import table_lines
+from spectrace.histories.objects.fields import CLIENTS
+from spectrace.logs.files.edn import NotEdn, parse_columns, parse_forms
+from spectrace.logs.files.layouts import FRAME
+from spectrace.logs.files.lines import Log, LogLine
+
+EDN_START = re.compile(rb"(?:\s|;[^\n]*\n)*+(?:[{\[(]|#[_\w.:/-]*\s*[{\[(#])")
+HINT = "`spectrace docs linearizable` explains histories"
+
+
+def read_lines(log: Log) -> Iterator[LogLine]:
+    """The objects in a file, with their places. Raises UsageError, RecursionError."""
+    data = log.bytes()
+    first = data.lstrip()[:1]
+    if first in (b"{", b"[") and not _is_json(data) and not data.lstrip().startswith(b"{'"):
+        yield from _edn(log, data)
+    elif first == b"[":
+        yield from _array(log, data)
+    elif first in (b"{", b""):
+        lines = _indented_object(log, data) or list(log)
+        may_be_wrapper = len(lines) == 1 and not any(n in lines[0].data for n in CLIENTS)
+        lists = [v for v in lines[0].data.values() if _is_object_list(v)] if may_be_wrapper else []
+        if len(lists) == 1:  # `{"history": [...]}`
+            yield from (LogLine(log.name, n, x) for n, x in enumerate(lists[0], 1))
+        else:
+            yield from lines
+    elif not EDN_START.match(data) and (table := log.table()):
+        yield from table_lines(table)
+        log.warnings |= table.warnings
+    elif first == b"`":
+        raise UsageError(f"{log.name}: it begins with a code fence", "remove the lines with ```")
+    else:
+        yield from _edn(log, data)
+
+
+def _indented_object(log: Log, data: bytes) -> list[LogLine]:
+    """The only line of a file that is one object over several lines, with a list of objects."""
+    if not re.match(rb"\s*\{[ \t]*[\r\n]", data) or FRAME.match(data):
+        return []
+    try:
+        whole = JSON_DECODER.decode(data)
+    except msgspec.DecodeError:
+        return []
+    log.warn_of_repeated_fields(data, whole)
+    return [LogLine(log.name, 1, whole)] if any(map(_is_object_list, whole.values())) else []
+
+
+def _is_object_list(x: Any) -> bool:
+    return isinstance(x, list) and bool(x) and all(isinstance(y, dict) for y in x)
+
+
+def _is_json(data: bytes) -> bool:
+    """Does the file begin like JSON? In an EDN map, no colon follows a key."""
+    return re.match(rb"\s*\[?\s*(\{\s*(\"([^\"\\]|\\.)*\"\s*:|\})|[^:{]*\Z)", data) is not None
+
+
+def _array(log: Log, data: bytes) -> Iterator[LogLine]:
+    try:
+        items = JSON_DECODER.decode(data)
+    except msgspec.DecodeError as why:
+        raise UsageError(f"{log.name}: not JSON: {why}") from None
+
+    log.warn_of_repeated_fields(data, items)
+    for n, x in enumerate(items, 1):
+        if not isinstance(x, dict):
+            raise UsageError(f"{log.name}: element {n} is not an object", HINT)
+        yield LogLine(log.name, n, x)
+
+
+def _edn(log: Log, data: bytes) -> Iterator[LogLine]:
+    try:
+        text = re.sub(r"\r\n?", "\n", data.decode())
+        if data.lstrip()[:1] in (b"{", b"[", b"(", b"#", b";"):
+            forms = list(parse_forms(text))
+        else:
+            forms = list(parse_columns(text))
+    except UnicodeDecodeError:
+        raise UsageError(f"{log.name}: this is not text", HINT) from None
+    except NotEdn as why:
+        raise UsageError(f"{log.name}:{why.line}: not EDN: {why}", HINT) from None
+    if not forms:
+        hint = "`spectrace extract` converts a text log to a history: see `spectrace docs extract`"
+        what = "this is not JSON, CSV, EDN, or lines of `process :type :f value`"
+        raise UsageError(f"{log.name}: {what}", hint)
+    for n, x in forms:
+        if not isinstance(x, dict):
+            raise UsageError(f"{log.name}:{n}: this is not a map", HINT)
+        yield LogLine(log.name, n, x)

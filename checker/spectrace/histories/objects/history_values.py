@@ -1,0 +1,205 @@
+"""Decides what the arguments and results of a history stand for, and which of them are keys."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from itertools import chain
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.scalars import is_same
+from spectrace.histories.objects.columns import have_types
+from spectrace.histories.objects.envelopes import WrittenObjects, content, resolve_sole_fields
+from spectrace.histories.objects.fields import (
+    is_read,
+    parse_bool,
+    parse_outcome,
+    possible_actions,
+)
+from spectrace.histories.objects.json_values import canonical, is_nan, value_text
+from spectrace.histories.objects.operations import ClientOperation, TimedOperation, select_named
+from spectrace.histories.objects.results import is_echo
+from spectrace.histories.objects.transactions import (
+    from_micro_operations,
+    is_delete,
+    kind,
+    transaction,
+)
+from spectrace.logs.events.expressions import MISSING
+
+CHANGING = {"write", "append", "cas", "enqueue", "add", "remove", "acquire", "release"}
+
+
+def read_values(spans: list[TimedOperation], initial: Sequence[Any]) -> None:
+    """Decides what arguments and results stand for, which depends on what the history writes.
+
+    Raises UsageError.
+    """
+    operations = [span.operation for span in spans]
+    given = [operation.given for operation in operations]
+    answers = [operation.answer for operation in operations]
+    is_plain = _are_plain([*given, *answers, *[operation.key for operation in operations]])
+    if not is_plain:
+        for operation, argument in zip(
+            operations, resolve_sole_fields(given, answers), strict=True
+        ):
+            operation.key = canonical(operation.key)
+            operation.given = canonical(argument)
+            operation.answer = canonical(operation.answer)
+    written = [op.given for op in select_named(operations, lambda f: not is_read(f))]
+    written += initial
+    answered = [span for span in spans if span.status == "ok"]
+    if any(map(_parse_word, {answer for answer in answers if type(answer) is str})):
+        _read_outcome_words(answered, written)
+        is_plain = False  # a result may now come from another field
+    _read_success_flags(answered)
+    if not is_plain:
+        _open_envelopes(answered, written)
+    for operation in [s.operation for s in answered if s.end is None and s.status == "ok"]:
+        is_query = operation.given in (None, MISSING) or is_read(operation.f)
+        if operation.answer and (operation.explicit or is_query):
+            hint = "give the time, or say with `status` that the outcome is unknown"
+            what = f"`{operation.f}` has a result, but no time at which it returned"
+            raise UsageError(f"{operation.at.place}: {what}", hint)
+
+
+def _are_plain(values: list[Any]) -> bool:
+    """Are there neither objects nor floats, at any depth?"""
+    if have_types(values, int, str, bool):
+        return True
+    parts = chain.from_iterable([value for value in values if type(value) is list])
+    return have_types(values, int, str, bool, list) and _are_plain(list(parts))
+
+
+def _parse_word(result: str) -> str | None:
+    return parse_outcome(result.strip().removeprefix(":"))
+
+
+def _open_envelopes(answered: list[TimedOperation], written: list[Any]) -> None:
+    objects = WrittenObjects(written)
+    writes_nan = any(map(is_nan, written))
+    by_name: dict[tuple[str, str], list[ClientOperation]] = defaultdict(list)
+    for span in answered:
+        operation = span.operation
+        if is_nan(operation.answer) and not writes_nan:
+            operation.answer = None  # as pandas writes a missing value
+        if objects.says_unknown(operation.answer):
+            span.set_status("info")
+        elif span.status == "ok" and operation.answer is not MISSING:
+            by_name[operation.at.file, operation.f].append(operation)
+    for group in by_name.values():
+        if objects.are_envelopes([operation.answer for operation in group]):
+            for operation in group:
+                operation.envelope = operation.answer
+                operation.answer = (
+                    None if operation.envelope is None else content(operation.envelope)
+                )
+
+
+def _read_outcome_words(spans: list[TimedOperation], written: list[Any]) -> None:
+    """Treats results such as `timeout` as outcomes, where they cannot be values."""
+    parts = (x for value in written for x in (value if isinstance(value, list) else [value]))
+    texts = {x for x in parts if isinstance(x, str)}
+
+    def outcome_in(operation: ClientOperation) -> str | None:
+        word = operation.answer
+        if not operation.explicit or not isinstance(word, str) or word in texts:
+            return None
+        return _parse_word(word)
+
+    # If all reads have such a result, and a `value` beside it, that is what they have read.
+    reads = [s.operation for s in spans if "read" in possible_actions(s.operation.f)]
+    reads_have_values = all(
+        outcome_in(operation) and operation.done and "value" in operation.done.data
+        for operation in reads
+    )
+    for span in spans:
+        operation = span.operation
+        status = outcome_in(operation)
+        if status is None:
+            continue
+        if "read" in possible_actions(operation.f) and reads_have_values and operation.done:
+            operation.answer = canonical(operation.done.data["value"])
+            span.set_status(status)
+        elif not CHANGING.isdisjoint(possible_actions(operation.f)):
+            span.set_status(status)
+
+
+def _read_success_flags(spans: list[TimedOperation]) -> None:
+    """A write with `success: false` has an unknown outcome, if other writes have `true` there."""
+    flagged = [s for s in spans if s.status == "ok" and s.operation.changed is not MISSING]
+    writes = [span for span in flagged if _is_unconditional_write(span.operation)]
+    if any(parse_bool(s.operation.changed) for s in writes):
+        for span in writes:
+            if parse_bool(span.operation.changed) is False:
+                span.set_status("info")
+
+
+def _is_unconditional_write(operation: ClientOperation) -> bool:
+    if kind(operation.f) == "txn":
+        return from_micro_operations(operation.given) is not None
+    return kind(operation.f) in ("w", "append")
+
+
+def split_keys(operations: list[ClientOperation], aborted: list[ClientOperation]) -> None:
+    """Splits [key, value] if all arguments are such pairs (Jepsen's independent keys)."""
+    if any(op.key is not None for op in operations):
+        return
+    if any(map(_is_transaction, operations)) or are_transactions(operations):
+        return
+    _pair_bare_keys([*operations, *aborted])
+    if not all(_is_pair(op.given) for op in operations):
+        return
+    has_only_cas = all(kind(op.f) == "cas" for op in operations)
+    if has_only_cas and not all(
+        isinstance(op.given[0], str | int) and _is_pair(op.given[1]) for op in operations
+    ):
+        return  # [old, new], and not [key, [old, new]]
+    for operation in [*operations, *(op for op in aborted if _is_pair(op.given))]:
+        operation.key, operation.given = operation.given
+        operation.has_paired_key = True
+        if not _is_pair(operation.answer):
+            continue
+        is_jepsen_reply = operation.done and "f" in operation.done.data and not operation.explicit
+        if is_same(operation.answer[0], operation.key):
+            operation.answer = operation.answer[1]
+        elif operation.done and operation.known and is_jepsen_reply:
+            what = f"this response has the key {value_text(operation.answer[0]):.60}"
+            raise UsageError(
+                f"{operation.done.place}: {what}, "
+                f"but its call at {operation.at.place} has {value_text(operation.key):.60}"
+            )
+
+
+def _pair_bare_keys(operations: list[ClientOperation]) -> None:
+    """Beside `put [key, value]`, reads `delete key` and `get [key]` as [key, null]."""
+    if not select_named(operations, is_delete) or any(op.key is not None for op in operations):
+        return
+    bare = [op for op in operations if not _is_pair(op.given)]
+    if not any(kind(op.f) == "w" for op in operations):
+        return
+    if not all(op.has_argument and (is_delete(op.f) or kind(op.f) == "r") for op in bare):
+        return
+    for operation in bare:
+        given = operation.given
+        if is_delete(operation.f) and is_echo(operation):
+            operation.answer = None
+        operation.given = [given[0] if isinstance(given, list) and len(given) == 1 else given, None]
+
+
+def _is_transaction(operation: ClientOperation) -> bool:
+    if kind(operation.f) != "txn":
+        return False
+    return bool(from_micro_operations(operation.given) or transaction("txn", operation.given))
+
+
+def are_transactions(operations: list[ClientOperation]) -> bool:
+    """Are all arguments lists of micro-operations, whatever the operations are called?"""
+    if not all(from_micro_operations(operation.given) for operation in operations):
+        return False
+    return any(operation.given for operation in operations)
+
+
+def _is_pair(x: Any) -> bool:
+    return isinstance(x, list) and len(x) == 2

@@ -1,0 +1,67 @@
+"""The values that the keys of a history have at the start."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
+
+from spectrace.histories.objects.json_values import NestedKey, canonical, identity_name
+from spectrace.logs.events.expressions import MISSING
+
+Json = bool | int | float | str | Sequence[object] | Mapping[object, object]
+
+
+@dataclass(frozen=True)
+class InitialValues:
+    """The initial values of the keys."""
+
+    everywhere: Any = MISSING  # the default
+    keys: tuple[tuple[Any, Any], ...] = ()  # (key, value) for single keys
+    anything: bool = False  # other keys may hold anything
+
+    @staticmethod
+    def of_json(x: Json | None, anything: bool = False) -> InitialValues:
+        """Reads the argument `initial`: one value for every key, or a dict of values by key.
+
+        The key None stands for all other keys.
+        """
+        if x is None:
+            return InitialValues(anything=anything)
+        if not isinstance(x, Mapping):
+            return InitialValues(canonical(x), (), anything)
+        return InitialValues(
+            canonical(x[None]) if None in x else MISSING,
+            tuple((k, canonical(v)) for k, v in x.items() if k is not None),
+            anything,
+        )
+
+    @property
+    def given(self) -> bool:
+        return self.everywhere is not MISSING or bool(self.keys) or self.anything
+
+    @property
+    def values(self) -> tuple[Any, ...]:
+        values = tuple(value for _, value in self.keys)
+        return values if self.everywhere is MISSING else (*values, self.everywhere)
+
+    @cached_property
+    def _by_name(self) -> dict[str, Any]:
+        return {identity_name(key): value for key, value in reversed(self.keys)}
+
+    def warn_of_unused(self, keys: Iterable[Any]) -> list[str]:
+        """A warning if a value is given for none of these keys, perhaps by a misspelling."""
+        used = {name for key in keys for name in _list_spellings(key)} if self.keys else set()
+        unused = ", ".join(name for name in self._by_name if name not in used)
+        return [f"--initial: no operation has the key {unused}"] if unused else []
+
+    def of(self, key: Any) -> Any:
+        """The value under a key. On the command line, a key that is a list is given as its text."""
+        names = _list_spellings(key) if self.keys else ()
+        return next((self._by_name[n] for n in names if n in self._by_name), self.everywhere)
+
+
+def _list_spellings(key: Any) -> Iterable[str]:
+    spellings = (key, str(key), key[-1]) if isinstance(key, NestedKey) else (key, str(key))
+    return map(identity_name, spellings)

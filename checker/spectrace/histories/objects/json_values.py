@@ -1,0 +1,74 @@
+"""The JSON values of a history: their equality, their parts, and their texts in messages."""
+
+from __future__ import annotations
+
+import json
+import math
+from collections.abc import Iterator
+from typing import Any
+
+import msgspec
+
+from spectrace.core.models.plain.scalars import normalize
+from spectrace.logs.events.expressions import MISSING
+
+VALUE_ROWS = 6  # keys or values that a message lists
+
+
+class NestedKey(list[Any]):
+    """The key of a whole transaction, and a key within the store that it names."""
+
+
+def canonical(x: Any) -> Any:
+    """A value as it is shown: 1.0 becomes 1, and a string stays one."""
+    if type(x) is int or type(x) is str or x is None or x is MISSING:
+        return x
+    if isinstance(x, list | tuple):
+        return [y if type(y) is int else canonical(y) for y in x]
+    return {str(k): canonical(v) for k, v in x.items()} if isinstance(x, dict) else normalize(x)
+
+
+def value_text(x: Any) -> str:
+    """A value as JSON, whatever the order of its fields. NaN and Infinity are not null."""
+    if x is MISSING:
+        return ""
+    if isinstance(x, list | dict | float):
+        return json.dumps(x, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
+    return msgspec.json.encode(x).decode()
+
+
+def identity_name(x: Any) -> str:
+    """The text by which values and keys are compared: that of "1" and of 1.0 is `1`."""
+    if type(x) is int:
+        return str(x)
+    return "" if x is MISSING else value_text(normalize(x))
+
+
+def is_nan(x: Any) -> bool:
+    return isinstance(x, float) and math.isnan(x)
+
+
+def parts_of(x: Any) -> Iterator[Any]:
+    """A value and its parts at any depth, without the keys of objects."""
+    if x is not MISSING:
+        yield x
+    if isinstance(x, list | dict):
+        for part in x.values() if isinstance(x, dict) else x:
+            yield from parts_of(part)
+
+
+def objects_in(x: Any) -> list[dict[str, Any]]:
+    if not isinstance(x, list | dict):  # the usual case
+        return []
+    return [part for part in parts_of(x) if isinstance(part, dict)]
+
+
+def format_key(key: Any) -> str:
+    if isinstance(key, list):
+        more = f" and {len(key) - VALUE_ROWS} more" if len(key) > VALUE_ROWS else ""
+        return f", keys {', '.join(map(format_value, key[:VALUE_ROWS]))}{more}"
+    return "" if key is None else f", key {format_value(key)}"
+
+
+def format_value(x: Any) -> str:
+    return "missing" if x is MISSING else value_text(x)

@@ -1,0 +1,112 @@
+"""The operations of clients, and a history of them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any
+
+from spectrace.core.models.plain.scalars import is_same
+from spectrace.histories.objects.fields import is_blank
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.files.lines import LogLine
+
+NEVER = 1 << 62
+
+
+@dataclass(slots=True)
+class ClientOperation:
+    """One operation of a client."""
+
+    f: str  # its name
+    key: Any
+    given: Any  # its argument as JSON, or MISSING
+    process: Any
+    call: int  # the position of its call in real time
+    at: LogLine  # the line of its call
+    answer: Any = MISSING  # its result as JSON
+    # the line has a real result field, not just Jepsen's echo of the argument
+    explicit: bool = False
+    ret: int = NEVER  # the position of its response; NEVER if the outcome is unknown
+    done: LogLine | None = None  # the line of its response
+    failed: bool = False  # it certainly had no effect
+    changed: Any = MISSING  # whether it changed anything, if a separate field says so
+    envelope: dict[str, Any] | None = None  # the object from which `answer` was taken
+    has_paired_key: bool = False  # its key is from Jepsen's [key, value], and not from a field
+    parameters: tuple[str, ...] = ()  # of its action in a spec, with `result` if it is checked
+    written_as: str = ""  # its name in the history, if that is not `f`
+
+    @property
+    def known(self) -> bool:
+        return self.ret != NEVER
+
+    @property
+    def title(self) -> str:
+        """Its name in messages."""
+        return self.written_as or self.f
+
+    @property
+    def has_argument(self) -> bool:
+        """Is anything given besides its key?"""
+        given = self.given
+        if given is MISSING or is_blank(given) or given in ([], {}):
+            return False
+        parts = list(given.values()) if isinstance(given, dict) else given
+        return not (is_same(given, self.key) or is_same(parts, [self.key]))
+
+    @property
+    def has_result_as_argument(self) -> bool:
+        """Is it one line, whose `value` may be either?"""
+        return self.done is self.at and not self.explicit and is_same(self.given, self.answer)
+
+    def rename(self, f: str) -> None:
+        self.written_as = self.title
+        self.f = f
+
+
+def select_named(
+    operations: list[ClientOperation], is_wanted: Callable[[str], Any]
+) -> list[ClientOperation]:
+    """The operations whose names pass a test."""
+    names = set(filter(is_wanted, {operation.f for operation in operations}))
+    return [operation for operation in operations if operation.f in names] if names else []
+
+
+@dataclass
+class History:
+    """All operations that may have taken effect, in the order of their calls."""
+
+    name: str
+    operations: list[ClientOperation]
+    failed: int = 0  # operations that certainly had no effect, and are left out
+    ignored: int = 0  # lines that belong to no operation
+    several: bool = False  # it was read from several files
+    unread: tuple[str, ...] = ()  # fields that could be keys, if no operation has one
+    fields: set[str] = field(default_factory=set)  # of all lines
+    time_fields: tuple[str, ...] = ()  # of operations with two times
+    order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
+    warnings: list[str] = field(default_factory=list)
+    aborted: list[ClientOperation] = field(default_factory=list)  # those that `failed` counts
+    # An ambiguous history is checked twice; if the verdicts differ, the user is asked.
+    questions: list[str] = field(default_factory=list)
+    is_second_reading: bool = False
+
+    @property
+    def unknown(self) -> int:
+        return [operation.ret for operation in self.operations].count(NEVER)
+
+
+@dataclass(slots=True)
+class TimedOperation:
+    """An operation and its times; `end` is None if it is unknown whether it took effect."""
+
+    operation: ClientOperation
+    begin: int
+    end: int | None = None
+    status: str = "info"  # "ok", "fail", or "info" for an unknown outcome
+
+    def set_status(self, status: str) -> None:
+        self.status = status
+        self.operation.failed = status == "fail"
+        if status != "ok":
+            self.end = None

@@ -1,0 +1,125 @@
+"""The shipped `register` and `append_register` on numbers and strings, without their specs.
+
+Converting a value and running a spec on it costs far more than the search of an easy history.
+Here a state is the value itself. Only keys with a linearization are decided this way.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any
+
+from spectrace.core.models.plain.scalars import is_same
+from spectrace.histories.objects import results
+from spectrace.histories.objects.columns import have_types
+from spectrace.histories.objects.fields import possible_actions
+from spectrace.histories.objects.initial_values import InitialValues
+from spectrace.histories.objects.operations import NEVER, ClientOperation
+from spectrace.histories.objects.quick_search import Interval, find_order
+from spectrace.logs.events.expressions import MISSING
+
+ACTIONS = {"register": ("read", "write", "cas"), "append_register": ("read", "write", "append")}
+
+Call = tuple[str, Any, Any]  # the action, the value that it compares, and the one that it writes
+
+
+class _NotPlain(Exception):
+    """An operation needs the spec, if only for its error message."""
+
+
+@dataclass
+class PlainRegister:
+    """`name`: of the shipped object."""
+
+    name: str
+    initial: InitialValues
+
+    def search(self, operations: list[ClientOperation], limit: int) -> int | None:
+        """See `find_order`. Raises UsageError for a result that is not understood."""
+        try:
+            intervals = self._read(operations)
+        except _NotPlain:
+            return None
+        calls = [interval[3] for interval in intervals]
+        has_texts = self.name == "append_register"
+        state = self.initial.of(operations[0].key)
+        if state is MISSING and not self.initial.anything:
+            state = None
+        elif state is MISSING and calls and not has_texts:
+            state = calls[0][1]  # a guess
+        values = [state, *[call[1] for call in calls], *[call[2] for call in calls]]
+        if not have_types(values, str, str if has_texts else int) or MISSING in set(values):
+            return None
+        return find_order(_answer(intervals), state, _after_text if has_texts else _after, limit)
+
+    def _read(self, operations: list[ClientOperation]) -> list[Interval]:
+        names = {operation.f for operation in operations}
+        actions = {f: x for f in names for x in ACTIONS[self.name] if x in possible_actions(f)}
+        intervals = []
+        for operation in operations:
+            action = actions.get(operation.f)
+            given = operation.given
+            call: Call
+            if action == "read":
+                if operation.ret == NEVER:
+                    continue
+                call = action, operation.answer, None
+                operation.parameters = ("result",)
+            elif action == "cas" and type(given) is list and len(given) == 2:
+                is_done = not operation.known or results.succeeded(operation)
+                call = "cas" if is_done else "differ", given[0], given[1]
+                operation.parameters = ("old", "new", "result")
+            elif action in ("write", "append") and not _may_have_failed(operation):
+                call = action, None, given
+                operation.parameters = ("v",)
+            else:
+                raise _NotPlain
+            intervals.append((operation.ret, operation.call, call[0] in ("read", "differ"), call))
+        return intervals
+
+
+@dataclass
+class AcceptedKey:
+    """The operations on a key, for which a linearization was found."""
+
+    operations: list[ClientOperation]
+    configurations: int
+
+
+def _may_have_failed(operation: ClientOperation) -> bool:
+    reply = operation.answer if operation.envelope is None else operation.envelope
+    return reply is not operation.given and results.is_failure(reply)
+
+
+def _answer(intervals: list[Interval]) -> list[Interval]:
+    """Guesses unknown outcomes: a write took effect if its value is read, and nobody else wrote it.
+
+    Any guess is sound, since such a write may take effect at any time after its call, or never.
+    """
+    known = [interval for interval in intervals if interval[0] != NEVER]
+    if len(known) == len(intervals):
+        return known
+    written = {call[2] for *_, call in known}
+    read_at = {call[1]: end for end, _, _, call in reversed(known) if call[0] != "differ"}
+    for end, begin, _, call in intervals:
+        if end == NEVER and call[2] not in written and read_at.get(call[2], -1) > begin:
+            known.append((read_at[call[2]], begin, False, call))
+    return sorted(known, key=lambda interval: interval[1])
+
+
+def _after(value: Any, call: Call) -> tuple[Any, ...]:
+    action, compared, written = call
+    if action == "write":
+        return (written,)
+    if action == "differ":
+        return () if is_same(value, compared) else (value,)
+    if value != compared and (type(value) is type(compared) or not is_same(value, compared)):
+        return ()
+    return (value if action == "read" else written,)
+
+
+def _after_text(text: str | None, call: Call) -> tuple[str | None, ...]:
+    action, compared, written = call
+    if action == "read":
+        return (text,) if (text or "") == (compared or "") else ()
+    return (written if action == "write" else (text or "") + (written or ""),)

@@ -1,0 +1,169 @@
+"""Reads an operation as a transaction, with its reply: for the store and for isolation levels."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.scalars import is_same
+from spectrace.histories.objects import results
+from spectrace.histories.objects.envelopes import content
+from spectrace.histories.objects.fields import find_flag, old_and_new, parse_bool
+from spectrace.histories.objects.json_values import NestedKey, format_value, identity_name
+from spectrace.histories.objects.operations import ClientOperation
+from spectrace.histories.objects.transactions import Txn, from_micro_operations, kind, transaction
+from spectrace.logs.events.expressions import MISSING
+
+FORMS_HINT = (
+    'a transaction is [["r", key, null], ["w", key, value], ["append", key, item], …]; '
+    "see `spectrace docs linearizable`"
+)
+
+
+def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> list[str]:
+    """Removes the keys of whole transactions unless they separate stores, and returns warnings.
+
+    Only Jepsen's [key, steps] names a store: a field may also be a shard, or the id of a
+    transaction. Raises UsageError.
+    """
+    transactions = [op for op in operations if kind(op.f) == "txn"]
+    keyed = [op for op in transactions if op.key is not None]
+    has_pairs = any(op.has_paired_key for op in keyed)
+    if has_pairs and len({identity_name(op.key) for op in transactions}) > 1:
+        if other := next((op for op in operations if op.key is None or kind(op.f) != "txn"), None):
+            raise UsageError(
+                f"{other.at.place}: `{other.f}` does not say which store it is for, but the "
+                f"transaction at {keyed[0].at.place} has the key {format_value(keyed[0].key)}",
+                "write every operation as a transaction with a key, or give no transaction one",
+            )
+        return []
+    warnings = [] if whole else _warn_of_shared_keys(keyed)
+    for operation in keyed:
+        operation.key = None
+    return warnings
+
+
+def _warn_of_shared_keys(transactions: Sequence[ClientOperation]) -> list[str]:
+    """A warning if the verdict could change if the keys of whole transactions named stores."""
+    first_users: dict[str, ClientOperation] = {}
+    for operation in transactions:
+        for key in _parse(operation).keys:
+            first = first_users.setdefault(identity_name(key), operation)
+            if not is_same(first.key, operation.key):
+                pair = f"{format_value(first.key)} and {format_value(operation.key)}"
+                return [
+                    f"the transactions with the keys {pair} are taken to be on one store; "
+                    "write [key, micro-operations] for separate stores, or confirm with --whole"
+                ]
+    return []
+
+
+def list_written(operations: Sequence[ClientOperation]) -> set[str]:
+    """The arguments of the single operations, which a write may return."""
+    return {identity_name(op.given) for op in operations if kind(op.f) != "txn"}
+
+
+def read_transaction(operation: ClientOperation, written: set[str]) -> tuple[Txn, bool | None]:
+    """A transaction, and whether its conditions held; None if that is unknown. Raises UsageError.
+
+    If they held, each read has the value that it returned.
+    """
+    txn = _parse(operation)
+    done = _is_done(operation, txn, written) if operation.known else None
+    if done and kind(operation.f) == "r":
+        if operation.answer is MISSING:
+            raise results.missing_result(operation)
+        txn = Txn((), (("r", operation.key, operation.answer),))
+    elif done and kind(operation.f) == "txn":
+        txn = Txn(txn.expects, _read_steps(operation, txn))
+    if operation.key is not None and kind(operation.f) == "txn":
+        expects = tuple((NestedKey([operation.key, key]), x) for key, x in txn.expects)
+        txn = Txn(
+            expects, tuple((k, NestedKey([operation.key, key]), x) for k, key, x in txn.steps)
+        )
+    return txn, done
+
+
+def _parse(operation: ClientOperation) -> Txn:
+    txn = None
+    match kind(operation.f):
+        case "txn":
+            txn = from_micro_operations(operation.given) or transaction("txn", operation.given)
+        case "r":
+            txn = transaction("r", [operation.key])
+        case "cas" if isinstance(pair := old_and_new(operation.given), list):
+            txn = transaction("cas", [operation.key, *pair])
+        case "w" | "append" if operation.given is not MISSING:
+            txn = transaction(operation.f, [operation.key, operation.given])
+    if txn is None:
+        given = "nothing" if operation.given is MISSING else format_value(operation.given)
+        what = f"`{operation.f}` of {given} is not a transaction"
+        raise UsageError(f"{operation.at.place}: {what}", FORMS_HINT)
+    return txn
+
+
+def _is_done(operation: ClientOperation, txn: Txn, written: set[str]) -> bool:
+    match kind(operation.f):
+        case "cas":
+            return operation.answer is not False and results.succeeded(operation)
+        case "w" | "append":
+            results.check_acknowledged(operation, written)
+        case "txn":
+            reply = operation.envelope or operation.answer
+            flags = (operation.changed, find_flag(reply))
+            is_refused = operation.answer is False or False in map(parse_bool, flags)
+            if is_refused and txn.expects:
+                return False
+            if is_refused or results.is_failure(reply):
+                raise results.doubtful_result(operation)
+    return True
+
+
+def _read_steps(operation: ClientOperation, txn: Txn) -> tuple[tuple[str, Any, Any], ...]:
+    """The steps of a committed transaction. Its reply repeats them, or lists their results."""
+    reply = content(operation.answer) if isinstance(operation.answer, dict) else operation.answer
+    repeated = from_micro_operations(reply) if _has_micro_operations(operation) else None
+    if repeated and len(reply) == len(txn.steps):
+        if any(len(step) < 3 and kind(step[0]) == "r" for step in reply):
+            raise results.missing_result(operation)
+        if all(map(_is_same_step, txn.steps, repeated.steps)):
+            return repeated.steps
+    elif _is_bare(reply) or results.is_echo(operation):
+        if any(step[0] == "r" for step in txn.steps):
+            raise results.missing_result(operation)
+        return txn.steps
+    elif isinstance(reply, list) and len(reply) == len(txn.steps):
+        pairs = list(zip(txn.steps, reply, strict=True))
+        if all(_may_return(step, x) for step, x in pairs):
+            return tuple((k, key, x if k == "r" else value) for (k, key, value), x in pairs)
+    what = f"{format_value(reply)} is not a response to {format_value(operation.given)}"
+    raise UsageError(f"{results.place_of(operation)}: {what}", FORMS_HINT)
+
+
+def _has_micro_operations(operation: ClientOperation) -> bool:
+    """Is a transaction a list of steps, and not a pair of conditions and steps?"""
+    return all(part and isinstance(part[0], str) for part in operation.given)
+
+
+def _is_bare(reply: Any) -> bool:
+    """Does a reply only acknowledge, perhaps with a revision or a number of rows?"""
+    if isinstance(reply, dict):
+        return any(map(results.is_acknowledgement, reply.values())) or find_flag(reply) is True
+    is_positive = isinstance(reply, int) and reply > 0
+    return reply is MISSING or reply is None or is_positive or results.is_acknowledgement(reply)
+
+
+def _is_same_step(called: tuple[str, Any, Any], repeated: tuple[str, Any, Any]) -> bool:
+    if called[0] != repeated[0] or not is_same(called[1], repeated[1]):
+        return False
+    return called[0] == "r" or is_same(called[2], repeated[2])
+
+
+def _may_return(step: tuple[str, Any, Any], result: Any) -> bool:
+    """Is this a result of a step that took effect, and not a failure or a malformed step?"""
+    if step[0] != "r" and is_same(result, step[2]):
+        return True
+    if isinstance(result, list) and len(result) > 1 and kind(result[0]) == step[0]:
+        return not is_same(result[1], step[1])
+    return step[0] == "r" or not results.is_failure(result)

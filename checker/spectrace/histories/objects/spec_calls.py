@@ -1,0 +1,215 @@
+"""Reads the operations of a history as calls of the actions of a spec.
+
+The parameters of an action are the arguments; a parameter or choice called `result` is the result.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterable
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.machine import Action, StateMachine, Type, Value
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.histories.objects import results
+from spectrace.histories.objects.fields import action_key, old_and_new, possible_actions
+from spectrace.histories.objects.json_values import (
+    canonical,
+    identity_name,
+    objects_in,
+    value_text,
+)
+from spectrace.histories.objects.operations import ClientOperation
+from spectrace.logs.events.expressions import MISSING
+
+ARGUMENT_HINT = "name the field `value`, `arg`, `args` or `input`"
+PAIR_HINT = "all arguments are pairs, and were read as [key, value]; --whole keeps them together"
+
+Call = tuple[Action, dict[str, Value]]  # the action of an operation, and the known parameters
+
+
+class CallReader(ABC):
+    """Reads for one machine and one history."""
+
+    has_named_arguments = True  # may `{"x": 1}` give the only parameter `x`?
+
+    def __init__(
+        self,
+        machine: StateMachine,
+        actions: Iterable[Action],
+        operations: list[ClientOperation],
+        initial: tuple[Any, ...],
+    ) -> None:
+        self.machine = machine
+        self.name = machine.name
+        self.actions = {action_key(action.name): action for action in actions}
+        self.written = {identity_name(x) for x in (*(op.given for op in operations), *initial)}
+        self.argument_objects = {
+            value_text(x) for op in operations for x in objects_in([op.given, op.answer])
+        }
+        replies = [op.answer for op in operations if not results.is_echo(op)]
+        self.result_fields = {name for x in objects_in(replies) for name in x}
+        # The operations whose lines have real results in the field of the argument.
+        self.answering = {op.f for op in operations if op.known and _has_implicit_result(op)}
+
+    @abstractmethod
+    def read_value(self, t: Type, plain: Any) -> Value:
+        """Raises UnreadableValue."""
+
+    @abstractmethod
+    def changes_nothing(self, action: Action) -> bool:
+        """Does an action change nothing, whatever its result?"""
+
+    @abstractmethod
+    def _classify_result(self, action: Action) -> type:
+        """`bool`, `int`, or `object` for any other result."""
+
+    def _is_structure(self, t: Type, x: Any) -> bool:
+        """Is a value a record or a map of this type?"""
+        return False
+
+    def read_call(self, operation: ClientOperation) -> Call:
+        """The action of an operation, with its arguments and result. Raises UsageError."""
+        action = self._action(operation)
+        types = action.types
+        parameters = [(n, types[n]) for n in action.parameters if n not in ("process", "result")]
+        values = {}
+        if "process" in action.parameters:
+            values["process"] = self._read(operation, types["process"], operation.process)
+        values |= self._arguments(operation, parameters)
+        if "result" in types and operation.known:
+            answer = self._decode_result(operation, action, bool(parameters))
+            if answer is not MISSING:
+                values["result"] = self._read(operation, types["result"], answer)
+        elif operation.known:
+            results.check_acknowledged(operation, self.written)
+        operation.parameters = tuple(values)
+        return action, values
+
+    def _action(self, operation: ClientOperation) -> Action:
+        """The action of an operation.
+
+        If several names match, prefers one that takes arguments exactly if the operation has any.
+        """
+        candidates = [self.actions[n] for n in possible_actions(operation.f) if n in self.actions]
+        if not candidates:
+            names = [a.name for a in self.actions.values()]
+            hint = (
+                suggest_name(operation.f, names)
+                or f"it has {', '.join(names)}; --object takes another spec"
+            )
+            raise UsageError(
+                f"{operation.at.place}: {self.name} has no operation `{operation.f}`", hint
+            )
+        has_argument = operation.given not in (None, MISSING)
+        for action in candidates:
+            if has_argument == any(n not in ("result", "process") for n in action.parameters):
+                return action
+        return candidates[0]
+
+    def _arguments(
+        self, operation: ClientOperation, parameters: list[tuple[str, Type]]
+    ) -> dict[str, Value]:
+        if not parameters:
+            return {}
+        given = operation.given
+        if given is MISSING:  # parameters may be fields of the line
+            given = {
+                n: canonical(operation.at.data[n]) for n, _ in parameters if n in operation.at.data
+            }
+            if len(given) < len(parameters):
+                fields = ", ".join(f"`{k}`" for k in operation.at.data)
+                names = ", ".join(n for n, _ in parameters)
+                raise UsageError(
+                    f"{operation.at.place}: the argument of `{operation.f}` ({names}) is missing",
+                    f"{ARGUMENT_HINT}; the line has {fields}",
+                )
+            given = list(given.values())
+        elif len(parameters) == 1:
+            given = [self._sole_argument(given, *parameters[0])]
+        elif isinstance(given, dict):
+            given = _by_position(operation, [n for n, _ in parameters])
+        if not isinstance(given, list) or len(given) != len(parameters):
+            names = ", ".join(n for n, _ in parameters)
+            raise UsageError(
+                f"{operation.at.place}: `{operation.f}` takes {len(parameters)} arguments "
+                f"({names}), not {value_text(given)}",
+                PAIR_HINT if operation.has_paired_key else None,
+            )
+        return {n: self._read(operation, t, x) for (n, t), x in zip(parameters, given, strict=True)}
+
+    def _sole_argument(self, given: Any, name: str, t: Type) -> Any:
+        """The argument of an action with one parameter: an object may be it, or name it."""
+        if not isinstance(given, dict) or not self.has_named_arguments:
+            return given
+        field = next((k for k in given if action_key(k) == action_key(name)), None)
+        if field is None or field in self.result_fields or self._is_structure(t, given):
+            return given
+        return given[field]
+
+    def _decode_result(
+        self, operation: ClientOperation, action: Action, has_parameters: bool
+    ) -> Any:
+        """The result of an operation that returned. Raises UsageError.
+
+        It is MISSING only for an update that could return a number, and is merely acknowledged.
+        """
+        kind = self._classify_result(action)
+        if operation.envelope is not None and self._is_structure(
+            action.types["result"], operation.envelope
+        ):
+            return operation.envelope
+        is_update = not self.changes_nothing(action)
+        is_echo = has_parameters and results.is_echo(operation)
+        is_absent = operation.answer is MISSING or (is_echo and operation.done is operation.at)
+        if kind is bool:
+            if is_absent and not is_update and operation.changed is MISSING:
+                raise results.missing_result(operation)
+            return results.succeeded(operation)
+        if kind is int and is_update:
+            if (
+                is_absent
+                or operation.answer is None
+                or results.is_acknowledgement(operation.answer)
+            ):
+                return MISSING
+            if is_echo and operation.f not in self.answering:
+                return MISSING
+        if is_absent:
+            raise results.missing_result(operation)
+        return operation.answer
+
+    def _read(self, operation: ClientOperation, t: Type, encoded: Any) -> Value:
+        try:
+            return self.read_value(t, encoded)
+        except UnreadableValue as why:
+            raise UsageError(
+                f"{operation.at.place}: `{operation.f}`: {why}, as {self.name} requires",
+                why.hint,
+            ) from None
+
+
+def _has_implicit_result(operation: ClientOperation) -> bool:
+    return (
+        not operation.explicit and type(operation.answer) is int and not results.is_echo(operation)
+    )
+
+
+def _by_position(operation: ClientOperation, names: list[str]) -> list[Any]:
+    """The fields of an argument in the order of the parameters. Raises UsageError."""
+    fields = {action_key(k): v for k, v in operation.given.items()}
+    keys = [action_key(name) for name in names]
+    if all(key in fields for key in keys):
+        return [fields[key] for key in keys]
+    pair = old_and_new(operation.given)
+    if "cas" in possible_actions(operation.f) and isinstance(pair, list):
+        return pair
+    for position, key in enumerate(fields):
+        if key in keys and keys.index(key) != position:
+            what = (
+                f"`{operation.f}` takes {', '.join(names)}, not {value_text(operation.given):.60}"
+            )
+            raise UsageError(f"{operation.at.place}: {what}", "name each field after its parameter")
+    return list(operation.given.values())

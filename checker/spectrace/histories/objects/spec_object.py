@@ -1,0 +1,184 @@
+"""A sequential object defined by a spec, whose actions are the operations.
+
+States are numbered, and so are classes of operations (those with equal arguments and results).
+Actions are tabulated, so the search only compares numbers.
+"""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.machine import (
+    Action,
+    State,
+    StateMachine,
+    Step,
+    TooManyOpenValues,
+    Value,
+)
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.histories.objects.json_values import (
+    value_text,
+)
+from spectrace.histories.objects.operations import ClientOperation
+from spectrace.histories.objects.queue import Queue
+from spectrace.histories.objects.spec_calls import Call, CallReader
+
+
+class SpecObject(CallReader):
+    """Each language adds how values are read and shown, and what it knows about its actions."""
+
+    shown: list[str]  # the variables that tell states apart
+    initial: list[int]
+    container: type[Queue] | None = None  # what prunes the search, for a shipped one
+    has_keys = False  # its operations take the key as an argument
+
+    def __init__(
+        self,
+        machine: StateMachine,
+        actions: Iterable[Action],
+        operations: list[ClientOperation],
+        initial: tuple[Any, ...],
+    ) -> None:
+        super().__init__(machine, actions, operations, initial)
+        self.numbers: dict[Any, int] = {}  # the values of the variables → the number of the state
+        self.states: list[State] = []
+        self.classes: dict[Any, int] = {}
+        self.calls: list[Call] = []
+        # known[class][state]: the states after the operation
+        self.known: list[dict[int, tuple[int, ...]]] = []
+
+    @abstractmethod
+    def value(self, v: Value) -> str:
+        """A value for messages."""
+
+    # ── operations ──
+
+    def operation(self, operation: ClientOperation) -> int:
+        """The class of an operation: a number for its action, arguments and result."""
+        action, values = self.read_call(operation)
+        key = (action.name, tuple(values.items()))
+        if key not in self.classes:
+            self.classes[key] = len(self.calls)
+            self.calls.append((action, values))
+            self.known.append({})
+        return self.classes[key]
+
+    def reads_only(self, c: int) -> bool:
+        return self.changes_nothing(self.calls[c][0])
+
+    def hides(self, c: int, before: int) -> bool:
+        """Is `before` unobservable right before `c`?
+
+        Yes, if both overwrite everything and read nothing.
+        """
+        return self._overwrites(self.calls[c][0]) and self._overwrites(self.calls[before][0])
+
+    def _overwrites(self, action: Action) -> bool:
+        """Does an action set every variable and read none?"""
+        return False
+
+    # ── states ──
+
+    def starting(self, value: Any) -> list[int]:
+        """The initial states with this value. Raises UsageError."""
+        given = value if isinstance(value, dict) and value.keys() == set(self.shown) else None
+        if len(self.shown) == 1 and value_text(value) in self.argument_objects:
+            given = None  # a value of the history, whose field has the name of the variable
+        if given is None and len(self.shown) != 1:
+            names = ", ".join(self.shown)
+            raise UsageError(
+                f"--initial: {self.name} has {len(self.shown)} variables",
+                f"give a JSON object with a value for each: {names}",
+            )
+        given = given or {self.shown[0]: value}
+        values_by_variable = dict[str, Value]()
+        for n in self.shown:
+            try:
+                values_by_variable[n] = self._read_variable(n, given[n])
+            except UnreadableValue as why:
+                raise UsageError(
+                    f"--initial: {why}, as `{n}` of {self.name} requires", why.hint
+                ) from None
+        states = [self._number(self.states[s] | values_by_variable) for s in self.initial]
+        return list(dict.fromkeys(states))
+
+    def _read_variable(self, name: str, plain: Any) -> Value:
+        return self.read_value(self.machine.variables[name], plain)
+
+    def anything(self, operations: list[ClientOperation]) -> list[int]:
+        """The initial states, plus one for each value that occurs in these operations.
+
+        Raises UsageError.
+        """
+        raise UsageError(
+            f"--any-initial is for registers and locks, not for {self.name}",
+            "--initial gives the initial values",
+        )
+
+    def _number(self, s: State) -> int:
+        key = tuple(s[n] for n in self.shown)
+        if key not in self.numbers:
+            self.numbers[key] = len(self.states)
+            self.states.append(s)
+        return self.numbers[key]
+
+    def after(self, s: int, c: int) -> tuple[int, ...]:
+        """The states after an operation, none if it does not fit.
+
+        Raises UsageError for a fault of the spec.
+        """
+        table = self.known[c]
+        if s not in table:
+            if table and self._overwrites(self.calls[c][0]):  # the old state does not matter
+                table[s] = next(iter(table.values()))
+            else:
+                table[s] = tuple(dict.fromkeys(self._outcomes(s, c)))
+        return table[s]
+
+    def _outcomes(self, s: int, c: int) -> Iterator[int]:
+        action, given = self.calls[c]
+        try:
+            steps = list(self._take_steps(self.states[s], action, given))
+        except TooManyOpenValues as error:
+            raise UsageError(str(error), "the arguments and the state must decide it") from None
+        for step in steps:
+            if fault := step.error:
+                what = (
+                    "a value is too large for this program"
+                    if fault.is_limit
+                    else "the spec has a fault here"
+                )
+                text = (
+                    f"`{action.name}` in {self.state(s)}: {what}: {fault.message} ({fault.where})"
+                )
+                hint = None if fault.is_limit else "an object must handle every call"
+                raise UsageError(f"{self.name}: {text}", hint)
+            assert step.state is not None
+            yield self._number_or_other(step.state)
+
+    def _take_steps(self, state: State, action: Action, given: dict[str, Value]) -> Iterable[Step]:
+        return self.machine.steps(state, action, given)
+
+    def _number_or_other(self, s: State) -> int:
+        """The number of a state, or of another one that behaves alike."""
+        return self._number(s)
+
+    def look_at(self, c: int) -> None:
+        """Does nothing, as states are shown whole."""
+
+    def call(self, operation: ClientOperation, c: int) -> str:
+        """An operation with its arguments and result, for messages."""
+        _, values = self.calls[c]
+        given = [self.value(v) for n, v in values.items() if n != "result"]
+        answer = f" → {self.value(values['result'])}" if "result" in values else ""
+        if operation.written_as and operation.f == "cas":  # a delete that returns the value
+            answer = f" → {given[0]}"
+        return f"{operation.title}({'' if operation.written_as else ', '.join(given)}){answer}"
+
+    def state(self, s: int) -> str:
+        values = self.states[s]
+        return ", ".join(f"{n} = {self.value(values[n])}" for n in self.shown)

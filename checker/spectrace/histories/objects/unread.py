@@ -1,0 +1,189 @@
+"""Finds the fields of a history that are not read, although they may hold a reply or a key."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from spectrace.core.models.plain.scalars import is_same
+from spectrace.histories.objects import fields, results
+from spectrace.histories.objects.columns import Columns
+from spectrace.histories.objects.json_values import identity_name, value_text
+from spectrace.histories.objects.operations import NEVER, ClientOperation, History, select_named
+from spectrace.histories.objects.transactions import from_micro_operations, kind, transaction
+from spectrace.logs.events.expressions import MISSING
+
+REPLY = re.compile(r"(res|resp|results|ret|retval|returns?|rv|out|got|reads?|observed)$")
+STATUS = re.compile(r"(^|_)(status|code)$")
+# fields that tell keys of the same name apart
+SCOPES = ("table", "bucket", "namespace", "collection", "database", "db", "tenant", "topic")
+# fields that say where an operation ran, and not what it was about
+PLACES = ("node", "host", "server", "replica", "region", "leader", "pid", "level", "logger", "term")
+WITHOUT_REPLY = {*fields.NAMES, *fields.CLIENTS, *fields.CALL_IDS, *fields.STAMPS, *PLACES}
+WITHOUT_REPLY |= {"type", "ok", "index", "number"}
+WITHOUT_KEY = {*fields.KNOWN, *fields.OTHER_FIELDS, *PLACES, "ok", "index", "number"}
+
+
+def list_unread_fields(history: History, verdict: str) -> Iterator[str]:
+    """A warning for each such field."""
+    operations = history.operations
+    answered = [op for op in operations if op.ret != NEVER and op.done]
+    replies = Columns([op.done for op in answered if op.done], history.fields)
+    has_values = any(kind(op.f) == "r" and op.answer is not None for op in answered)
+    for name in sorted(replies.names - WITHOUT_REPLY - set(history.time_fields)):
+        for operation, value in _list_unused(answered, replies, name):
+            if _is_unread(operation, name, has_values):
+                what = f"`{name}` is {value_text(value):.40} and is not read"
+                yield f"{results.place_of(operation)}: {what}; {_suggest_place(name, operation)}"
+                break
+    others = select_named(operations, lambda f: not kind(f))  # reads have a warning of their own
+    if unread := next(filter(_has_unread_argument, others), None):
+        what = f"the argument {value_text(unread.given):.40} of `{unread.f}` is not read"
+        yield f"{unread.at.place}: {what}; if it tells objects apart, name it `key`"
+    if verdict == "accept":  # a rejection shows the keys, and names the likely fields itself
+        yield from _list_unread_keys(operations, history.fields)
+
+
+def _list_unused(
+    operations: list[ClientOperation], replies: Columns, name: str
+) -> list[tuple[ClientOperation, Any]]:
+    """The values of a field, without those that are plainly the key, the argument or the result."""
+    pairs = zip(operations, replies.first([name]), strict=True)
+    if name in fields.KEYS:
+        return [(op, x) for op, x in pairs if op.key is None and x is not None]
+    if name != "value" and name not in fields.ANSWERS:
+        return [(op, x) for op, x in pairs if x is not None]
+    return [
+        (op, x)
+        for op, x in pairs
+        if x is not None
+        and not (x is op.answer and ("result" in op.parameters or is_same(x, op.given)))
+    ]
+
+
+def _has_unread_argument(operation: ClientOperation) -> bool:
+    """Has it an argument, although its action takes none?"""
+    if not set(operation.parameters) <= {"process", "result"}:
+        return False
+    if not (operation.known and operation.has_argument):
+        return False
+    if "process" in operation.parameters:  # as of a lock
+        return not (type(operation.given) is bool or is_same(operation.given, operation.process))
+    return "result" not in operation.parameters or not is_same(operation.given, operation.answer)
+
+
+def _suggest_place(name: str, operation: ClientOperation) -> str:
+    if name in fields.KEYS:
+        return "a key belongs in the call"
+    if _is_answer(name, operation) or name in fields.CHANGED:
+        return f"this `{operation.title}` counts as done unless `status` is `fail` or `unknown`"
+    return "a reply belongs in `result`, an outcome in `status`"
+
+
+def _is_answer(name: str, operation: ClientOperation) -> bool:
+    assert operation.done is not None
+    return name == (fields.find_answer(operation.done.data) or "value")
+
+
+def _is_unread(operation: ClientOperation, name: str, has_values: bool) -> bool:
+    """Does a field of a reply say something that the check has not used?
+
+    `has_values`: some reads return values, so the field with those is known.
+    """
+    assert operation.done is not None
+    value = operation.done.data[name]
+    is_checked = "result" in operation.parameters or kind(operation.f) in ("r", "cas")
+    if _is_answer(name, operation):
+        return not is_checked and _has_unchecked_result(operation, operation.done.data)
+    if name in fields.CHANGED:
+        return not is_checked and kind(operation.f) != "txn" and fields.parse_bool(value) is False
+    if name in fields.ANSWERS:
+        return not (results.is_acknowledgement(value) or is_same(value, operation.answer))
+    if fields.is_blank(value) or name in operation.parameters:
+        return False
+    if name in fields.KEYS:
+        return operation.key is None and name not in operation.at.data
+    if name in fields.OUTCOMES:
+        return fields.parse_outcome(value) in ("fail", "info")
+    if name in fields.ERRORS or results.FAILURE.match(name):
+        return fields.is_error(value)
+    is_one_line = operation.done is operation.at
+    is_empty_read = kind(operation.f) == "r" and operation.answer is None
+    if is_one_line and name in fields.OTHER_FIELDS:  # an argument
+        return is_empty_read and name in ("value", "val", "v") and not isinstance(value, dict)
+    if not is_one_line and is_same(value, operation.at.data.get(name)):
+        return False
+    if STATUS.search(name) and not is_checked and fields.parse_outcome(value) in ("fail", "info"):
+        return True
+    if operation.explicit and operation.answer is not None:
+        return False
+    if kind(operation.f) == "cas" and fields.parse_bool(value) is False:
+        return True
+    if REPLY.match(name) or results.is_failure(value) or (value and from_micro_operations(value)):
+        return True
+    return is_empty_read and not has_values and name not in operation.at.data
+
+
+def _has_unchecked_result(operation: ClientOperation, reply: dict[str, Any]) -> bool:
+    """Does the result of an update, or of a transaction's writes, do more than acknowledge it?"""
+    answer = operation.answer
+    given = operation.given
+    if kind(operation.f) == "txn" and (
+        txn := from_micro_operations(given) or transaction("txn", given)
+    ):
+        if not isinstance(answer, list):  # a failure in another form than a number is an error
+            return type(answer) is int and not _only_acknowledges(answer)
+        steps = () if from_micro_operations(answer) else zip(txn.steps, answer)
+        return any(k != "r" and not _only_acknowledges(x, value) for (k, _, value), x in steps)
+    if operation.explicit:
+        return not _only_acknowledges(operation.envelope or answer, given)
+    # Jepsen's reply repeats the value, so another one contradicts the call.
+    is_write = kind(operation.f) in ("w", "append")
+    return is_write and "f" in reply and answer is not None and not results.is_echo(operation)
+
+
+def _only_acknowledges(result: Any, written: Any = None) -> bool:
+    """Is it empty, a word or status of success, or a copy of what was written?"""
+    if fields.is_blank(result) or result in ([], {}) or is_same(result, written):
+        return True
+    if isinstance(result, dict):
+        flag = fields.find_flag(result)
+        if flag is not MISSING:
+            return fields.parse_bool(flag) is not False
+        return any(map(results.is_acknowledgement, result.values())) or all(
+            _only_acknowledges(part, written) for part in result.values()
+        )
+    is_success = fields.parse_bool(result) or fields.parse_outcome(result) == "ok"
+    return is_success or results.is_acknowledgement(result)
+
+
+def _list_unread_keys(operations: list[ClientOperation], all_names: set[str]) -> Iterator[str]:
+    """The warnings about what may tell the objects of one key apart."""
+    keyless = [op for op in operations if op.key is None and kind(op.f) != "txn"]
+    has_keys = any(op.key is not None for op in operations)
+    if keyless and has_keys:
+        yield f"{keyless[0].at.place}: the operations without a key are on an object of their own"
+    names = all_names.intersection((*fields.KEYS, *SCOPES)) if has_keys else all_names
+    names = {name for name in names if any(name in op.at.data for op in operations)}
+    for synonyms in (fields.KEYS, fields.NAMES):  # only the first is read
+        names.discard(next((name for name in synonyms if name in names), ""))
+    likely = names.intersection((*fields.KEYS, *SCOPES, *(() if has_keys else ["name"])))
+    for name in sorted(likely if has_keys else likely | (names - WITHOUT_KEY)):
+        values = [(op.key, op.at.data.get(name)) for op in operations if name not in op.parameters]
+        if _divides_keys(values, must_recur=name not in likely):
+            yield f"`{name}` is not read; if it tells objects apart, make it a part of `key`"
+    reads = [op for op in operations if op.given is not MISSING and op.given is not None]
+    reads = select_named(reads, lambda f: kind(f) == "r")
+    reads = [op for op in reads if op.known and set(op.parameters) <= {"result"}]
+    arguments = [(op.key, op.given) for op in reads if not is_same(op.given, op.answer)]
+    if _divides_keys(arguments, must_recur=False):
+        yield "the arguments of reads are not read; if they tell objects apart, name them `key`"
+
+
+def _divides_keys(pairs: list[tuple[Any, Any]], must_recur: bool) -> bool:
+    """Does a key occur with several values? Those that rarely recur may be serial numbers."""
+    given = [(key, x) for key, x in pairs if not fields.is_blank(x) and type(x) is not bool]
+    distinct = {(identity_name(key), identity_name(x)) for key, x in given}
+    is_plausible = not must_recur or len(distinct) <= max(2, len(given) / 2)
+    return is_plausible and len(distinct) > len({key for key, _ in distinct})

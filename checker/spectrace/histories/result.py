@@ -1,0 +1,400 @@
+"""The result of `linearizable`: its witness, text, JSON and diagram."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.report.units import format_count, format_seconds
+from spectrace.histories.objects import caveats
+from spectrace.histories.objects.initial_values import InitialValues
+from spectrace.histories.objects.json_values import VALUE_ROWS, format_key, format_value
+from spectrace.histories.objects.linearize import (
+    LinearizationResult,
+    OrderLink,
+    Subhistory,
+    steps,
+)
+from spectrace.histories.objects.operations import History
+from spectrace.histories.objects.plain_register import AcceptedKey
+from spectrace.histories.objects.spec_object import (
+    SpecObject,
+)
+from spectrace.histories.objects.store import StoreObject
+from spectrace.histories.objects.transactions import kind
+from spectrace.logs.api.text import Report, ReportedResult, section
+from spectrace.logs.events.expressions import MISSING
+
+if TYPE_CHECKING:
+    from spectrace.histories.timeline import Timeline
+
+MAX_STATES = 2_000_000  # configurations for each key
+# rows shown in a witness: of the prefix, and of concurrent operations
+PREFIX_ROWS = 8
+CONCURRENT_ROWS = 6
+MAX_DRAWN = 40  # linearized operations that a diagram shows
+# for `Witness.without`: responses searched around the operation
+RESPONSES_BEFORE = 40
+RESPONSES_AFTER = 100
+MAX_REMOVALS = 10  # for `Witness.without`: removals that are tried
+
+
+@dataclass
+class Witness:
+    """Why the operations on a key are not linearizable."""
+
+    key: Any  # a list if transactions connect several keys
+    operation: dict[str, Any]  # the operation that cannot be linearized
+    of: int  # the number of operations on the key
+    length: int  # of the best partial linearization
+    prefix: list[dict[str, Any]]  # the last operations of that linearization
+    concurrent: list[dict[str, Any]]  # the other operations that were still pending
+    states: list[str]  # the states that the object could have then
+    fitted: dict[str, Any] | None  # the last operation that led to a state that allows `operation`
+    without: list[dict[str, Any]]  # removing any one of these lets the search get further
+    first: str | None = None  # a value that was read but never written: perhaps the initial one
+    # reads of lists, perhaps much later ones, that leave no place for the pending appends
+    reads: list[dict[str, Any]] = field(default_factory=list)
+
+
+class HistoryResult(ReportedResult):
+    """The result of `linearizable`.
+
+    Attributes:
+        verdict: "accept" (linearizable), "reject", or "inconclusive" (a limit was reached, or the
+            history has no known outcome or order).
+        witness: why the history is rejected, if it is.
+        max_states: None if the time limit ended the search.
+        reason: why the history is too weak for "accept", if it is.
+        warnings: what else limits the verdict.
+    """
+
+    def __init__(
+        self,
+        history: History,
+        obj: SpecObject | StoreObject,
+        parts: dict[str, Subhistory],
+        result: dict[str, LinearizationResult],
+        seconds: float,
+        max_states: int | None = MAX_STATES,
+        initial: InitialValues | None = None,
+        interrupted: bool = False,
+        accepted: dict[str, AcceptedKey] | None = None,
+    ) -> None:
+        self.history = history
+        self.parts = parts
+        self.found = result
+        self._all_parts: dict[str, Subhistory | AcceptedKey] = {**parts}
+        if accepted:
+            both = {**self._all_parts, **accepted}.items()
+            self._all_parts = dict(sorted(both, key=lambda item: _locate_first(item[1])))
+            for key, part in accepted.items():
+                self.found[key] = LinearizationResult("accept", part.configurations)
+        self.seconds = seconds
+        self.max_states = max_states
+        self.initial = initial or InitialValues()
+        verdicts = {f.verdict for f in result.values()}
+        self.verdict = next((v for v in ("reject", "inconclusive") if v in verdicts), "accept")
+        deciding = [k for k, f in result.items() if f.verdict == self.verdict]
+        self.bad = [] if self.verdict == "accept" else deciding
+        self.object: SpecObject | StoreObject = parts[self.bad[0]].object if self.bad else obj  # type: ignore[assignment]
+        self.names = ", ".join(dict.fromkeys(p.object.name for p in parts.values())) or obj.name  # type: ignore[attr-defined]
+        self.witness = self._witness(self.bad[0]) if self.verdict == "reject" else None
+        self.reason = caveats.why_vacuous(history) if self.verdict == "accept" else None
+        if self.reason:
+            self.verdict = "inconclusive"
+        elif interrupted and self.verdict == "inconclusive":
+            self.reason = "interrupted"
+        keys = [op.key for op in history.operations]
+        keys += obj.spellings if isinstance(obj, StoreObject) else []
+        self.warnings = [
+            *caveats.reading_warnings(history, self.verdict, keys),
+            *self.initial.warn_of_unused(keys),
+            *caveats.warnings(history, self.verdict),
+        ]
+
+    @property
+    def verdict_exit(self) -> int:
+        return Exit.INTERRUPTED if self.reason == "interrupted" else super().verdict_exit
+
+    # ── the witness ──
+
+    def _witness(self, k: str) -> Witness:
+        part = self.parts[k]
+        result = self.found[k]
+        at = part.levels[result.level]
+        ends = _rank_ends(part, result)
+        order = part.order(ends[0][1])
+        row = self._row
+        self.object.look_at(part.classes[at.number])
+        reads = []
+        if isinstance(self.object, StoreObject):
+            classes = [c for _, c, _, _ in at.pending]
+            reads = self.object.find_contradicting_reads(dict(ends), classes, part.operations)
+        return Witness(
+            self._key(part),
+            row(part, at.number),
+            len(part.operations),
+            len(order),
+            [
+                {**row(part, x.number), "state": self.object.state(x.state)}
+                for x in order[-PREFIX_ROWS:]
+            ],
+            [row(part, i) for _, _, i, _ in at.pending if i != at.number],
+            list(dict.fromkeys(self.object.state(s) for s, _ in ends)),
+            self._last_possible_after(part, order, at.number),
+            [row(part, i) for i in self._blocking(part, result)],
+            self._possible_initial(part, at.number),
+            [row(part, i) for i in reads if i != at.number],
+        )
+
+    def _possible_initial(self, part: Subhistory, number: int) -> str | None:
+        """The value that an operation has read, if only an initial value could explain it."""
+        operation = part.operations[number]
+        value = operation.answer
+        reads = operation.given in (None, MISSING) and part.object.reads_only(part.classes[number])
+        is_scalar = value not in (None, MISSING, "") and not isinstance(value, bool | list | dict)
+        if self.initial.given or not reads or not is_scalar:
+            return None
+        if any(kind(p.f) == "append" for p in part.operations):
+            return None
+        written = [
+            p.given[-1] if kind(p.f) == "cas" and isinstance(p.given, list) else p.given
+            for p in part.operations
+            if p.call < operation.ret
+        ]
+        return None if value in written else format_value(value)
+
+    def _key(self, part: Subhistory | AcceptedKey) -> Any:
+        """The key of a part, or its keys."""
+        if isinstance(self.object, StoreObject):
+            return self.object.key_values(part.operations)
+        return part.operations[0].key
+
+    def _last_possible_after(
+        self, part: Subhistory, order: list[OrderLink], number: int
+    ) -> dict[str, Any] | None:
+        """The operation that led to the last state in which the rejected one was possible."""
+        c = part.classes[number]
+        last = next(
+            (n for n in range(len(order) - 1, -1, -1) if self.object.after(order[n].state, c)), None
+        )
+        while last and order[last - 1].state == order[last].state:
+            last -= 1
+        return None if last is None else self._row(part, order[last].number)
+
+    def _blocking(self, part: Subhistory, result: LinearizationResult) -> list[int]:
+        """The operations near the rejected one without each of which the search gets further."""
+        start = max(0, result.level - RESPONSES_BEFORE)
+        until = min(result.level + RESPONSES_AFTER, len(part.levels))
+        since = part.operations[part.levels[start - 1].number].ret if start else -1
+        near = [
+            x.number
+            for x in part.levels[start : result.level + 1]
+            if part.operations[x.number].call > since
+        ]
+        return [
+            i
+            for i in near[: -MAX_REMOVALS - 1 : -1]
+            if part.passes_without(result, i, start, until)
+        ]
+
+    def _row(self, part: Subhistory, i: int) -> dict[str, Any]:
+        operation = part.operations[i]
+        end = operation.done.number if operation.done and operation.known else None
+        shown = self.object.call(operation, part.classes[i])
+        place = {"file": operation.at.file} if self.history.several else {}
+        return {
+            "operation": shown,
+            "process": operation.process,
+            "call": operation.at.number,
+            "return": end,
+            **place,
+        }
+
+    # ── diagram ──
+
+    def pictured(self) -> bool:
+        return self.witness is not None
+
+    def draw(self, form: str = "html") -> str:
+        """A diagram of the rejected operations: "html" or "svg"."""
+        from spectrace.core.report.diagrams.diagram import Diagram
+        from spectrace.core.report.diagrams.formats import render_diagram
+        from spectrace.histories import timeline as histories
+
+        report = self.report()
+        if self.witness is None:
+            return render_diagram(
+                Diagram(report.files, report.headline.plain, False, report.facts), form
+            )
+        if form not in ("html", "svg"):
+            raise UsageError(
+                f"there is no diagram format for histories called `{form}`", "there are html, svg"
+            )
+        render = histories.render_timeline_html if form == "html" else histories.render_timeline_svg
+        return render(self._timeline(report))
+
+    def _timeline(self, report: Report) -> Timeline:
+        """The operations around the one that cannot be linearized."""
+        from spectrace.histories.timeline import OperationBar as Bar
+        from spectrace.histories.timeline import Timeline
+
+        part = self.parts[self.bad[0]]
+        result = self.found[self.bad[0]]
+        at = part.levels[result.level]
+        order = part.order(_rank_ends(part, result)[0][1])
+        self.object.look_at(part.classes[at.number])
+        placed = {
+            link.number: (n, self.object.state(link.state)) for n, link in enumerate(order, 1)
+        }
+        shown = {
+            at.number,
+            *(i for _, _, i, _ in at.pending),
+            *(link.number for link in order[-MAX_DRAWN:]),
+        }
+        bars = []
+        for i in sorted(shown, key=lambda i: part.operations[i].call):
+            operation = part.operations[i]
+            row = self._row(part, i)
+            stuck = i == at.number
+            position, state = placed.get(i, (None, ""))
+            # an answer and a call at the same time are concurrent
+            end = 2 * operation.ret + 1 if operation.known else None
+            labels = f"process {operation.process}", row["operation"], _line_range(row)
+            bars.append(
+                Bar(*labels, 2 * operation.call, end, None if stuck else position, state, stuck)
+            )
+        before = self.object.state(order[-MAX_DRAWN - 1].state) if len(order) > MAX_DRAWN else ""
+        claim = f"{report.place}: {report.headline.plain}"
+
+        return Timeline(report.files, claim, report.facts, bars, report.body[1:], before)
+
+    # ── JSON ──
+
+    def data(self) -> dict[str, Any]:
+        history = self.history
+        return {
+            "history": history.name,
+            "object": self.names,
+            "verdict": self.verdict,
+            "operations": len(history.operations),
+            "failed": history.failed,
+            "unknown": history.unknown,
+            "ignored": history.ignored,
+            "keys": [
+                {
+                    "key": self._key(part),
+                    "operations": len(part.operations),
+                    "verdict": self.found[k].verdict,
+                    "configurations": self.found[k].configurations,
+                }
+                for k, part in self._all_parts.items()
+            ],
+            "reason": self.reason,
+            "warnings": self.warnings,
+            "seconds": round(self.seconds, 3),
+            "witness": dict(vars(self.witness)) if self.witness else None,
+        }
+
+    # ── text ──
+
+    def report(self, verbose: bool = False) -> Report:
+        history = self.history
+        keys = f" on {len(self.found):,} keys" if len(self.found) > 1 else ""
+        details = [f"outcomes: {history.unknown:,} unknown, {history.failed:,} failed"]
+        if history.ignored:
+            details.append(f"{format_count(history.ignored, 'other line')} ignored")
+        size = format_count(len(history.operations), "operation") + keys
+        if verbose:
+            configurations = sum(found.configurations for found in self.found.values())
+            size += f", {format_count(configurations, 'configuration')}"
+        details.append(f"{size}, {format_seconds(self.seconds)}")
+        report = Report(
+            self.names, history.name, self.verdict, self._claim(), details, self.warnings
+        )
+        if witness := self.witness:
+            report.place = (
+                f"{witness.operation.get('file', history.name)}:{witness.operation['return']}"
+            )
+            report.body = self._explain(witness, report.place)
+        return report
+
+    def _claim(self) -> str:
+        if witness := self.witness:
+            operation = f"`{witness.operation['operation']}`{format_key(witness.key)}"
+            for read in witness.reads[:1]:
+                operation += f", given `{read['operation']}` of {_line_range(read)}"
+            return f"cannot linearize {operation}"
+        if self.verdict == "accept" or self.reason:
+            return self.reason or "the history is linearizable"
+        where = format_key(self._key(self.parts[self.bad[0]]))
+        if self.max_states is None:
+            return f"time limit reached{where}"
+        return f"more than {self.max_states:,} configurations{where}"
+
+    def _explain(self, witness: Witness, place: str) -> list[str]:
+        rejected = [f"--> {place}", *_table([witness.operation])]
+        if fitted := witness.fitted:
+            when = f"`{fitted['operation']}` of {_line_range(fitted)}"
+            rejected.append(f"it was last possible right after {when}")
+        states = " or ".join(witness.states[:VALUE_ROWS])
+        if len(witness.states) > VALUE_ROWS:
+            states += f" or {len(witness.states) - VALUE_ROWS} others"
+        pending = _table(witness.concurrent[:CONCURRENT_ROWS])
+        if len(witness.concurrent) > CONCURRENT_ROWS:
+            pending.append(f"and {len(witness.concurrent) - CONCURRENT_ROWS} more")
+        longest = f"the longest partial linearization has {witness.length:,} of {witness.of:,}"
+        blocking = _table(witness.without[:CONCURRENT_ROWS])
+        lines = [
+            *section(
+                f"the operation that cannot be linearized against {self.object.name}:", rejected
+            ),
+            *section("reads that fix the order of the appends:", _table(witness.reads)),
+            *section("possible states of the object at that point:", [states]),
+            *section(f"{longest} operations; it ends with:", _table(witness.prefix)),
+            *section("concurrent operations, still pending:", pending),
+            *section("the search gets further without any one of:", blocking),
+        ]
+        if witness.first:
+            key = "" if witness.key is None or isinstance(witness.key, list) else f"{witness.key}="
+            hint = f"if it was there at first, say --initial {key}{witness.first}, or --any-initial"
+            lines += ["", f"no operation wrote {witness.first}: {hint}"]
+        if names := ", ".join(f"`{name}`" for name in self.history.unread):
+            hint = f"if {names} tells which one, name that field `key`"
+            lines += ["", f"all operations are on one object; {hint}"]
+        return lines
+
+
+def _locate_first(part: Subhistory | AcceptedKey) -> tuple[int, int]:
+    return part.operations[0].call, part.operations[0].at.number
+
+
+def _rank_ends(part: Subhistory, result: LinearizationResult) -> list[tuple[int, list[OrderLink]]]:
+    """The furthest orders with their states, by fewest unanswered operations and then length."""
+
+    def rank(end: tuple[int, list[OrderLink]]) -> tuple[int, int]:
+        _, order = end
+        return sum(not part.operations[x.number].known for x in order), -len(order)
+
+    return sorted(((state, steps(link)) for state, link in result.ends), key=rank)
+
+
+def _line_range(r: dict[str, Any]) -> str:
+    file = f"{r['file']} " if "file" in r else ""
+    if r["return"] in (None, r["call"]):
+        return f"{file}line {r['call']}" + ("" if r["return"] else ", never answered")
+    return f"{file}lines {r['call']}-{r['return']}"
+
+
+def _table(rows: list[dict[str, Any]]) -> list[str]:
+    wide = min(60, max((len(r["operation"]) for r in rows), default=0))
+    lead = max(map(len, map(_line_range, rows)), default=0)
+    lines = []
+    for r in rows:
+        process = "" if r["process"] is None else f"process {r['process']!s:4} "
+        line = f"{_line_range(r):{lead}}  {process}{r['operation']:{wide}}  {r.get('state', '')}"
+        lines.append(line.rstrip())
+    return lines

@@ -1,0 +1,1 @@
+"""A `.spec` model as the sequential object of a history."""

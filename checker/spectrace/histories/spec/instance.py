@@ -1,0 +1,219 @@
+"""The instance of a sequential object whose sorts contain the values of a history."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from itertools import pairwise
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import BindError, UsageError
+from spectrace.core.models.plain.reader import Converter
+from spectrace.core.models.plain.scalars import ConversionError
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.instantiate.sizes import sizes_of
+from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import base_name
+from spectrace.core.spec.typed.model import InstanceDecl, Model
+from spectrace.core.spec.typed.types import Bool, Int, Seq, Sort, Type, sorts_in
+from spectrace.core.spec.typed.values import Id, Value
+from spectrace.histories.objects.fields import action_key, possible_actions
+from spectrace.histories.objects.json_values import (
+    canonical,
+    identity_name,
+    parts_of,
+    value_text,
+)
+from spectrace.histories.objects.operations import ClientOperation
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.spec.values import Decoder
+
+# in the order in which they are tried
+OBJECTS = (
+    "register",
+    "mutex",
+    "append_register",
+    "counter",
+    "element_set",
+    "fifo_queue",
+    "lifo_stack",
+    "deletable_register",
+)
+
+
+Members = Mapping[str, set[str]]  # the values of each sort, as `identity_name` writes them
+
+
+class _HistoryDecoder(Decoder):
+    """Reads the values of a history, and notes of which sorts they are."""
+
+    def __init__(self, instance: Instance, split: Callable[[str], list[str]]) -> None:
+        super().__init__(instance, {})
+        self._ids = {
+            sort: {name: index for index, name in enumerate(names)}
+            for sort, names in instance.names.items()
+        }
+        self._split = split
+        self.members: Members = defaultdict(set)
+
+    def list_names(self, t: Type) -> Mapping[str, Value] | None:
+        return None if isinstance(t, Sort) else super().list_names(t)
+
+    def read_identity(self, t: Sort, given: Any) -> Id:
+        name = identity_name(given)
+        index = self._ids[t.name].get(name)
+        if index is None:
+            raise ConversionError(given, "a value of the history")
+        self.members[t.name].add(name)
+        return Id(t.name, index)
+
+    def of(self, t: Type) -> Converter:
+        convert = super().of(t)
+        match t:
+            case Bool():  # stores and tables have 1 and 0
+                return lambda x: bool(x) if type(x) is int and x in (0, 1) else convert(x)
+            case Int(0, 1):
+                return lambda x: int(x) if isinstance(x, bool) else convert(x)
+            case Seq(Sort(), _):
+                return partial(self._convert_text, convert)
+        return convert
+
+    def _convert_text(self, convert: Converter, given: Any) -> Value:
+        if is_text(given) or given is None:  # in a table, 12 and null are texts, too
+            given = self._split("" if given is None else str(given))
+        return convert(given)
+
+
+class HistoryInstance:
+    """The instance of a model for the values in some operations. Raises UsageError, BindError.
+
+    Without `members`, every value is in every sort.
+    """
+
+    def __init__(
+        self,
+        model: Model,
+        operations: list[ClientOperation],
+        instance: str | None = None,
+        initial: tuple[Any, ...] = (),
+        members: Members | None = None,
+    ) -> None:
+        self.model = model
+        if not model.actions or any(a.process for a in model.actions):
+            hint = (
+                "its operations are global actions; `register` is one, "
+                "see `spectrace docs linearizable`"
+            )
+            raise UsageError(f"{model.name} is not a sequential object", hint)
+        # a value of the history, as `identity_name` writes it → the index of its identity
+        self.ids: dict[str, int] = {}
+        written = [*(operation.given for operation in operations), *initial]
+        self.written_texts = {str(x) for x in written if is_text(x) and x != ""}
+        self.has_sequences = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
+        self._pattern = self._make_splitter()
+        self._collect_identities(operations, initial)
+        self.instance = self._bind_instance(instance, members)
+        self.decoder = _HistoryDecoder(self.instance, self._split_text)
+        self.texts = False  # the history writes sequences as texts
+
+    def _collect_identities(
+        self, operations: list[ClientOperation], initial: tuple[Any, ...]
+    ) -> None:
+        """Makes an identity of every value that a parameter or variable may have to hold."""
+        parameters = {base_name(n) for action in self.model.actions for n, _ in action.params}
+        argument_names = parameters - {"process", "result"}
+        for operation in operations:
+            self._collect(operation.given)
+            self._collect(operation.answer)
+            if "process" in parameters:
+                self._collect(operation.process)
+            if operation.given is MISSING:
+                for name in argument_names.intersection(operation.at.data):
+                    self._collect(canonical(operation.at.data[name]))
+            if operation.envelope and self.model.name not in OBJECTS:
+                self._collect(operation.envelope)
+        for value in initial:
+            self._collect(value)
+
+    def _make_splitter(self) -> re.Pattern[str]:
+        """The pattern that splits strings into the pieces that operations wrote or appended.
+
+        If one piece is a prefix of another, that split is ambiguous, and it splits into characters.
+        """
+        pieces = sorted(self.written_texts)
+        if not self.has_sequences:
+            pieces = []
+        if any(b.startswith(a) for a, b in pairwise(pieces)):
+            self.written_texts = set()
+            return re.compile(".", re.DOTALL)
+        return re.compile("|".join(map(re.escape, pieces)) or r"\b\B")
+
+    def _bind_instance(self, name: str | None, members: Members | None) -> Instance:
+        model = self.model
+        if name is None:
+            base = next(iter(model.instances.values()), InstanceDecl("history"))
+        elif name in model.instances:
+            base = model.instances[name]
+        else:
+            hint = suggest_name(name, model.instances)
+            raise UsageError(f"{model.name} has no instance `{name}`", hint)
+        declared = {}
+        if members is not None:
+            with suppress(BindError):  # the spec may leave all sizes to the history
+                declared = sizes_of(model, base, {})
+        names = {}
+        for sort in model.sorts:
+            seen = [x for x in self.ids if members is None or x in members[sort]]
+            least = declared.get(sort, 1) if name or not seen else 0
+            names[sort] = self._add_unseen(sort, seen, least)
+        sizes = {
+            key: size
+            for key, size in base.sizes.items()
+            if key not in model.sorts and (name or model.params[key].default is None)
+        }
+        decl = replace(base, sizes=sizes, names=names, bound=None, expect=None)
+        unlimited = replace(model, instances={decl.name: decl}, capacities=UNLIMITED_CAPACITIES)
+        return bind(unlimited, decl.name, {sort: len(names[sort]) for sort in names})
+
+    def _add_unseen(self, sort: str, seen: list[str], least: int) -> tuple[str, ...]:
+        """An identity parameter may also be a value that does not occur in the history."""
+        unseen = [
+            f"<another {var.name}>"
+            for var in self.model.vars.values()
+            if var.constant and any(t.name == sort for t in sorts_in(var.type))
+        ]
+        unseen += [f"<{sort}{n + 1}>" for n in range(len(seen) + len(unseen), least)]
+        return (*seen, *map(value_text, unseen))
+
+    def _collect(self, value: Any) -> None:
+        for x in parts_of(value):
+            self.ids.setdefault(identity_name(x), len(self.ids))
+            if self.has_sequences and is_text(x):
+                self.ids.setdefault(identity_name(str(x)), len(self.ids))
+            if is_text(x) and self._pattern.flags & re.DOTALL:
+                for c in str(x):
+                    self.ids.setdefault(identity_name(c), len(self.ids))
+
+    def _split_text(self, text: str) -> list[str]:
+        """A string as a sequence of written pieces, or as a single piece if that fails."""
+        self.texts = True
+        if not text or text in self.written_texts:
+            return [text] if text else []
+        pieces = self._pattern.findall(text)
+        return pieces if "".join(pieces) == text else [text]
+
+
+def is_text(x: Any) -> bool:
+    """Can a value be a string? A table does not say whether 12 is one."""
+    return type(x) in (str, int, float)
+
+
+def has_operation(model: Model, f: str) -> bool:
+    """Does an object have an operation of this name, or of a synonym?"""
+    return not {action_key(a.name) for a in model.actions}.isdisjoint(possible_actions(f))

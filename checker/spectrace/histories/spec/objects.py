@@ -1,0 +1,209 @@
+"""A `.spec` model as a sequential object, whose global actions are the operations."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from typing import Any
+
+import msgspec
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.machine import Action
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.spec.semantics.interpreter import State
+from spectrace.core.spec.typed.ir import Assign, Choose, Require
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.symmetry import with_free_parameters
+from spectrace.core.spec.typed.traversal import expressions_of, statements
+from spectrace.core.spec.typed.types import Bool, Int, MapOf, Option, Record, Type, card
+from spectrace.core.spec.typed.values import Value
+from spectrace.histories.objects.json_values import (
+    parts_of,
+    value_text,
+)
+from spectrace.histories.objects.operations import ClientOperation
+from spectrace.histories.objects.spec_calls import Call
+from spectrace.histories.objects.spec_object import SpecObject
+from spectrace.histories.spec.instance import OBJECTS, HistoryInstance, Members, is_text
+from spectrace.histories.spec.single_value import (
+    OTHER,
+    NamedValues,
+    Overwriting,
+    SingleValue,
+)
+from spectrace.logs.compiled.clauses import reads_at
+from spectrace.logs.compiled.start import start_states
+from spectrace.logs.compiled.steps import CompiledMachine, too_many_ways
+
+MAX_SHOWN = 60  # characters of a text that are shown
+MAX_RESULTS = 4096  # values to enumerate for an unknown result
+
+
+class TypedObject(SpecObject):
+    """The object of a model, for the values in some operations. Raises UsageError, BindError."""
+
+    def __init__(
+        self,
+        model: Model,
+        operations: list[ClientOperation],
+        instance: str | None = None,
+        initial: tuple[Any, ...] = (),
+        members: Members | None = None,
+    ) -> None:
+        self.model = model
+        self.history = HistoryInstance(model, operations, instance, initial, members)
+        self.instance = self.history.instance
+        self.decoder = self.history.decoder
+        machine = CompiledMachine(self.instance)
+        machine.has_large_maps = False  # whole states are hashed, so layers would not pay
+        super().__init__(machine, machine.actions, operations, initial)
+        self.compiled = machine.compiled
+        sections = self.compiled.by_name
+        self.updates = {name for name in sections if any(s.writes for s in sections[name])}
+        self.has_named_arguments = model.name not in OBJECTS
+        self.plain = JsonEncoder(self.instance)
+        self.shown = [n for n, v in self.instance.vars.items() if not v.ghost and not v.hidden]
+        self.overwriting: dict[str, bool] = {}
+        self.named: NamedValues | None = None
+        self.other = -1  # the state for all values that no operation names
+        self.initial = [self._number(s) for s in start_states(with_free_parameters(self.instance))]
+        all_values = [x for operation in operations for x in (operation.given, operation.answer)]
+        longest = 2 * sum(map(_length, (*all_values, *initial)))
+        self.single_value = SingleValue.of(self.instance, self.shown, longest)
+        if self.single_value:
+            calls = [self.calls[self.operation(operation)] for operation in operations]
+            overwriting = {a.name for a in machine.actions if self._overwrites(a)}
+            self.named = NamedValues(self.single_value, calls, overwriting)
+
+    # ── operations ──
+
+    def read_call(self, operation: ClientOperation) -> Call:
+        action, values = super().read_call(operation)
+        if not operation.known and "result" in action.parameters:
+            ways = card(action.types["result"])
+            if ways > MAX_RESULTS and not self.changes_nothing(action):
+                raise UsageError(
+                    f"{operation.at.place}: {too_many_ways(action.origin, 'result', ways)}",
+                    "let it be chosen: `choose result in {…}`",
+                )
+        return action, values
+
+    def find_members(self, operations: list[ClientOperation], initial: tuple[Any, ...]) -> Members:
+        """Which sort a value has shows only when it is read as an argument, result or variable."""
+        for operation in operations:
+            self.read_call(operation)
+        for value in initial:
+            with suppress(UsageError):  # reported later, if a key has this value
+                self.starting(value)
+        return self.decoder.members
+
+    def read_value(self, t: Type, plain: Any) -> Value:
+        return self.decoder.read(t, plain)
+
+    def changes_nothing(self, action: Action) -> bool:
+        return action.name not in self.updates
+
+    def _classify_result(self, action: Action) -> type:
+        t = action.types["result"]
+        return bool if isinstance(t, Bool) else int if isinstance(t, Int) else object
+
+    def _is_structure(self, t: Type, x: Any) -> bool:
+        if not isinstance(t.elem if isinstance(t, Option) else t, Record | MapOf):
+            return False
+        try:
+            self.decoder.read(t, x)
+        except UnreadableValue:
+            return False
+        return True
+
+    def _overwrites(self, action: Action) -> bool:
+        if action.name not in self.overwriting:
+            assigned = {s.var for s in action.origin.body if isinstance(s, Assign) and not s.path}
+            read = (e for s in statements(action.origin.body) for e in expressions_of(s))
+            reads_state = any(any(reads_at(self.instance, e, frozenset())) for e in read)
+            is_unconditional = not any(isinstance(s, Require | Choose) for s in action.origin.body)
+            self.overwriting[action.name] = (
+                is_unconditional and not reads_state and assigned >= set(self.shown)
+            )
+        return self.overwriting[action.name]
+
+    # ── states ──
+
+    def anything(self, operations: list[ClientOperation]) -> list[int]:
+        if self.single_value is None or self.single_value.text:
+            return super().anything(operations)
+        value_type = self.instance.vars[self.single_value.name].type
+        states = list(self.initial)
+        for operation in operations:
+            for whole in (operation.given, operation.answer, operation.process):
+                for value in parts_of(whole):
+                    with suppress(UnreadableValue):  # the variable cannot have it
+                        first = {self.shown[0]: self.decoder.read(value_type, value)}
+                        states.append(self._number_or_other(self.states[self.initial[0]] | first))
+        return list(dict.fromkeys(states))
+
+    def _number_or_other(self, s: State) -> int:
+        """The number of a state; `other` for all states whose value no operation names."""
+        variable = self.single_value
+        if variable is None or self.named is None or s[variable.name] in self.named:
+            return self._number(s)
+        if self.other < 0:
+            self.other = len(self.states)
+            self.states.append(s)
+        return self.other
+
+    def successor_levels(
+        self,
+        classes: Sequence[int],
+        since: Sequence[int],
+        answered: Sequence[int | None],
+        first: Sequence[int],
+    ) -> Callable[[int, int], int] | None:
+        """The first level at which one state may follow another; see `LookAhead`."""
+        calls = [self.calls[c] for c in classes]
+        name = self.shown[0]
+        initial_values = [self.states[s][name] for s in first]
+        if self.container:
+            puts = [values["x"] for _, values in calls if "x" in values]
+            times = zip(calls, since, answered, strict=True)
+            taken = [
+                (values["result"], a, b)
+                for (action, values), a, b in times
+                if values.get("result") is not None and b is not None and action.name != "Peek"
+            ]
+            queue = self.container(puts, taken, [x for items in initial_values for x in items])
+            return lambda s, after: queue.earliest(self.states[s][name], self.states[after][name])
+        if self.single_value is None:
+            return None
+        rule = Overwriting(self.single_value, calls, since, initial_values)
+
+        def earliest(s: int, after: int) -> int:
+            if s == self.other:
+                return 0
+            successor = OTHER if after == self.other else self.states[after][name]
+            return rule.earliest(self.states[s][name], successor)
+
+        return earliest
+
+    def state(self, s: int) -> str:
+        if s == self.other:
+            return f"{self.shown[0]} = a value that is never read"
+        return super().state(s)
+
+    def value(self, v: Value) -> str:
+        """A value as the history writes it."""
+        shown = self.plain.value(v)
+        if self.history.texts and isinstance(shown, list):  # pieces of a text
+            shown = value_text("".join(str(msgspec.json.decode(piece)) for piece in shown))
+            if len(shown) > MAX_SHOWN:
+                return f"{shown[: MAX_SHOWN // 2]} … {shown[-MAX_SHOWN // 2 :]}"
+        return shown if isinstance(shown, str) else value_text(shown)
+
+
+def _length(x: Any) -> int:
+    """A bound on the length of a value as a sequence."""
+    if isinstance(x, list):
+        return len(x)
+    return len(str(x)) if is_text(x) else 1

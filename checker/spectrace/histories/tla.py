@@ -1,0 +1,197 @@
+r"""A TLA+ module as a sequential object, whose operations are definitions on the way from `Next`.
+
+An operation can state its result in three ways:
+
+    Pop(result) == result = Head(items) /\ ...     a parameter, or a name that `\E` binds
+    Pop == result' = Head(items) /\ ...            a variable
+    Pop(item) == item = Head(items) /\ ...         the only parameter of a call without argument
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import suppress
+from functools import cache
+from typing import Any, NamedTuple
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.models.machine import Action, State, Step, TooManyOpenValues, Type, Value
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.models.tla.plain import NULL_NAMES, OpenPattern
+from spectrace.core.models.tla.presenter import present_module
+from spectrace.core.tla.semantics.terms import Kind, Term, walk
+from spectrace.core.tla.semantics.values import Boolean
+from spectrace.histories.objects import results
+from spectrace.histories.objects.fields import action_key, possible_actions
+from spectrace.histories.objects.operations import ClientOperation
+from spectrace.histories.objects.spec_calls import Call
+from spectrace.histories.objects.spec_object import SpecObject
+from spectrace.logs.events.expressions import MISSING
+
+ROLES = {
+    "result": ("result", "res", "ret", "response"),
+    "process": ("process", "self", "client"),
+    "key": ("key", "k"),
+}
+RESULT_HINT = "give the action a parameter `result`, or let it set a variable `result`"
+
+
+class Operation(NamedTuple):
+    """The origin of an action whose parameters are renamed to their roles."""
+
+    action: Action
+    names: dict[str, str]
+    """For each role, its name in the module."""
+    writes: set[str]
+
+
+class TlaObject(SpecObject):
+    """Raises UsageError, SpecErrors and AssumptionFails."""
+
+    def __init__(
+        self, options: TlaOptions, operations: list[ClientOperation], initial: tuple[Any, ...]
+    ) -> None:
+        self._presenter = present_module(options)
+        self._machine = machine = self._presenter.machine
+        if not machine.reader.list_meanings(None):
+            for value in machine.reader.find_named(["empty"]):
+                machine.reader.translate("null", value)
+        self._variable = next((name for name in ROLES["result"] if name in machine.variables), "")
+        self._result = machine.compile(self._variable or "TRUE")
+        is_read = self._variable in _find_variables(
+            filter(None, [machine.model.next]), Kind.VARIABLE
+        )
+        self.shown = [name for name in machine.variables if name != self._variable or is_read]
+        self._is_keyed = any(operation.key is not None for operation in operations)
+        actions = [self._adapt(action, operations) for (action,) in machine.named_actions.values()]
+        super().__init__(machine, actions, operations, initial)
+        self._operations = operations
+        self._replying = {
+            x.f
+            for x in operations
+            if x.known and x.answer is not MISSING and not results.is_echo(x)
+        }
+        self._sample_results = cache(self._list_results)
+        self.has_keys = any("key" in self._action(each).origin.names for each in operations)
+        self.initial = list(dict.fromkeys(map(self._number, machine.initial_states())))
+        if not self.initial:
+            raise UsageError(f"{self.name} has no initial state")
+
+    def _adapt(self, action: Action, operations: list[ClientOperation]) -> Action:
+        writes = _find_variables([route.formula for route in action.origin], Kind.NEXT)
+        names = {}
+        for role, spellings in ROLES.items():
+            own = action.types if role == "result" else action.parameters
+            if found := [x for x in spellings if x in own and (role != "key" or self._is_keyed)]:
+                names[role] = found[0]
+        parameters = [name for name in action.parameters if name not in names.values()]
+        key = action_key(action.name)
+        if self._variable in writes:
+            names.setdefault("result", self._variable)
+        elif len(parameters) == 1 and "result" not in names:
+            calls = [each for each in operations if key in possible_actions(each.f)]
+            may_return = not writes or "dequeue" in possible_actions(key)
+            if may_return and all(call.given in (None, MISSING) for call in calls):
+                names["result"] = parameters.pop()
+        parameters += [role for role in names if role != "key"]
+        origin = Operation(action, names, writes)
+        return Action(action.name, tuple(parameters), dict.fromkeys(parameters), origin=origin)
+
+    # ── reading calls ──
+
+    def read_call(self, operation: ClientOperation) -> Call:
+        action, values = super().read_call(operation)
+        if "key" in action.origin.names:
+            values = {"key": self._read(operation, None, operation.key), **values}
+        has_arguments = bool(values.keys() - action.origin.names.keys())
+        if not has_arguments and "result" not in values and operation.given not in (None, MISSING):
+            raise UsageError(
+                f"{operation.at.place}: {action.name} has no parameter for the argument"
+            )
+        is_plain = operation.answer in (None, MISSING) or operation.answer is True
+        is_plain |= results.is_acknowledgement(operation.answer) or results.is_echo(operation)
+        is_read = not has_arguments and "read" in possible_actions(operation.f)
+        if operation.known and "result" not in action.types and (is_read or not is_plain):
+            what = f"`{operation.f}` has a result, but {action.name} has none"
+            raise UsageError(f"{results.place_of(operation)}: {what}", RESULT_HINT)
+        for name in values.keys() - {"result"}:
+            self._require_in_model(operation, action.origin, name, values[name])
+        return action, values
+
+    def _require_in_model(
+        self, operation: ClientOperation, origin: Operation, name: str, value: Value
+    ) -> None:
+        """An argument outside a constant set says nothing about linearizability."""
+        name = origin.names.get(name, name)
+        for route in origin.action.origin:
+            term = route.binders.get(route.arguments.get(name))
+            collection = self._machine.evaluator.read_argument(term, {}) if term else None
+            with suppress(OpenPattern):
+                if collection is not None and not self._machine.reader.select(
+                    value.plain, collection
+                ):
+                    continue
+            return
+        what = f"{name} = {self.value(value)} is not in {self.value(collection):.100}"
+        hint = "make the set larger in the configuration; it may be infinite: `Value <- Int`"
+        raise UsageError(f"{operation.at.place}: `{operation.f}`: {what}", hint)
+
+    def read_value(self, t: Type, plain: Any) -> Value:
+        if plain is MISSING or (plain is None and not self._machine.reader.list_meanings(None)):
+            raise UnreadableValue("null is no value", "declare a constant `None` for it")
+        return self.machine.read(None, plain)
+
+    def _read_variable(self, name: str, plain: Any) -> Value:
+        return self.read_value(None, plain).convert(self.states[0][name])
+
+    def changes_nothing(self, action: Action) -> bool:
+        return bool(action.origin.writes.isdisjoint(self.shown))
+
+    def _list_results(self, action: Action) -> set[Value]:
+        """Those in the initial state, for the arguments of the first call."""
+        first = next(each for each in self._operations if self._action(each) is action)
+        names = action.origin.names
+        given = self._arguments(first, [(x, None) for x in action.parameters if x not in names])
+        for role in names.keys() - {"result"}:
+            given[role] = self._read(first, None, getattr(first, role))
+        with suppress(TooManyOpenValues):
+            steps = self._take_steps(self.states[0], action, given)
+            return {(x.state | dict(x.arguments)).get(names["result"]) for x in steps if x.state}
+        return set()
+
+    def _classify_result(self, action: Action) -> type:
+        kinds = set(map(type, self._sample_results(action)))
+        return bool if kinds == {Boolean} else int if kinds == {int} else object
+
+    def _decode_result(
+        self, operation: ClientOperation, action: Action, has_parameters: bool
+    ) -> Any:
+        """An update that never has a logged result has returned the module's "ok" or `None`."""
+        if operation.f not in self._replying and not self.changes_nothing(action):
+            for word in self._machine.reader.find_named((*results.DONE, *NULL_NAMES)):
+                if self._sample_results(action) == {word} and has_parameters:
+                    return str(word)
+        return super()._decode_result(operation, action, has_parameters)
+
+    # ── steps ──
+
+    def _take_steps(self, state: State, action: Action, given: dict[str, Value]) -> Iterable[Step]:
+        names = action.origin.names
+        arguments = {names.get(name, name): value for name, value in given.items()}
+        result = arguments.pop(self._variable, None)
+        expected = [] if result is None else [(self._result, dict[str, Value](), result)]
+        steps = self._machine.steps(state, action.origin.action, arguments, expected=expected)
+        return [x for x in steps if not (expected and x.state) or result == x.state[self._variable]]
+
+    def value(self, v: Value) -> str:
+        return self._presenter.format_value(v)
+
+
+def _find_variables(formulas: Iterable[Term], kind: Kind) -> set[str]:
+    """The variables that occur primed, or unprimed, other than in `x' = x`."""
+    names = set()
+    for term in walk(formulas):
+        if term.kind is not Kind.EQUAL or term.operands[0].data is not term.operands[1].data:
+            names |= {operand.data.name for operand in term.operands if operand.kind is kind}
+    return names

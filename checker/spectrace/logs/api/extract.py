@@ -1,0 +1,76 @@
+"""`spectrace extract`: text logs as input for `validate`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base import arguments, spec_files
+from spectrace.core.base.command_result import to_lines
+from spectrace.core.report.document import TextDocument, file_of
+from spectrace.core.report.units import format_count
+
+
+@dataclass(kw_only=True)
+class Extracted(TextDocument):
+    """The result of `extract`.
+
+    Attributes:
+        events: one for each line of `text` but the first, which is a header.
+        counts: the lines that were read and left out, and the events of each rule.
+        warnings: what may have been lost.
+        summary: the counts and the warnings as lines of text.
+    """
+
+    events: list[dict[str, Any]] = field(repr=False)
+    counts: dict[str, Any] = field(default_factory=dict, repr=False)
+    warnings: list[str] = field(default_factory=list, repr=False)
+    summary: list[str] = field(default_factory=list, repr=False)
+
+
+@arguments.validate_arguments
+def extract(
+    rules: str | Path, logs: str | Path | Sequence[str | Path], *, output: str | Path | None = None
+) -> Extracted:
+    """Makes a log that `validate` can read from text logs, by regular expressions.
+
+        for event in spectrace.extract("events.toml", ["a.log", "b.log"]).events:
+            print(event["at"], event["ev"])
+
+    rules: a TOML file that says how lines look and what they are.  logs: one for each node.
+    output: the file to write, which is compressed if its name ends in `.gz`. Raises UsageError.
+    """
+    from spectrace.core.report.text import format_warnings
+    from spectrace.logs.events.extract import encode_events, extract_events
+    from spectrace.logs.events.extract_report import ExtractionReport
+    from spectrace.logs.events.extract_rules import read_rules
+
+    names = arguments.validate_paths(logs=logs)
+    file = file_of(output)
+    report = ExtractionReport(read_rules(rules))
+    header, *events = extract_events(report.rules, [Path(name) for name in names], report)
+    content = encode_events([header, *events], "")
+    if file:
+        is_compressed = file.name.endswith(".gz")
+        spec_files.write(
+            file, encode_events([header, *events], file.name) if is_compressed else content
+        )
+    details = {
+        "rules": str(rules),
+        "logs": names,
+        "file": str(file) if file else None,
+        "events": len(events),
+    }
+    counts = report.counts()
+    warnings = report.warnings()
+    return Extracted(
+        content.decode(),
+        {**details, "counts": counts, "warnings": warnings},
+        [f"{file}: {format_count(len(events), 'event')}"] if file else None,
+        events=events,
+        counts=counts,
+        warnings=warnings,
+        summary=to_lines([*report.summary(), *format_warnings(warnings)]),
+    )

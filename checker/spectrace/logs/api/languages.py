@@ -1,0 +1,99 @@
+"""Chooses the language of the spec for `validate`, `mutate` and `new --binding`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass, replace
+from itertools import islice
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.loading.api import model_of
+from spectrace.core.models.loading.instances import locating_errors
+from spectrace.core.models.loading.tla_options import TlaOptions, find_tla_options
+from spectrace.core.spec.typed.model import Model as Model
+from spectrace.logs.events.binding import Binding, OrderSection, load_binding
+from spectrace.logs.files.lines import Log
+from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.validate import Validation, find_binding, find_nearby_binding
+
+Sizes = Mapping[str, int | bool | str]
+
+
+@dataclass(frozen=True)
+class ChosenSpec:
+    """A `.spec` file or a TLA+ module, before the logs have given it its sizes."""
+
+    name: str  # as the user wrote it
+    source: Model | TlaOptions
+    instance: str | None
+    sizes: Sizes
+
+    def require_model(self, what: str) -> Model:
+        """The model for something that only `.spec` offers. Raises UsageError."""
+        if isinstance(self.source, TlaOptions):
+            raise UsageError(f"{what} does not work for TLA+")
+        return self.source
+
+    def locating_errors(self) -> AbstractContextManager[Any]:
+        return (
+            locating_errors(self.source, given=True)
+            if isinstance(self.source, Model)
+            else nullcontext()
+        )
+
+    def load_binding(self, given: str | Path | Binding | None, traces: list[str]) -> Binding:
+        """The given binding, or else the one near the logs. TLA+ needs none."""
+        find = find_binding if isinstance(self.source, Model) else find_nearby_binding
+        found = given or find(self.name, traces) or _make_default_binding(traces)
+        binding = found if isinstance(found, Binding) else load_binding(found)
+        return replace(binding, sizes={**binding.sizes, **self.sizes})
+
+    def make_validation(self, binding: Binding, logs: list[Log]) -> Validation:
+        if isinstance(self.source, Model):
+            return SpecValidation(self.source, binding, logs, self.instance)
+        from spectrace.logs.tla.validation import TlaValidation  # slow to import
+
+        return TlaValidation(self.source, binding, logs)
+
+    def draft_binding(self, log: Log, file: str) -> str:
+        from spectrace.logs.spec.template import make_template
+
+        if isinstance(self.source, Model):
+            return make_template(file, self.source, log)
+        from spectrace.logs.tla.template import make_tla_template
+
+        return make_tla_template(file, self.source, log)
+
+
+def choose_spec(
+    spec: str | Path | Model,
+    instance: str | None = None,
+    sizes: Sizes | None = None,
+    **for_tla: Any,
+) -> ChosenSpec:
+    """Raises UsageError for an argument that does not apply to the language."""
+    source = find_tla_options(spec, instance, sizes, **for_tla) or model_of(spec)
+    return ChosenSpec(name_of(spec), source, instance, sizes or {})
+
+
+def _make_default_binding(traces: list[str]) -> Binding:
+    """Several logs are those of several nodes, which only their clocks can order."""
+    if len(traces) == 1:
+        return Binding("", "")
+    for line in (
+        line for trace in traces if Path(trace).is_file() for line in islice(Log(trace), 1)
+    ):
+        if "vc" not in line.data:
+            raise UsageError(
+                f"{line.place}: without a vector clock `vc`, the order of the logs is unknown",
+                'give it in a binding: `[order]` with `by = "time"`, or `by = "file"`',
+            )
+    return Binding("", "", order=OrderSection(by="clock"))
+
+
+def name_of(spec: str | Path | Model) -> str:
+    """The name of a spec in messages."""
+    return spec.name if isinstance(spec, Model) else str(spec)

@@ -1,0 +1,150 @@
+"""`mutate`: measures which small changes of a log validation detects."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from spectrace.core.base import arguments
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.loading.tla_options import PlusCalChoice
+from spectrace.core.system.clocks import perf_counter
+from spectrace.logs.api.languages import Model, Sizes, choose_spec
+from spectrace.logs.api.mutation_scores import Scores
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.files.lines import Log, LogLine, no_lines_error
+from spectrace.logs.mutation.mutants import KINDS, Sampler
+from spectrace.logs.mutation.mutate import MutantOutcome, Mutation, run_mutants
+from spectrace.logs.mutation.validators import LogValidator, Validator
+from spectrace.logs.spec.itf import is_itf
+from spectrace.logs.validation.validate import Validation
+from spectrace_impl.records.mutation import RecordValidator
+from spectrace_impl.records.record import first_line, is_record, order_lines
+from spectrace_impl.records.replay import Replay, is_header
+
+
+@arguments.validate_arguments
+def mutate(
+    spec: str | Path | Model,
+    traces: str | Path | Sequence[str | Path],
+    binding: str | Path | None = None,
+    instance: str | None = None,
+    *,
+    sizes: Sizes | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
+    kinds: Iterable[str] = KINDS,
+    limit: int = 400,
+    seed: int | None = 0,
+    horizon: int = 500,
+    jobs: int = 2,
+    strict: bool = False,
+) -> Scores:
+    """Changes an accepted log in small ways, and counts how many changes `validate` notices.
+
+        scores = spectrace.mutate("two_phase_commit", "run.ndjson", "binding.toml", kinds=["field"])
+        print(scores.data()["all"]["rejected"])
+
+    The arguments up to `pluscal` are those of `validate`.
+
+    Args:
+        kinds: any of "field" (another value), "drop", "duplicate" and "swap".
+        limit: the maximum number of mutants of each kind.
+        seed: selects the mutants.
+        horizon: a mutant counts as accepted if this many events after the change are accepted.
+        jobs: the number of processes.
+        strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    Raises whatever `validate` raises, and UsageError if the log is rejected.
+    """
+    kinds = tuple(kinds)
+    for kind in kinds:
+        if kind not in KINDS:
+            hint = suggest_name(kind, KINDS) or f"there are {', '.join(KINDS)}"
+            raise UsageError(f"--kinds {kind}: no such mutants", hint)
+    arguments.check_numbers(1, limit=limit, horizon=horizon)
+    arguments.check_numbers(0, seed=seed)
+    arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
+    names = arguments.validate_paths(traces=traces)
+    seed = arguments.choose_seed(seed)
+
+    started = perf_counter()
+    chosen = choose_spec(spec, instance, sizes, config=config, library=library, pluscal=pluscal)
+    logs = [Log(name) for name in names]
+    files = [list(log) for log in logs]
+    if not any(files):
+        raise no_lines_error(logs)
+    is_recorded_run = not binding and all(map(is_record, logs))
+    with chosen.locating_errors():
+        if is_recorded_run:
+            model = chosen.require_model("a record of `spectrace run`")
+            if sizes:
+                raise UsageError("-D takes a log of events, not a record")
+            mutation = _prepare_record(model, files, horizon)
+        elif not binding and len(logs) == 1 and is_itf(logs[0]):
+            raise UsageError(f"{names[0]}: mutants are made of logs of events, not of states (ITF)")
+        else:
+            loaded = chosen.load_binding(binding, names)
+            validation = chosen.make_validation(loaded, logs).with_lines(files)
+            mutation = _prepare_log(validation, files, horizon)
+
+    def describes_run(line: LogLine) -> bool:
+        return is_recorded_run and (is_header(line) or line.data.get("event") == "run")
+
+    sampler = Sampler(files, seed, describes_run)
+    mutants = [mutant for kind in kinds for mutant in sampler.draw(kind, limit)]
+    outcomes: list[MutantOutcome] = []
+    with suppress(KeyboardInterrupt):  # the finished ones stay in the list
+        outcomes.extend(run_mutants(mutation, mutants, jobs))
+    outcomes.sort(key=_report_order)
+    untried = len(mutants) - len(outcomes)
+    binding_file = mutation.validation.binding.file if mutation.validation else None
+    line_count = sum(map(len, files))
+    seconds = perf_counter() - started
+    name = mutation.validation.name if mutation.validation else model.name
+    return Scores(name, names, binding_file or None, seed, line_count, seconds, outcomes, untried)
+
+
+def _report_order(outcome: MutantOutcome) -> tuple[int, int, int, str]:
+    mutant = outcome.mutant
+    return KINDS.index(mutant.kind), mutant.file, mutant.at, repr(outcome)
+
+
+def _prepare_record(model: Model, files: list[list[LogLine]], horizon: int) -> Mutation:
+    """Validates the original record. Raises UsageError if it is not accepted."""
+
+    def make_validators() -> list[Validator]:
+        header = first_line(files[0])
+        assert header is not None
+        return [RecordValidator(Replay(model, header), order_lines(files))]
+
+    mutation = Mutation(make_validators, files, horizon)
+    if rejected := mutation.run_original():
+        raise _not_accepted_error(rejected)
+    return mutation
+
+
+def _prepare_log(validation: Validation, files: list[list[LogLine]], horizon: int) -> Mutation:
+    """Validates the original log. Raises UsageError if it is not accepted."""
+    if stopped := validation.run().stopped:
+        raise _not_accepted_error(stopped.event)
+
+    def make_validators() -> list[Validator]:
+        cheap = LogValidator.of(validation, thorough=False)
+        if cheap.search.rules.silent_rules or cheap.search.reorders:
+            return [cheap, LogValidator.of(validation, thorough=True)]
+        return [cheap]
+
+    mutation = Mutation(make_validators, files, horizon, validation)
+    mutation.run_original()  # where these searches fail, `validation` decides
+    return mutation
+
+
+def _not_accepted_error(event: LogEvent) -> UsageError:
+    return UsageError(
+        f"{event.place}: the log is not accepted, so there is no score",
+        "`spectrace validate` says why",
+    )

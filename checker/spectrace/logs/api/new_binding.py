@@ -1,0 +1,102 @@
+"""Guesses a binding for a log, tries it on that log, and says what is left to edit."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from itertools import islice
+
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_limits
+from spectrace.core.base.errors import Error
+from spectrace.core.report.units import format_count
+from spectrace.core.system.clocks import perf_counter
+from spectrace.logs.api.languages import ChosenSpec
+from spectrace.logs.diagnosis.diagnose import diagnose
+from spectrace.logs.events.binding import parse_binding
+from spectrace.logs.files.lines import Log, MemoryLog
+from spectrace.logs.spec.template import make_template
+from spectrace.logs.validation.coverage import Coverage
+
+TRIAL_LINES = 10_000
+TRIAL_SECONDS = 10.0
+MAX_REASONS = 3
+PLACEHOLDER = re.compile(r'# (.+?) = "(?:.* = )?…"')
+
+
+@dataclass(frozen=True)
+class GuessedBinding:
+    """A binding, and how it did on the log for which it was guessed."""
+
+    text: str
+    """The TOML file."""
+    verdict: str | None
+    """"accept", "reject", "inconclusive" or "error"; None without a spec."""
+    summary: str
+    """The result of the trial, in one line."""
+    to_edit: list[str]
+    """What is left to edit."""
+
+    def lines(self) -> list[str]:
+        if not self.to_edit:
+            return [self.summary]
+        return [self.summary, "left to edit:", *(f"  {item}" for item in self.to_edit)]
+
+
+def guess_binding(file: str, spec: ChosenSpec | None, output: str) -> GuessedBinding:
+    """Guesses a binding that will be called `output`. Raises UsageError for an unreadable log."""
+    log = Log(file)
+    text = spec.draft_binding(log, file) if spec else make_template(file, None, log)
+    if spec is None:
+        return GuessedBinding(text, None, "not tried: give --spec to match it to a spec", [])
+    verdict, summary, problems = _try_binding(text, output, log, spec)
+    return GuessedBinding(text, verdict, summary, problems + _find_placeholders(text, output))
+
+
+def _try_binding(text: str, output: str, log: Log, spec: ChosenSpec) -> tuple[str, str, list[str]]:
+    """The verdict on the first lines of the log, a summary, and the reasons for a failure."""
+    lines = list(islice(log, TRIAL_LINES + 1))
+    tried = f"tried on {log.name}"
+    if len(lines) > TRIAL_LINES:
+        tried = f"tried on the first {TRIAL_LINES:,} lines of {log.name}"
+    try:
+        with enforce_limits(perf_counter() + TRIAL_SECONDS, None):
+            binding = parse_binding(text, output)
+            logs: list[Log] = [MemoryLog(log, lines[:TRIAL_LINES])]
+            result = spec.make_validation(binding, logs).run()
+            diagnosis = diagnose(result, logs) if result.verdict == "reject" else None
+    except TimeLimitExceeded:
+        hint = "give the parameters of the steps in [names], so that fewer states match a line"
+        return "inconclusive", f"{tried}: no verdict within {TRIAL_SECONDS:g} s", [hint]
+    except Error as error:
+        return "error", f"{tried}: the binding does not work yet", [" ".join(str(error).split())]
+    if result.verdict == "accept":
+        summary = f"{tried}: ACCEPT, {format_count(result.events, 'event')}"
+        return "accept", summary, Coverage(result).warnings()
+    if diagnosis is None or result.stopped is None:
+        return result.verdict, f"{tried}: INCONCLUSIVE", [result.why]
+    summary = f"{tried}: REJECT; either a guess is wrong, or the log shows a bug"
+    place = result.stopped.event.place
+    return "reject", summary, [f"{place}: {reason}" for reason in diagnosis.reasons[:MAX_REASONS]]
+
+
+def _find_placeholders(text: str, output: str) -> list[str]:
+    """The lines for which there was no guess."""
+    items = []
+    section = ""
+    lines = text.split("\n")
+    for number, line in enumerate(lines, 1):
+        place = f"{output}:{number}"
+        if line.startswith("["):
+            section = line
+        elif line.endswith("# ? how many; or their names"):
+            items.append(f"{place}: no field gives the identities of {line.split()[0]}")
+        elif line.endswith("# ? the log does not say it"):
+            items.append(f"{place}: the log does not give the parameter {line.split()[0]}")
+        elif match := PLACEHOLDER.fullmatch(line):
+            name = match[1].strip('"')
+            if section == "[[event]]":
+                condition = lines[number - 2].removeprefix("when = ")[1:-1]
+                items.append(f"{place}: lines with {condition} take no step yet")
+            else:
+                items.append(f"{place}: no field was found for `{name}`, so it is not checked")
+    return items

@@ -1,0 +1,150 @@
+"""`validate --per`: the search of `watching/`, and its result."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import reduce
+from operator import or_
+from typing import Any
+
+from spectrace.core.report.units import format_count
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.system.clocks import perf_counter
+from spectrace.logs.api.validation_results import LogReport
+from spectrace.logs.diagnosis.diagnose import Diagnosis, diagnose
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.files.lines import no_lines_error
+from spectrace.logs.look_alikes import warn_of_look_alikes
+from spectrace.logs.spec.keys.keyed_binding import validation_of_one_key
+from spectrace.logs.spec.keys.keyed_search import KeyedSearch, Stop
+from spectrace.logs.validation.coverage import Coverage
+from spectrace.logs.validation.validate import LogResult, StopPoint
+
+MAX_OVERLAPPING = 5  # spans that a diagnosis names
+
+
+class KeyedCoverage(Coverage):
+    """The coverage of a validation per key."""
+
+    def guards(self) -> dict[str, tuple[int | None, int]]:
+        """None, as a guard is evaluated once for all keys that are in the same state."""
+        return {}
+
+
+class KeyedReport(LogReport):
+    """The result for logs that were validated key by key."""
+
+    def __init__(
+        self,
+        traces: list[str],
+        result: LogResult,
+        diagnosis: Diagnosis | None,
+        keys: int,
+        key: str | None,
+    ) -> None:
+        super().__init__(traces, result, diagnosis)
+        self.coverage = KeyedCoverage(result)
+        self.per = result.binding.per
+        self.keys = keys  # how many were seen
+        self.key = key  # that of the rejected event
+
+    def data(self) -> dict[str, Any]:
+        return {**super().data(), "per": self.per, "keys": self.keys, "key": self.key}
+
+    def _list_details(self, verbose: bool) -> list[str]:
+        keys = f"per {self.per}: {format_count(self.keys, 'key')}"
+        if self.key is not None:
+            keys += f"; this is {self.per} {self.key}"
+        return [keys, *super()._list_details(verbose)]
+
+
+def run_per_key(
+    model: Model, search: KeyedSearch, traces: list[str], instance: str | None
+) -> KeyedReport:
+    """Runs a search and describes its end. Raises UsageError."""
+    started = perf_counter()
+    stop = search.run()
+    if not search.lines:
+        raise no_lines_error(search.validation.logs)
+    result = _summarise(search)
+    result.seconds = perf_counter() - started
+    result.warnings = warn_of_look_alikes(search.sort, search.keys)
+    if stop is None:
+        result.events = result.explained  # spans that still wait at an interruption do not count
+        return KeyedReport(traces, result, None, len(search.keys), None)
+    result.verdict = "inconclusive" if stop.limit else "reject"
+    result.why = stop.limit
+    result.explanations = len(stop.state.node.candidates)
+    diagnosis = _diagnose(model, search, stop, result, instance)
+    return KeyedReport(traces, result, diagnosis, len(search.keys), stop.key)
+
+
+def whole_binding(search: KeyedSearch) -> Binding:
+    """The binding for one instance with all keys of the log."""
+    sizes = {**search.binding.sizes, search.sort: {"from": search.reader.key_texts}}
+    return replace(search.binding, per=None, sizes=sizes)
+
+
+def _summarise(keyed: KeyedSearch) -> LogResult:
+    """The result, with the counts that a search of the whole instance would have."""
+    search = keyed.search
+    edges: dict[int, int] = {}
+    silent = [0] * len(keyed.rules.silent_rules)
+    compared: dict[int, int] = {}
+    for usage, count in keyed.usage.items():
+        edges[usage.covered] = edges.get(usage.covered, 0) + count
+        for rule, steps in enumerate(usage.silent):
+            silent[rule] += steps * count
+        for comparison_id in usage.compared:
+            compared[comparison_id] = compared.get(comparison_id, 0) + count
+    for kind in keyed.rules.kinds:
+        for comparison in (*kind.before, *kind.after):
+            comparison.seen = compared.get(id(comparison), 0)
+    actions = search.statistics.actions
+    actions.clear()
+    for action in search.machine.actions:
+        bit = search.machine.action_bits[id(action.origin)]
+        if steps := sum(count for covered, count in edges.items() if covered & bit):
+            actions[action.name] = actions.get(action.name, 0) + steps
+    start = keyed.initial.candidates[0]
+    search.frontier = [replace(start, used=tuple(silent), covered=reduce(or_, edges, 0))]
+    return LogResult(
+        "accept",
+        keyed.validation,
+        keyed.binding,
+        keyed.rules,
+        search,
+        lines=keyed.lines,
+        events=keyed.events,
+        explained=keyed.explained,
+        explanations=max((len(key.node.candidates) for key in keyed.keys.values()), default=1),
+        thorough=True,
+        fields=keyed.reader.field_names,
+    )
+
+
+def _diagnose(
+    model: Model, keyed: KeyedSearch, stop: Stop, result: LogResult, instance: str | None
+) -> Diagnosis:
+    """Diagnoses the event in an instance whose only key has the name that the log uses."""
+    bound = keyed.search.instance
+    known = {name: list(bound.names.get(name, ())) or size for name, size in bound.sorts.items()}
+    found = {name: known.get(name, bound.sizes.get(name)) for name in keyed.binding.sizes}
+    binding = replace(keyed.binding, sizes={n: v for n, v in found.items() if v is not None})
+    validation = validation_of_one_key(model, binding, [], instance, stop.key)
+    search = validation.search(thorough=True)
+    search.rules.decoder.readable_fields |= keyed.rules.decoder.readable_fields
+    search.reorders = False
+    position = next(n for n, kind in enumerate(keyed.rules.kinds) if kind is stop.kind)
+    kind = search.rules.kinds[position]
+    configs = list(stop.state.node.candidates)
+    result.validation = validation
+    result.stopped = StopPoint(stop.event, kind, configs, [], [], [], search)
+    diagnosis = diagnose(result, [])
+    diagnosis.before = [f"{file}:{number}  {rule.title}" for file, number, rule in stop.state.past]
+    diagnosis.related = []
+    if stop.overlapping:
+        spans = stop.overlapping[:MAX_OVERLAPPING]
+        names = ", ".join(f"{span.data.get('name')} ({span.place})" for span in spans)
+        diagnosis.reasons.append(f"no order with the spans that overlap it helps: {names}")
+    return diagnosis

@@ -1,0 +1,332 @@
+"""`validate`: checks a log against a spec."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import closing
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from spectrace.core.base import arguments
+from spectrace.core.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    enforce_limits,
+    memory_limit,
+)
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.loading.instances import locating_errors
+from spectrace.core.models.loading.tla_options import PlusCalChoice
+from spectrace.core.report.units import format_count
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.system.signals import SIGINT, handle_signal
+from spectrace.logs.api.languages import ChosenSpec, Model, Sizes, choose_spec, name_of
+from spectrace.logs.api.per_key import run_per_key, whole_binding
+from spectrace.logs.api.validation_results import (
+    LogReport,
+    RecordAnswer,
+    Unfinished,
+    Validated,
+)
+from spectrace.logs.diagnosis.diagnose import diagnose
+from spectrace.logs.events.binding import Binding, OrderSection
+from spectrace.logs.events.expression_errors import warn_of_misspelt_fields
+from spectrace.logs.events.regex import limit_search_time
+from spectrace.logs.files import otlp
+from spectrace.logs.files.following import FollowedLog, is_stdin_ndjson
+from spectrace.logs.files.lines import Log
+from spectrace.logs.spec.itf import ItfValidation, is_itf
+from spectrace.logs.spec.keys.independence import check_sort
+from spectrace.logs.spec.keys.keyed_binding import validation_of_one_key
+from spectrace.logs.spec.keys.keyed_search import KeyedSearch
+from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.validate import LogResult, Validation
+from spectrace_impl.records.record import is_record, validate_record
+
+INTERRUPTED = "it was interrupted"
+
+
+def _validate_record(model: Model, traces: list[str], logs: list[Log]) -> RecordAnswer:
+    started = perf_counter()
+    with locating_errors(model, given=True):
+        result = validate_record(model, logs)
+    return RecordAnswer(traces, result, perf_counter() - started, logs)
+
+
+@dataclass(frozen=True)
+class ValidateOptions:
+    """What `validate` is asked to check."""
+
+    spec: ChosenSpec
+    traces: list[str]  # file names; "-" is standard input
+    binding: str | Path | Binding | None  # None: a record, an ITF file, or the default binding
+    follow: bool  # wait for more lines
+    per: str | None  # the sort of the keys; None: as the binding says
+
+
+@arguments.validate_arguments
+def validate(
+    spec: str | Path | Model,
+    traces: str | Path | Sequence[str | Path],
+    binding: str | Path | Binding | None = None,
+    instance: str | None = None,
+    *,
+    sizes: Sizes | None = None,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
+    per: str | None = None,
+    follow: bool = False,
+    max_memory: int | None = None,
+    time_limit: float | None = None,
+    strict: bool = False,
+) -> Validated:
+    """Checks logs of an implementation against a spec: can the spec explain every line?
+
+        found = spectrace.validate("two_phase_commit", "run.ndjson", "binding.toml")
+        print(found.verdict, found.place)
+
+    Args:
+        spec: a `.spec` or `.tla` file, the name of a shipped spec, or a loaded model.
+        traces: the NDJSON files (also .gz) or OTLP JSON of one run, an ITF file, or a record of
+            `spectrace run`.
+        binding: maps lines to steps (default: binding.toml beside the trace). TLA+ needs none
+            if each line names an action in `ev`.
+        instance: the name of an instance of the spec.
+        sizes: sizes or constants that replace those of the binding and the instance.
+        config, library, pluscal: for TLA+, as for `check`.
+        per: a sort. Each of its identities is checked in a small instance of its own.
+        follow: wait for more lines, until Ctrl-C, a rejection, or the end of a pipe.
+        max_memory: in bytes.
+        time_limit: in seconds.
+        strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    Raises UsageError for a log or a binding that cannot be read, and whatever `bind` raises.
+    """
+    arguments.check_numbers(1, max_memory=max_memory)
+    seconds = arguments.validate_seconds(time_limit=time_limit)
+    names = arguments.validate_paths(traces=traces)
+    started = perf_counter()
+    deadline = None if seconds is None else started + seconds
+    Log.latest = None
+    try:
+        with enforce_limits(deadline, memory_limit(max_memory)), limit_search_time():
+            chosen = choose_spec(
+                spec, instance, sizes, config=config, library=library, pluscal=pluscal
+            )
+            result = _validate(ValidateOptions(chosen, names, binding, follow, per))
+            result.total = perf_counter() - started
+            return result
+    except KeyboardInterrupt:
+        why = INTERRUPTED
+    except TimeLimitExceeded:
+        why = f"the time limit of {seconds:g} s was reached"
+    except MemoryLimitExceeded:
+        why = f"the memory limit of {(max_memory or 0) / 2**20:,.0f} MiB was reached"
+    line = f"{Log.latest.name}:{Log.latest.at}" if Log.latest and Log.latest.at else ""
+    return Unfinished(name_of(spec), names, why, line, perf_counter() - started, why == INTERRUPTED)
+
+
+def _validate(options: ValidateOptions) -> Validated:
+    if options.per:
+        options.spec.require_model("--per")
+    traces = options.traces
+    if options.follow:
+        if len(traces) > 1:
+            raise UsageError("--follow takes one file, or `-`")
+        return _follow(_load_binding(options), options)
+    if options.binding is None:
+        logs = [Log(name) for name in traces]
+        itf = next(filter(is_itf, logs), None)
+        has_records = all(map(is_record, logs))
+        if options.per and (itf or has_records):
+            raise UsageError("--per takes a log with a binding, not a record or a trace of states")
+        if options.spec.sizes and (itf or has_records):
+            raise UsageError("-D takes a log of events, not a record or a trace of states")
+        if has_records:
+            model = options.spec.require_model("a record of `spectrace run`")
+            return _validate_record(model, traces, logs)
+        if itf:
+            model = options.spec.require_model("a trace of states")
+            if len(logs) > 1:
+                raise UsageError(
+                    f"{itf.name} is an ITF file, of a whole behaviour; "
+                    "such files are validated one by one"
+                )
+            with locating_errors(model, given=True):
+                return _report(
+                    traces, [itf], ItfValidation(model, itf, options.spec.instance).run()
+                )
+        return _validate_logs(_load_binding(options), logs, options)
+    binding = _load_binding(options)
+    if traces == ["-"] and _is_decided_early(binding) and is_stdin_ndjson():
+        with closing(FollowedLog("-", has_peeked=True)) as log:
+            return _validate_logs(binding, [log], options)
+    return _validate_logs(binding, [Log(name) for name in traces], options)
+
+
+def _load_binding(options: ValidateOptions) -> Binding:
+    binding = options.spec.load_binding(options.binding, options.traces)
+    return replace(binding, per=options.per) if options.per else binding
+
+
+def _has_growing_sizes(binding: Binding) -> bool:
+    sizes = binding.sizes.items()
+    return any(isinstance(size, dict) and name != binding.per for name, size in sizes)
+
+
+def _is_decided_early(binding: Binding) -> bool:
+    """Can no later line undo a rejection? Then there is no need to wait for the end of a pipe."""
+    return binding.order.by == "file" and not (_has_growing_sizes(binding) or binding.unlogged.do)
+
+
+def _follow(binding: Binding, options: ValidateOptions) -> LogReport:
+    """Reads a growing log until Ctrl-C, until a line is rejected, or until a pipe ends."""
+    if binding.per:  # before the wait for a first line
+        check_sort(options.spec.require_model("`per`"), binding.per)
+    with closing(FollowedLog(options.traces[0])) as log:
+
+        def end(*_: object) -> None:
+            log.interrupted = True
+
+        with handle_signal(SIGINT, end):
+            return _validate_logs(binding, [log], options)
+
+
+def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) -> LogReport:
+    for log in logs:  # a binding may read the requests themselves
+        log.flattens_otlp = "resourceSpans" not in binding.text
+    has_spans = all(log.is_otlp() for log in logs) and any(log.has_spans() for log in logs)
+    order = _span_order(binding.order) if has_spans else None
+    if order is not None:
+        binding = replace(binding, order=order)
+    followed = logs[0] if isinstance(logs[0], FollowedLog) else None
+    with options.spec.locating_errors():
+        if binding.per:
+            report = _validate_per_key(binding, logs, options, has_spans=order is not None)
+        elif followed and order is not None:
+            raise UsageError(
+                "spans arrive late and out of order, so --follow needs --per for them",
+                "for example `--per Order`",
+            )
+        else:
+            report = _validate_whole(binding, logs, options)
+    report.result.interrupted = any(log.interrupted for log in logs)
+    report.result.warnings += _reading_warnings(logs)
+    if report.verdict == "accept":
+        report.result.warnings += warn_of_misspelt_fields(logs[0], report.result.fields)
+    report.result.warnings += report.result.validation.list_name_warnings()
+    return report
+
+
+def _span_order(given: OrderSection) -> OrderSection | None:
+    """The order of spans by their starts and ends; None if the binding has an order of its own."""
+    default = OrderSection()
+    if replace(given, node=default.node, uncertainty=0.0, lateness=default.lateness) != default:
+        return None
+    return replace(given, by="time", time=otlp.START, until=otlp.END, node=otlp.REFERENCE)
+
+
+def _validate_whole(binding: Binding, logs: list[Log], options: ValidateOptions) -> LogReport:
+    def make() -> Validation:
+        return options.spec.make_validation(binding, logs)
+
+    def run(validation: Validation) -> LogReport:
+        return _report(options.traces, logs, validation.run(_is_open(logs[0])))
+
+    log = logs[0]
+    if not isinstance(log, FollowedLog):
+        return run(make())
+    report = _run_with_growing_sizes(make, run, log)
+    result = report.result
+    if log.source.has_ended and result.verdict != "accept" and result.search.reorders:
+        return run(make())  # the search did not know that no more lines would come
+    return report
+
+
+def _validate_per_key(
+    binding: Binding, logs: list[Log], options: ValidateOptions, has_spans: bool
+) -> LogReport:
+    log = logs[0]
+    model = options.spec.require_model("`per`")
+
+    def make() -> Validation:
+        return validation_of_one_key(model, binding, logs, options.spec.instance)
+
+    def run(validation: Validation) -> LogReport:
+        assert isinstance(validation, SpecValidation)
+        search = KeyedSearch(validation, binding, has_spans)
+        if search.is_order_open and isinstance(log, FollowedLog):
+            raise binding.error(
+                "--follow with --per needs the order of the lines, or that of spans",
+                "[order]",
+                "the orders that nodes allow link the keys; leave out [order], or --per",
+            )
+        log.follow = _is_open(log)
+        report = run_per_key(model, search, options.traces, options.spec.instance)
+        order = search.search.order
+        if search.is_order_open and (report.verdict != "accept" or order.misordered):
+            # The order of each node links the keys, so other orders are searched for all together.
+            return _validate_whole(whole_binding(search), logs, options)
+        return report
+
+    if not isinstance(log, FollowedLog):
+        return run(make())
+    log.keeps_lines = _has_growing_sizes(binding)
+    return _run_with_growing_sizes(make, run, log) if log.keeps_lines else run(make())
+
+
+def _is_open(log: Log) -> bool:
+    """May more lines come?"""
+    return isinstance(log, FollowedLog) and not log.source.has_ended
+
+
+def _run_with_growing_sizes(
+    make: Callable[[], Validation], run: Callable[[Validation], LogReport], log: FollowedLog
+) -> LogReport:
+    """Validates a log again from its beginning while the sizes that it determines have grown.
+
+    They may never stop growing, so a line that fails twice has failed for good.
+    """
+    validation = make()
+    failed_at = None
+    while True:
+        before = validation.sizes
+        failed_before_at = failed_at
+        outcome: LogReport | UsageError
+        try:
+            outcome = run(validation)
+            if log.interrupted and outcome.verdict == "accept":
+                return outcome
+            failed_at = None if outcome.verdict == "accept" else str(outcome.result.explained)
+        except UsageError as error:  # perhaps a name that was not known yet
+            outcome = error
+            failed_at = error.text
+        if failed_at is None or failed_at != failed_before_at or log.source.has_ended:
+            log.follow = False
+            validation = make()
+        if before == validation.sizes:
+            if isinstance(outcome, UsageError):
+                raise outcome
+            return outcome
+
+
+def _report(traces: list[str], logs: list[Log], result: LogResult) -> LogReport:
+    return LogReport(traces, result, diagnose(result, logs) if result.stopped else None)
+
+
+def _reading_warnings(logs: list[Log]) -> list[str]:
+    warnings = [warning for log in logs for warning in log.warnings.values()]
+    for log in logs:
+        if log.truncated_line:
+            place = f"{log.name}:{log.truncated_line}"
+            warnings.append(f"{place}: this last line is cut off, and left out")
+        warnings += [
+            f"{log.name}: {format_count(n, 'event')} with {gap}" for gap, n in log.gaps.items()
+        ]
+        if isinstance(log, FollowedLog):
+            warnings += log.source.warnings
+            if rotations := log.source.rotations:
+                rotated = f"{log.name} was rotated {format_count(rotations, 'time')}"
+                warnings.append(f"{rotated}; each file has its own line numbers")
+    return warnings

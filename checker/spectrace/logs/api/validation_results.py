@@ -1,0 +1,392 @@
+"""The results of `validate`, as text, JSON and diagrams."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import asdict, dataclass
+from pathlib import PurePath
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.report.units import format_count, format_seconds, truncate
+from spectrace.logs.api.text import COLUMNS, Report, ReportedResult, all_of, section
+from spectrace.logs.diagnosis.diagnose import Diagnosis
+from spectrace.logs.files.lines import Log, json_text
+from spectrace.logs.validation.coverage import Coverage
+from spectrace.logs.validation.validate import LogResult
+from spectrace_impl.records import record
+
+if TYPE_CHECKING:
+    from spectrace.core.report.coverage import SpecCoverage
+    from spectrace.core.report.diagrams.diagram import Diagram
+
+
+MAX_LINES = 40  # of the report of a rejection, unless it is verbose
+
+
+class Validated(ReportedResult):
+    """The result of a validation.
+
+    verdict: "accept", "reject", or "inconclusive" (a limit was reached).
+    """
+
+    traces: list[str]
+
+    @property
+    def place(self) -> str | None:
+        """file:line of the first line that the spec does not allow."""
+        return None
+
+    @property
+    def spec_coverage(self) -> SpecCoverage | None:
+        """Which actions, handlers and branches the log exercised; None if that is not known."""
+        return None
+
+    @property
+    def never_taken(self) -> list[str]:
+        """The actions, handlers and branches that the log did not exercise."""
+        return self._require_coverage().never_taken
+
+    def coverage_html(self) -> str:
+        """A page with the source of the spec, in which these are marked."""
+        return self._require_coverage().draw()
+
+    def _require_coverage(self) -> SpecCoverage:
+        if self.spec_coverage is None:
+            raise UsageError("there is no coverage, as the validation did not finish")
+        return self.spec_coverage
+
+    def lines(self, coverage: bool = False, verbose: bool = False) -> list[str]:
+        """The text that the command prints, also with `--coverage` and `--verbose`."""
+        report = self.report(verbose)
+        excess = len(report.lines()) - MAX_LINES
+        if excess > 0 and not verbose:
+            del report.body[-excess:]
+        lines = report.lines()
+        end = len(lines) - 2 if report.place else len(lines)  # a rejection ends with its location
+        return [*lines[:end], *(self._list_coverage() if coverage else ()), *lines[end:]]
+
+    def _list_coverage(self) -> list[str]:
+        return []
+
+    def _title(self) -> str:
+        return f"{self.data()['spec']}, {', '.join(PurePath(t).name for t in self.traces)}"
+
+    def picture(self) -> Diagram:
+        """What `--html` shows: without a rejection only the text."""
+        from spectrace.core.report.diagrams.diagram import Diagram
+
+        report = self.report()
+        return Diagram(report.files, report.headline.plain, self.verdict == "reject", report.facts)
+
+    def draw(self, form: str = "html") -> str:
+        from spectrace.core.report.diagrams.formats import render_diagram
+
+        return render_diagram(self.picture(), form)
+
+
+class LogReport(Validated):
+    """The result for logs with a binding, and for ITF files."""
+
+    def __init__(self, traces: list[str], result: LogResult, diagnosis: Diagnosis | None) -> None:
+        self.traces = traces
+        self.result = result
+        self.diagnosis = diagnosis
+        self.coverage = Coverage(result)
+
+    @property
+    def spec_coverage(self) -> SpecCoverage:
+        coverage: SpecCoverage = self.coverage.of_spec
+        return coverage
+
+    @property
+    def verdict(self) -> str:  # type: ignore[override]
+        return self.result.verdict
+
+    @property
+    def place(self) -> str | None:
+        stopped = self.result.stopped
+        return stopped.event.place if stopped and self.verdict == "reject" else None
+
+    @property
+    def verdict_exit(self) -> int:
+        is_interrupted = self.result.interrupted and not self.result.stopped
+        return Exit.INTERRUPTED if is_interrupted else super().verdict_exit
+
+    def pictured(self) -> bool:
+        return self.diagnosis is not None
+
+    def picture(self) -> Diagram:
+        if self.result.stopped is None or self.diagnosis is None:
+            return super().picture()
+        claim = f"{self.verdict}: {self.result.stopped.event.place}: {self._claim()}"
+        facts = [f"reads as {self.diagnosis.reads_as}"]
+        if self.result.explanations > 1:
+            facts.append(
+                f"{self.result.explanations:,} traces match the preceding events; "
+                "the values shown are from one of them"
+            )
+        why = _explain(self.diagnosis)[1:]
+        return self.result.validation.draw(
+            self.result, title=self._title(), claim=claim, facts=facts, why=why
+        )
+
+    # ── JSON ──
+
+    def data(self) -> dict[str, Any]:
+        result = self.result
+        return {
+            "spec": result.validation.name,
+            "traces": self.traces,
+            "binding": result.binding.file or None,
+            "verdict": result.verdict,
+            "why": result.why or None,
+            "interrupted": result.interrupted,
+            "lines": result.lines,
+            "events": result.events,
+            "explained": result.explained,
+            "explanations": result.explanations,
+            "most_explanations": result.search.tracker.most,
+            "thorough": result.thorough,
+            "ignored": dict(result.rules.ignored),
+            "unknown_messages": dict(result.rules.unknown_messages),
+            "silent": dict(self._count_silent_steps()),
+            "seconds": round(result.seconds, 3),
+            "lines_per_second": round(result.lines / result.seconds) if result.seconds else None,
+            "scope": result.validation.list_scope(result),
+            "warnings": self.warnings(),
+            "coverage": self.coverage.data(),
+            "diagnosis": asdict(self.diagnosis) if self.diagnosis else None,
+        }
+
+    def warnings(self) -> list[str]:
+        gaps = self.result.search.order.gaps if self.result.verdict == "accept" else []
+        more = f" (and {len(gaps) - 1:,} more such places)" if len(gaps) > 1 else ""
+        missing = [f"{gaps[0]}: are lines missing?{more}"] if gaps else []
+        return [*self.result.warnings, *missing, *self.coverage.warnings()]
+
+    def silent(self) -> tuple[int, ...]:
+        """The number of steps of each [[silent]], in the explanation with the fewest."""
+        used = (config.used for config in self.result.search.frontier)
+        return min(used, key=sum, default=(0,) * len(self.result.rules.silent_rules))
+
+    def _count_silent_steps(self) -> list[tuple[str, int]]:
+        steps = (rule.silent.do for rule in self.result.rules.silent_rules)
+        return list(zip(steps, self.silent(), strict=True))
+
+    # ── text ──
+
+    def report(self, verbose: bool = False) -> Report:
+        body = []
+        if d := self.diagnosis:
+            rows = [f"--> {d.place}", json_text(d.line), f"reads as {d.reads_as}"]
+            body = section("the event:", rows) + _explain(d)
+        spec = self.result.validation.name
+        details = self._list_details(verbose)
+        files = ", ".join(self.traces)
+        report = Report(
+            spec, files, self.verdict, self._claim(), details, self.warnings(), body, self.place
+        )
+        if not verbose and self.result.validation.list_scope(self.result):  # the scope takes room
+            report.shorten(MAX_LINES - 1, ["possible instead:", "before it:"])
+        return report
+
+    def _list_coverage(self) -> list[str]:
+        return self.coverage.lines()
+
+    def _claim(self) -> str:
+        result = self.result
+        if result.verdict == "reject":
+            return f"{result.validation.name} does not allow event {result.explained + 1:,}"
+        if result.verdict != "accept":
+            return f"{result.why}, after {format_count(result.explained, 'event')}"
+        explained = f"{all_of(result.events, 'event')} explained"
+        return f"interrupted; {explained} so far" if result.interrupted else explained
+
+    def _list_details(self, verbose: bool) -> list[str]:
+        result = self.result
+        counted = {
+            "ignored": [(f"by `{text}`", n) for text, n in result.rules.ignored.items()],
+            "messages that are not in the spec": list(result.rules.unknown_messages.items()),
+            "silent steps": self._count_silent_steps(),
+        }
+        details = [
+            f"{title}: {', '.join(f'{n:,} {name}' for name, n in counts)}"
+            for title, counts in counted.items()
+            if counts
+        ]
+        scope = result.validation.list_scope(result)
+        if result.stopped and not verbose:
+            scope = [truncate(line, COLUMNS - 2) for line in scope]
+        states = format_count(result.explanations, "candidate state")
+        rate = ""
+        if verbose:
+            details[:0] = [f"binding: {result.binding.file}"] if result.binding.file else []
+            states += f" (at most {result.search.tracker.most:,})"
+            if result.seconds > 0.01:
+                rate = f", {result.lines / result.seconds:,.0f} lines/s"
+        lines = format_count(result.lines, "line")
+        return [
+            *dict.fromkeys([*scope, *details]),
+            f"{lines}, {states}, {format_seconds(result.seconds)}{rate}",
+        ]
+
+
+def _explain(diagnosis: Diagnosis) -> list[str]:
+    return [
+        *section(f"why ({diagnosis.about}):", diagnosis.reasons or ["no step is possible"]),
+        *section("possible instead:", diagnosis.enabled[:6]),
+        *section("before it:", diagnosis.before),
+        *section("the message:", diagnosis.related),
+        *section("it would be explained by:", diagnosis.remedies),
+    ]
+
+
+class RecordAnswer(Validated):
+    """The result for a record of `spectrace run`."""
+
+    def __init__(
+        self,
+        traces: list[str],
+        result: record.RecordResult,
+        seconds: float,
+        logs: Sequence[Log] = (),
+    ) -> None:
+        self.traces = traces
+        self.found = result
+        self.seconds = seconds
+        self.verdict = result.verdict
+        self.logs = logs
+
+    @property
+    def spec_coverage(self) -> SpecCoverage | None:
+        return self.found.coverage
+
+    def pictured(self) -> bool:
+        return True
+
+    def picture(self) -> Diagram:
+        """The recorded run, up to the rejected line."""
+        from spectrace_impl.records.diagrams import diagram_from_record, lines_until
+
+        file, _, number = self.found.place.rpartition(":")
+        lines = (e.lines[0] for e in record.read_in_order(self.logs)[1])
+        place = f"{self.place}: " if self.place else ""
+        return diagram_from_record(
+            lines_until(lines, file, int(number or 0)),
+            title=self._title(),
+            claim=f"{self.verdict}: {place}{self.report().claim}",
+            wrong=self.found.rejected is not None,
+            why=self._explain()[1:],
+        )
+
+    @property
+    def place(self) -> str | None:
+        return self.found.place if self.found.rejected else None
+
+    def data(self) -> dict[str, Any]:
+        recorded = self.found
+        rejection = self.found.rejected
+        return {
+            "spec": recorded.instance.model.name,
+            "traces": self.traces,
+            "binding": None,
+            "verdict": recorded.verdict,
+            "lines": recorded.lines,
+            "events": recorded.counts.total() + bool(rejection),
+            "explained": recorded.counts.total(),
+            "seconds": round(self.seconds, 3),
+            "coverage": {
+                "actions": dict(sorted(recorded.actions.items())),
+                "spec": self._require_coverage().data(),
+            },
+            "unchecked": recorded.unchecked,
+            "sampled": recorded.sampled,
+            "clients": {
+                "requests": recorded.counts["invoke"],
+                "answers": recorded.counts["return"],
+                "explained": recorded.served,
+            },
+            "diagnosis": {
+                "place": recorded.place,
+                "line": recorded.line,
+                "about": rejection.about,
+                "reasons": rejection.reasons,
+                "property": rejection.property,
+            }
+            if rejection
+            else None,
+        }
+
+    def report(self, verbose: bool = False) -> Report:
+        recorded = self.found
+        claim = f"{all_of(recorded.lines, 'line')} explained"
+        details = []
+        body = []
+        if recorded.rejected:
+            claim = "the spec does not allow this line"
+            body = section("the line:", [f"--> {recorded.place}", json_text(recorded.line)])
+        elif recorded.counts["return"]:
+            served = "nothing says where it was executed"
+            if recorded.served:
+                served = "linearizable, in the order in which nodes executed it"
+            requests = f"{recorded.counts['invoke']:,} requests of clients"
+            details.append(f"{requests}, {recorded.counts['return']:,} answers: {served}")
+        if names := ", ".join(recorded.unchecked):
+            details.append(f"not checked, as it needs too many or too large values: {names}")
+        if not recorded.rejected and (names := ", ".join(recorded.sampled)):
+            details.append(f"checked in only some states, as it is costly: {names}")
+        if names := ", ".join(recorded.unknown):
+            details.append(f"not checked, as the record does not begin with the run: {names}")
+        steps = format_count(recorded.steps, "step")
+        details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
+        spec = recorded.instance.model.name
+        files = ", ".join(self.traces)
+        return Report(
+            spec, files, self.verdict, claim, details, (), body + self._explain(), self.place
+        )
+
+    def _explain(self) -> list[str]:
+        rejection = self.found.rejected
+        return section(f"why ({rejection.about}):", rejection.reasons) if rejection else []
+
+    def _list_coverage(self) -> list[str]:
+        counts = [f"  {n:,} × {action}" for action, n in sorted(self.found.actions.items())]
+        return counts + self._require_coverage().lines()
+
+
+@dataclass(repr=False, eq=False)
+class Unfinished(Validated):
+    """The result when the time or memory limit is reached before a verdict."""
+
+    verdict = "inconclusive"
+
+    spec: str
+    traces: list[str]
+    why: str
+    line: str  # file:line of the last one that was read, if any
+    seconds: float
+    interrupted: bool = False
+
+    @property
+    def verdict_exit(self) -> int:
+        return Exit.INTERRUPTED if self.interrupted else super().verdict_exit
+
+    def data(self) -> dict[str, Any]:
+        return {
+            "spec": self.spec,
+            "traces": self.traces,
+            "verdict": self.verdict,
+            "why": self.why,
+            "interrupted": self.interrupted,
+            "last_line": self.line or None,
+            "seconds": round(self.seconds, 3),
+            "diagnosis": None,
+        }
+
+    def report(self, verbose: bool = False) -> Report:
+        where = (
+            f"the last line read was {self.line}" if self.line else "before the first line was read"
+        )
+        return Report(self.spec, ", ".join(self.traces), self.verdict, self.why, [where])

@@ -1,0 +1,96 @@
+"""`watch`: checks the steps of running code against a spec, as they happen."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable, Mapping, Sequence
+from pathlib import Path
+
+from spectrace.core.base import arguments
+from spectrace.core.base.arguments import InvalidArgumentError
+from spectrace.core.models.loading.api import model_of
+from spectrace.core.models.loading.tla_options import PlusCalChoice, find_tla_options
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.spec.typed.model import Model
+from spectrace.logs.spec.watched import WatchedSpec, bind_for_watching
+from spectrace.logs.watching import options
+from spectrace.logs.watching.model import WatchedModel
+from spectrace.logs.watching.watcher import Watcher
+
+
+@arguments.validate_arguments
+def watch(
+    spec: str | Path | Model,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    per: str | None = None,
+    on_reject: Callable[..., object] | None = None,
+    silent: Sequence[str] = (),
+    skip: Sequence[str] = (),
+    max_keys: int = options.MAX_KEYS,
+    max_finished: int = options.MAX_FINISHED,
+    max_states: int = options.MAX_STATES,
+    history: int = options.HISTORY,
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
+    strict: bool = False,
+) -> Watcher:
+    """Makes a watcher, to which running code reports its steps.
+
+        commit = spectrace.watch("two_phase_commit")
+        commit.did("Prepare", "db1", rm_state="prepared")  # a wrong step would raise
+        print(commit.never_taken)
+
+    Args:
+        spec: a file, the name of a shipped spec, or a loaded model.
+        instance: gives the sizes (default: the first). Only a named one also gives its faults.
+        sizes: other sizes and parameters.
+        per: a sort. Each of its identities, a key, is checked in a small instance of its own.
+        on_reject: gets each `Rejection`, which is then not raised.
+        silent: steps that the code takes without reporting them.
+        skip: properties that are not checked.
+        max_keys: the most keys that are remembered.
+        max_finished: the most of these that are at their start or their end.
+        max_states: the most candidate states of one key.
+        history: the number of steps of each key that a rejection shows.
+        config: for TLA+, the configuration; by default the `.cfg` with the name of the module.
+        library: for TLA+, folders with further modules.
+        pluscal: for TLA+, as for `check`.
+        strict: set `strict` of the watcher, so that what it does not check is a failure.
+
+    Raises UsageError if the keys share state, and whatever `bind` raises.
+    """
+    limits = {"max_keys": max_keys, "max_states": max_states}
+    limits_from_zero = {"max_finished": max_finished, "history": history}
+    for least, given in ((1, limits), (0, limits_from_zero)):
+        for name, value in given.items():
+            if value < least:
+                raise InvalidArgumentError(f"{name}={value}: it must be at least {least}")
+    if inspect.iscoroutinefunction(on_reject):
+        raise InvalidArgumentError(
+            "`on_reject` is called where the step is reported, so it cannot be `async`",
+            "pass a plain function that starts a task",
+        )
+    settings = options.WatchOptions(
+        per, on_reject, tuple(silent), tuple(skip), max_keys, max_finished, max_states, history
+    )
+    model: WatchedModel
+    tla = find_tla_options(spec, instance, sizes, config=config, library=library, pluscal=pluscal)
+    if tla and per is not None:
+        raise InvalidArgumentError(
+            "`per` does not work for TLA+, where keys cannot be shown to be independent",
+            "list the keys in a constant, or make a watcher for each",
+        )
+    if tla:
+        from spectrace.logs.tla.watched import WatchedTla  # slow to import
+
+        model = WatchedTla(tla, settings)
+    else:
+        bound = bind_for_watching(model_of(spec), instance, dict(sizes or {}), settings)
+        model = WatchedSpec(bound, settings)
+    try:
+        return Watcher(model, settings)
+    except UnreadableValue as error:
+        raise InvalidArgumentError(f"`silent`: {error}", error.hint) from None

@@ -1,0 +1,161 @@
+"""Checks a `forall` over many ids only for the ids that a step changed.
+
+That keeps the time for a log with thousands of orders or sessions linear in its length. With
+several such variables, as in `forall a, b: Order. held[a] and held[b] implies a == b`, a changed id
+is combined only with the ids that satisfy their part of the guard.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from itertools import product
+
+from spectrace.core.spec.semantics.interpreter import EvaluationError, State
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.traversal import conjuncts, free_names
+from spectrace.core.spec.typed.types import MapOf, Sort, values
+from spectrace.core.spec.typed.values import Map, Sparse, Value
+from spectrace.logs.compiled.clauses import Cells, PropertyClause, find_cells
+from spectrace.logs.compiled.valuations import Valuations
+
+Row = dict[str, Value]
+
+
+class KeyedClause:
+    """A clause with too many rows to list."""
+
+    def __init__(self, clause: PropertyClause, valuations: Valuations) -> None:
+        self.clause = clause
+        self.is_step = clause.property.kind == "step"
+        self._holds = valuations.function(clause.body)
+        self._domains = {name: dict.fromkeys(values(t)) for name, t in clause.binders}
+        # A step property also applies to the rows that a step leaves alone. These can be skipped
+        # as long as every row of every state so far would allow a step that does not change it.
+        self._allows_stuttering = True
+        self._filters: dict[str, GuardFilter] = {}
+        if len(clause.binders) > 1 and not self.is_step:
+            for guard in _leading_guards(clause.body):
+                names = free_names(guard) & self._domains.keys()
+                if len(names) == 1 and (name := min(names)) not in self._filters:
+                    self._filters[name] = GuardFilter(name, self._domains[name], guard, valuations)
+
+    def suspects(self, before: State | None, after: State) -> Iterator[Row]:
+        """The rows that are false or have an evaluation error; `before` is None at the start."""
+        if before is None and self.is_step:
+            self._check_stuttering(self._rows(None, after), after)
+            return
+        changed = None
+        if before is not None and self._allows_stuttering:
+            changed = changed_ids(self.clause.cells, before, after)
+            if changed == {}:
+                return
+        state = before if self.is_step else after
+        assert state is not None
+        for row in self._rows(changed, after):
+            if not self._is_true(state, after, row):
+                yield row
+        if self.is_step and self._allows_stuttering:
+            self._check_stuttering(self._rows(changed, after), after)
+
+    def _is_true(self, state: State, after: State, row: Row) -> bool:
+        try:
+            return bool(self._holds(state, after, row))
+        except EvaluationError:
+            return False
+
+    def _check_stuttering(self, rows: Iterator[Row], state: State) -> None:
+        if not all(self._is_true(state, state, row) for row in rows):
+            self._allows_stuttering = False
+
+    def _rows(self, changed: dict[str, set[Value]] | None, state: State) -> Iterator[Row]:
+        """The rows with a changed id; all rows if `changed` is None."""
+        domains: dict[str, Collection[Value]] = dict(self._domains)
+        for name, guard_filter in self._filters.items():
+            domains[name] = guard_filter.update(state)
+        parts = [domains]
+        if changed is not None:
+            parts = []
+            for name, ids in changed.items():
+                if relevant := [x for x in ids if x in domains[name]]:
+                    parts.append({**domains, name: relevant})
+        for part in parts:
+            for row in product(*part.values()):
+                yield dict(zip(part, row, strict=True))
+
+
+class GuardFilter:
+    """The ids for which a guard about one of them may be true."""
+
+    def __init__(
+        self, name: str, ids: Collection[Value], guard: ir.Expr, valuations: Valuations
+    ) -> None:
+        self.passing: dict[Value, None] = {}
+        self._name = name
+        self._ids = ids
+        self._guard = valuations.function(guard)
+        self._cells = find_cells(valuations.instance, [guard], frozenset([name]))
+        self._state: State | None = None
+
+    def update(self, state: State) -> Collection[Value]:
+        """Brings `passing` up to date with a state, and returns it."""
+        changed = None if self._state is None else changed_ids(self._cells, self._state, state)
+        ids = self._ids
+        if changed is not None:
+            ids = [x for x in changed.get(self._name, ()) if x in self._ids]
+        for x in ids:
+            try:
+                passes = self._guard(state, state, {self._name: x})
+            except EvaluationError:
+                passes = True
+            if passes:
+                self.passing[x] = None
+            else:
+                self.passing.pop(x, None)
+        self._state = state
+        return self.passing
+
+
+def changed_ids(cells: Cells, before: State, after: State) -> dict[str, set[Value]] | None:
+    """For each quantified variable, the ids whose cells differ; None if all may be affected."""
+    changed: dict[str, set[Value]] = {}
+    for var, binders in cells.items():
+        old = before[var]
+        new = after[var]
+        if new is old:
+            continue
+        if binders is None or isinstance(new, Sparse):
+            return None
+        if isinstance(new, Map):
+            ids: Collection[Value] = [key for key, _ in new.new(old)]
+        elif isinstance(new, frozenset):
+            ids = new ^ old
+        else:
+            return None
+        for name in binders if ids else ():
+            changed.setdefault(name, set()).update(ids)
+    return changed
+
+
+def _leading_guards(body: ir.Expr) -> Iterator[ir.Expr]:
+    """The conjuncts of `guard` in `guard implies …`, up to one that could fault.
+
+    If one of them is false, the implication is true and nothing before it has faulted.
+    """
+    match body:
+        case ir.If(cond=guard, orelse=ir.Const(value=True)):
+            for conjunct in conjuncts(guard):
+                yield conjunct
+                if not _is_total(conjunct):
+                    return
+
+
+def _is_total(e: ir.Expr) -> bool:
+    """Does it only compare cells, ids and constants?"""
+    match e:
+        case ir.Local() | ir.Read() | ir.Const():
+            return True
+        case ir.Apply(op="index", args=(ir.Read(type=MapOf()), ir.Local(type=Sort()))):
+            return True
+        case ir.Apply(op="eq" | "ne" | "lt" | "le" | "gt" | "ge" | "not" | "in_set" | "set"):
+            return all(map(_is_total, e.args))
+    return False

@@ -1,0 +1,238 @@
+"""Checks the properties of a spec after each step.
+
+Of `forall p, q: P`, only the cases that the step can have changed are evaluated. Such a case, an
+assignment of values to the binders, is a *row*. `split_into_clauses` limits the cost of each.
+A property whose evaluation fails does not hold.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.semantics.interpreter import EvaluationError, State
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Expr, base_name
+from spectrace.core.spec.typed.model import Property
+from spectrace.core.spec.typed.traversal import expressions_of, statements
+from spectrace.core.spec.typed.values import Map, Value
+from spectrace.logs.compiled.clauses import (
+    Evaluate,
+    PropertyClause,
+    reads_at,
+    split_into_clauses,
+)
+from spectrace.logs.compiled.keyed import KeyedClause
+from spectrace.logs.compiled.valuations import Valuation, Valuations, is_overflow
+
+Rows = list[dict[str, Value]]
+Changed = tuple[tuple[str, tuple[Value, ...] | None], ...]
+Plan = list[tuple[PropertyClause, Valuation, Rows]]  # the clauses to check, with their rows
+MAX_PLANS = 1000  # cached plans
+
+
+@dataclass(frozen=True)
+class PropertyViolation:
+    """A property that is false or has a `fault`, with the values of its quantified variables."""
+
+    property: Property
+    env: tuple[tuple[str, Value], ...]
+    fault: EvaluationError | None = None
+
+
+class PropertyChecker:
+    """Checks what a step can have changed."""
+
+    def __init__(self, values: Valuations, skip: Iterable[str]) -> None:
+        self.values = values
+        skipped = set(skip)
+        kept = [
+            prop
+            for prop in values.instance.properties
+            if prop.kind != "reachable" and prop.name not in skipped
+        ]
+        self.clauses = [
+            clause for prop in kept for clause in split_into_clauses(values.instance, prop)
+        ]
+        # the variables whose changes select the rows to check
+        self.variables = sorted({var for c in self.clauses if c.rows for var in c.cells})
+        self.keyed = {id(c): KeyedClause(c, values) for c in self.clauses if c.is_keyed()}
+        self.last: State | None = None  # the last state that was checked and found correct
+        self.plans: dict[Changed | None, Plan] = {}
+        # clause of a step property → rows to check again, even if unchanged
+        self.pending: dict[int, Rows] = {}
+        # properties that could not be evaluated in some state, as a capacity overflowed
+        self.overflowed: dict[str, EvaluationError] = {}
+
+    def breach(self, before: State | None, after: State) -> PropertyViolation | None:
+        """The first property that a step violates. `before` is None for an initial state."""
+        if before is None or before is not self.last:
+            self.pending.clear()
+        self.last = None
+        changed = None if before is None else _changes(self.variables, before, after)
+        plan = self.plans.get(changed)
+        if plan is None:
+            plan = self._make_plan(changed)
+        violation = self._run_plan(plan, before, after) if plan else None
+        if violation is None:
+            self.last = after
+        return violation
+
+    def _run_plan(self, plan: Plan, before: State | None, after: State) -> PropertyViolation | None:
+        def state_value(e: Expr, row: dict[str, Value]) -> Value:
+            return self.values.value(e, row, after)
+
+        def step_value(e: Expr, row: dict[str, Value]) -> Value:
+            return self.values.value(e, row, before or after, after)
+
+        for clause, first_value, rows in plan:
+            if self.keyed and (keyed := self.keyed.get(id(clause))):
+                value = step_value if keyed.is_step else state_value
+                suspects = (
+                    self._check_without_frame(clause, row, value)
+                    for row in keyed.suspects(before, after)
+                )
+                violation = next(filter(None, suspects), None)
+            elif clause.property.kind != "step":
+                violation = self._find_violation(
+                    clause, first_value, rows, after, None, state_value
+                )
+            elif before is not None and (rows := self._step_rows(clause, rows)):
+                violation = self._find_violation(
+                    clause, first_value, rows, before, after, step_value
+                )
+            else:
+                continue
+            if violation is not None:
+                return violation
+        return None
+
+    def _find_violation(
+        self,
+        clause: PropertyClause,
+        first_value: Valuation,
+        rows: Rows,
+        state: State,
+        after: State | None,
+        value: Evaluate,
+    ) -> PropertyViolation | None:
+        """The first of `rows` in which a clause does not hold."""
+        for row in rows:
+            try:
+                first = first_value(state, after, row)
+                if (
+                    first is not True
+                    and first is not None
+                    and not clause.holds_given(row, first, value)
+                ):
+                    return _make_violation(clause, row)
+            except EvaluationError:
+                if breach := self._check_without_frame(clause, row, value):
+                    return breach
+        return None
+
+    def _check_without_frame(
+        self, clause: PropertyClause, row: dict[str, Value], value: Evaluate
+    ) -> PropertyViolation | None:
+        try:
+            return None if clause.holds_without_frame(row, value) else _make_violation(clause, row)
+        except EvaluationError as fault:
+            is_spec_fault = self.is_spec_fault(clause.property, fault)
+            return _make_violation(clause, row, fault) if is_spec_fault else None
+
+    def is_spec_fault(self, prop: Property, fault: EvaluationError) -> bool:
+        """Is this an error in the spec, and not an overflow of a capacity?
+
+        After one overflow, no fault of the property counts: the clause that could not be evaluated
+        may be the guard of later ones.
+        """
+        if is_overflow(fault):
+            self.overflowed.setdefault(prop.name, fault)
+        return prop.name not in self.overflowed
+
+    def _step_rows(self, clause: PropertyClause, rows: Rows) -> Rows:
+        """The rows of a step property to check: those changed by this step or the previous one.
+
+        In the latter, even a stuttering step may now be a violation.
+        """
+        before = self.pending.get(id(clause), clause.rows)
+        self.pending[id(clause)] = rows
+        if not before or before is rows or rows is clause.rows:
+            return rows
+        return before if not rows or before is clause.rows else _merge_rows([before, rows])
+
+    # ── which rows to check ──
+
+    def _make_plan(self, changed: Changed | None) -> Plan:
+        """The clauses to check after these variables changed, with their rows; None: all."""
+        plan: Plan = []
+        for clause in self.clauses:
+            first_value = self.values.function(clause.first_expr())
+            rows = clause.rows
+            if changed is not None and rows:
+                rows = self._rows(clause, dict(changed))
+            if rows or clause.property.kind == "step" or id(clause) in self.keyed:
+                plan.append((clause, first_value, rows))
+        if len(self.plans) >= MAX_PLANS:
+            self.plans.clear()
+        self.plans[changed] = plan
+        return plan
+
+    def _rows(self, clause: PropertyClause, changed: dict[str, tuple[Value, ...] | None]) -> Rows:
+        """The rows whose binders include a process with a changed cell, or all rows."""
+        touched: dict[str, set[Value]] = {}
+        for var in changed.keys() & clause.cells.keys():
+            binders = clause.cells[var]
+            keys = changed[var]
+            if binders is None or keys is None or not clause.binders:
+                return clause.rows
+            for b in binders:
+                touched.setdefault(b, set()).update(keys)
+        by_binder = clause.rows_by_binder  # a map can have keys that a binder does not range over
+        return _merge_rows([by_binder.get((n, k), []) for n, keys in touched.items() for k in keys])
+
+
+def _make_violation(
+    clause: PropertyClause, row: dict[str, Value], fault: EvaluationError | None = None
+) -> PropertyViolation:
+    return PropertyViolation(
+        clause.property, tuple((base_name(n), v) for n, v in row.items()), fault
+    )
+
+
+def _changes(variables: list[str], before: State, after: State) -> Changed:
+    """The variables that differ between two states, each with its changed keys, if it is a map.
+
+    A plain tuple counts as changed if it is another object, as comparing long ones is slow.
+    """
+    changes: list[tuple[str, tuple[Value, ...] | None]] = []
+    for name in variables:
+        old: Any = before.get(name)
+        new = after.get(name)
+        if new is not old:
+            if not isinstance(new, Map):
+                changes.append((name, None))
+            elif keys := [k for k, y in new.new(old) if type(y) is tuple or y != old[k]]:
+                changes.append((name, tuple(keys)))
+    return tuple(changes)
+
+
+def _merge_rows(rows: list[Rows]) -> Rows:
+    if len(rows) == 1:
+        return rows[0]
+    return list({id(row): row for group in rows for row in group}.values())
+
+
+def reads_network(instance: Instance, skip: list[str]) -> bool:
+    """Does an action or a property (except those in `skip`) ask which messages were sent?"""
+    networks = {v.name for v in instance.vars.values() if v.hidden == "network"}
+    exprs = [
+        prop.expr
+        for prop in instance.properties
+        if prop.kind != "reachable" and prop.name not in skip
+    ]
+    for action in instance.actions:
+        if action.kind in ("action", "handler", "crash"):
+            exprs += [e for s in statements(action.body) for e in expressions_of(s)]
+    return any(var in networks for e in exprs for var, _ in reads_at(instance, e, frozenset()))

@@ -1,0 +1,230 @@
+"""A `.spec` instance as a `StateMachine` that runs generated Python (engines/python).
+
+It runs an action with the parameters, choices and received message that an event gives. Other
+parameters are enumerated if they have few values.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+from functools import cached_property, lru_cache
+from math import prod
+
+from spectrace.core.base.fast_dataclass import Same
+from spectrace.core.base.source import line_name
+from spectrace.core.engines.python.branches import number_branches
+from spectrace.core.engines.python.compiled import CompiledAction, CompiledInstance
+from spectrace.core.models.machine import (
+    EMPTY,
+    Action,
+    Expression,
+    ModelError,
+    Step,
+    TooManyOpenValues,
+    Violation,
+)
+from spectrace.core.models.spec.machine import SpecMachine
+from spectrace.core.spec.semantics.interpreter import Env, EvaluationError, State
+from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
+from spectrace.core.spec.typed.ir import Require, base_name
+from spectrace.core.spec.typed.types import MapOf, Type, card, values
+from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.logs.compiled.layered import MIN_LAYERED_KEYS, layer_large_maps
+from spectrace.logs.compiled.properties import PropertyChecker
+from spectrace.logs.compiled.valuations import Valuations, is_overflow, refusing_large_domains
+
+MAX_VALUES = 4096  # the most values to try for parameters that an event does not give
+
+
+@lru_cache(maxsize=16)
+def _compile_actions(instance: Same[Instance], network_outside: bool) -> CompiledInstance:
+    """The compiled actions, for all searches in an instance."""
+    return CompiledInstance(
+        replace(instance.value, properties=(), bound=None), log=network_outside, branches=True
+    )
+
+
+class CompiledMachine(SpecMachine):
+    """An instance that can be run.
+
+    `network_outside`: messages are kept outside of the state, whose network stays empty. It may be
+    set until the first step.
+    `skip`: the properties that are not checked.
+    """
+
+    def __init__(
+        self, instance: Instance, network_outside: bool = False, skip: Iterable[str] = ()
+    ) -> None:
+        super().__init__(instance)
+        self.network_outside = network_outside
+        self.valuations = Valuations(instance)
+        self._skip = skip
+        # action → its parameters with their numbers of values, if there are too many in all
+        self.large_params: dict[int, list[tuple[str, int]]] = {}
+        for action in instance.actions:
+            sizes = [(name, card(t)) for name, t in action.params]
+            self.large_params[id(action)] = sizes if prod(n for _, n in sizes) > MAX_VALUES else []
+        self.discard_guards = {
+            id(action): _guard(action)
+            for action in instance.actions
+            if action.receive and action.receive.discard is not None
+        }
+        self.has_large_maps = any(
+            isinstance(var.type, MapOf) and card(var.type.key) >= MIN_LAYERED_KEYS
+            for var in instance.vars.values()
+        )
+        # In the coverage of a run, the bits of the actions follow those of the branches.
+        first_bit = 2 * len(number_branches(instance))
+        self.action_bits = {id(a): 1 << i for i, a in enumerate(instance.actions, first_bit)}
+        # `require` or `choose` → how often it refused a step
+        self.refusals: Counter[int] = Counter()
+
+    @cached_property
+    def compiled(self) -> CompiledInstance:
+        with refusing_large_domains(self.instance):
+            return _compile_actions(Same(self.instance), self.network_outside)
+
+    @cached_property
+    def code(self) -> dict[int, CompiledAction]:
+        """The compiled actions, by the id of their `Transition`."""
+        return {id(step.action): step for step in self.compiled.steps}
+
+    @cached_property
+    def checker(self) -> PropertyChecker:
+        return PropertyChecker(self.valuations, self._skip)
+
+    @cached_property
+    def discarding(self) -> tuple[str, ...]:
+        """The network variables from which messages are discarded."""
+        networks = {
+            self.instance.messages[action.receive.message].var
+            for action in self.instance.actions
+            if action.receive and id(action) in self.discard_guards
+        }
+        return () if self.network_outside else tuple(networks)
+
+    def steps(
+        self,
+        state: State,
+        action: Action | None = None,
+        arguments: Mapping[str, Value] = EMPTY,
+        level: int = 1,
+        message: Rec | None = None,
+    ) -> Iterator[Step]:
+        """`message`: the one that a handler receives; by default any in the network."""
+        for each in [action] if action else self.actions:
+            transition = each.origin
+            self.check_open_parameters(transition, arguments)
+            code = self.code[id(transition)]
+            for choices, received, result in self.compiled.run_all(code, state, arguments, message):
+                if isinstance(result, EvaluationError):
+                    yield Step(each, choices, None, self.convert_error(result), received)
+                elif isinstance(result, int):
+                    self.refusals[result] += 1
+                else:
+                    after, sent, branches = result
+                    if self.has_large_maps:
+                        after = layer_large_maps(after)
+                    covered = self.action_bits[id(transition)] | branches
+                    yield Step(each, choices, after, None, received, tuple(sent), covered)
+
+    def find_violation(
+        self, before: State | None, state: State, level: int = 1
+    ) -> Violation | None:
+        breach = self.checker.breach(before, state)
+        if breach is None:
+            return None
+        error = self.convert_error(breach.fault) if breach.fault else None
+        return Violation(self._make_property(breach.property), error, breach.env)
+
+    def convert_error(self, error: EvaluationError) -> ModelError:
+        converted = super().convert_error(error)
+        converted.is_limit = is_overflow(error)
+        return converted
+
+    def compile(self, text: str, names: Mapping[str, Type] = EMPTY) -> Expression:
+        """Its code is generated at its first use."""
+        expression = super().compile(text, names)
+        function = None
+
+        def evaluate(state: State, after: State | None, env: Mapping[str, Value]) -> Value:
+            nonlocal function
+            function = function or self.valuations.function(expression.origin)
+            try:
+                return function(state, after, env)
+            except EvaluationError as error:
+                raise self.convert_error(error) from None
+
+        return expression._replace(evaluate=evaluate)
+
+    def deliverable(self, state: State, m: MessageType, receiver: Value) -> Iterable[Rec]:
+        """The messages of a kind that a receiver (None: any) can take now, in any order."""
+        if receiver is None and m.to is not None and self.instance.network == "fifo":
+            return [
+                x for to in values(m.to) for x in self.compiled.deliverable_messages(m, state, to)
+            ]
+        return self.compiled.deliverable_messages(m, state, receiver)
+
+    def discarded(self, before: State, after: State, sent: Iterable[Rec]) -> Iterator[Rec]:
+        """The messages that a step discarded from the network."""
+        for var in self.discarding:
+            if after[var] is not before[var]:
+                yield from before[var] - after[var]
+        for message in sent:
+            var = self.instance.messages[message.name].var
+            if var in self.discarding and message not in after[var]:
+                yield message
+
+    def discards(self, action: Transition, given: Env, message: Rec, state: State) -> bool:
+        """Does a handler discard this message?"""
+        net = self.instance.messages[message.name].var
+        guard = self.discard_guards[id(action)]
+        if not self.network_outside and message not in state[net]:
+            state = {**state, net: state[net] | {message}}
+        outcomes = self.compiled.run_all(self.code[id(action)], state, given, message)
+        return any(
+            isinstance(result, int) and self.compiled.place(result) == guard
+            for _, _, result in outcomes
+        )
+
+    def with_message(self, state: State, message: Rec) -> State:
+        """The state with one more message in the network."""
+        if self.network_outside:
+            return state
+        var = self.instance.messages[message.name].var
+        content = state[var]
+        if self.instance.network == "set":
+            return {**state, var: content | {message}}
+        if self.instance.network == "bag":
+            return {**state, var: content.add(message)}
+        sender = message.values[-1]
+        to = message.values[-2]
+        channel = (message, *content[sender][to])
+        return {**state, var: content.set(sender, content[sender].set(to, channel))}
+
+    def text(self, node: Require) -> str:
+        """The place of a guard, and its source line."""
+        source = self.instance.model.source
+        span = node.span
+        return f"line {line_name(span.line)}: {source.line(span.line).strip()}" if span else ""
+
+    def check_open_parameters(self, action: Transition, given: Mapping[str, Value]) -> None:
+        """Raises TooManyOpenValues if the parameters that are not given cannot be enumerated."""
+        open_parameters = [
+            (n, name) for name, n in self.large_params[id(action)] if base_name(name) not in given
+        ]
+        if open_parameters and (ways := prod(n for n, _ in open_parameters)) > MAX_VALUES:
+            raise too_many_ways(action, max(open_parameters)[1], ways)
+
+
+def _guard(action: Transition) -> Require:
+    """The guard of a discarding handler: its first `require` that is not implicit."""
+    return next(s for s in action.body if isinstance(s, Require) and s.span is not None)
+
+
+def too_many_ways(action: Transition, parameter: str, ways: int) -> TooManyOpenValues:
+    name = base_name(parameter)
+    text = f"`{action.name}` can be taken in {ways:,} ways"
+    return TooManyOpenValues(f"{text}, as the event does not give its parameter `{name}`", name)

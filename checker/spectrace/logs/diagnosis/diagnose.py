@@ -1,0 +1,252 @@
+"""Diagnoses a rejection: what blocks each candidate step, what is enabled, and what would help.
+
+The search runs again from the last configurations and takes notes, so the reasons are those of the
+actual search. Then small changes of the log are tried: a line removed, two lines swapped, a step
+that left no line. Those that help are reported.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field
+from itertools import chain, islice
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.files.lines import Log
+from spectrace.logs.validation.configs import Config, RejectionNote
+from spectrace.logs.validation.rules import DecodedEvent, EventRule, calls_in, without_names
+from spectrace.logs.validation.search import LogSearch
+from spectrace.logs.validation.validate import LogResult
+
+MAX_STATES = 4  # configurations in which remedies are tried
+MAX_CANDIDATES = 6
+LATER_EVENTS = 12  # a remedy counts if it also explains this many later events
+
+RuledEvent = tuple[LogEvent, EventRule]
+Events = list[RuledEvent]
+
+
+@dataclass
+class Diagnosis:
+    """Why a log is rejected."""
+
+    place: str  # file:line of the event
+    line: dict[str, Any]  # the fields of its first line
+    reads_as: str  # the rule of the binding that matches the line
+    about: str  # "behaviour", "order" or "property"
+    reasons: list[str]  # why each candidate step fails, best first
+    different: list[dict[str, Any]]  # the values in which spec and log differ
+    enabled: list[str]  # the steps that were possible instead
+    before: list[str]  # the last events of the node
+    related: list[str]  # where the received message was sent
+    remedies: list[str]  # changes of the log that would make the spec allow the event
+    property: str | None = None  # the name of the violated property
+    expected: dict[str, Any] = field(default_factory=dict)
+
+
+class Diagnoser:
+    """Diagnoses one rejection."""
+
+    def __init__(self, result: LogResult, logs: list[Log]) -> None:
+        assert result.stopped
+        self.result = result
+        self.stopped = result.stopped
+        self.search: LogSearch = result.stopped.search
+        self.reasons = result.validation.make_reasons(self.stopped, logs)
+        self.decoded: dict[int, DecodedEvent] = {}  # by position, for the sake of their caches
+        self.configs = self.stopped.before[:MAX_STATES]
+
+    def diagnose(self) -> Diagnosis:
+        s = self.stopped
+        self.search.all_orders = None  # what a single order explains is explained
+        self.search.checks_properties = True
+        self.search.replay_end = max(e.seq for e, _ in [(s.event, s.kind), *s.later])
+        reads_as = self.reasons.reads_as(s.event, s.kind)
+        notes, broken = self._reasons()
+        remedies = list(self._remedies())
+        is_early = self.reasons.is_early(notes)
+        if broken:
+            about = "property"
+        elif (
+            is_early or s.event.clock_error or any(concerns_order for _, concerns_order in remedies)
+        ):
+            about = "order"
+        else:
+            about = "behaviour"
+        return Diagnosis(
+            s.event.place,
+            dict(s.event.lines[0].data),
+            reads_as,
+            about,
+            self.reasons.describe(broken or notes, MAX_CANDIDATES),
+            self.reasons.list_differences(notes, MAX_CANDIDATES),
+            self.reasons.enabled(self.configs[0], s.event),
+            self._last_events(),
+            self.reasons.list_related(),
+            [r[0] for r in remedies],
+            next((n.what[0].property.name for n in broken), None),
+        )
+
+    def _reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:
+        """Why steps do not explain the event; and the properties violated by steps that would."""
+        self.search.checks_properties = False
+        self.search.checks_hidden_steps = True  # reasons are about states that the spec can reach
+        notes, reached = self._notes()
+        self.search.checks_hidden_steps = False
+        if not reached and any(n.kind == "property" for n in notes):
+            _, reached = self._notes()
+        self.search.checks_properties = True
+        notes = [n for n in notes if n.kind != "property"]
+        if not reached:
+            return notes, []
+        broken = [n for n in self._notes()[0] if n.kind == "property"]
+        return notes, [n for n in broken if any(n.state == c.state for c in reached)] or broken
+
+    def _notes(self) -> tuple[list[RejectionNote], list[Config]]:
+        """Reruns the search on the rejected event.
+
+        Returns the notes on failing steps, and the configurations reached.
+        """
+        notes: list[RejectionNote] = []
+        self.search.notes = notes
+        self.search.replay_left = {e.seq for e, _ in self.stopped.ahead}
+        configs = self.stopped.before[: self.reasons.max_states]
+        try:
+            return notes, self._happen(configs, [(self.stopped.event, self.stopped.kind)])
+        finally:
+            self.search.notes = None
+
+    def _happen(self, configs: list[Config], events: Events) -> list[Config]:
+        """The configurations after these events in this very order; none if one cannot be read."""
+        with suppress(UsageError):
+            for e, kind in events:
+                decoded = self.search.decode(configs, e, kind) if configs else None
+                if decoded is None:
+                    return []
+                configs = self.search.happen(configs, self.decoded.setdefault(e.seq, decoded))
+            return configs
+        return []
+
+    def _explains(self, configs: list[Config], first: Events, later: Events) -> bool:
+        """Do the `first` events happen in this order, and then the next of the `later` ones in an
+        order that the log allows?"""
+        self.search.replay_left = {e.seq for e, _ in [*first, *later]}
+        configs = self._happen(configs, first)
+        needed = {e.seq for e, _ in later[:LATER_EVENTS]}
+        with suppress(UsageError):
+            for n, (e, kind) in enumerate(later):
+                if not configs or (n >= LATER_EVENTS and not _waits_for(configs[0], needed)):
+                    break
+                configs = self.search.advance(configs, e, kind)
+            return bool(configs) and not _waits_for(configs[0], needed)
+        return False
+
+    # ── context ──
+
+    def _last_events(self) -> list[str]:
+        """The last events of the same node, or of all nodes if the binding names none."""
+        node = self.stopped.event.node
+        own = [p for p in self.stopped.past if node is None or p.event.node == node]
+        return [f"{p.event.place}  {p.kind.short_title}" for p in own[-3:]]
+
+    # ── remedies ──
+
+    def _remedies(self) -> Iterator[tuple[str, bool]]:
+        """Pairs: what would explain the event, and whether that concerns the order."""
+        event = self.stopped.event, self.stopped.kind
+        after = self.stopped.ahead
+        tests = [
+            self._try_swap,
+            self._try_earlier,
+            self._try_free_arguments,
+            self._try_missing_step,
+            self._try_drop,
+        ]
+        remedies = [x for test in tests for x in islice(test(event, after), 2)]
+        yield from remedies[:4]
+
+    def _try_swap(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries to move one of the later events before the rejected one."""
+        for i, (f, kind) in enumerate(after[:8]):
+            if self._explains(self.configs, [(f, kind), event], [*after[:i], *after[i + 1 :]]):
+                overtaken = [event[0], *(e for e, _ in after[:i])]
+                yield f"{f.place} happening before it", _on_other_nodes(f, overtaken)
+                return
+
+    def _try_earlier(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries to move the rejected event before some of the earlier ones."""
+        past = self.stopped.past
+        for i in range(1, min(8, len(past)) + 1):
+            between = [(p.event, p.kind) for p in past[-i:]]
+            start = [c for c in past[-i].before if not c.waiting][:MAX_STATES]
+            if self._explains(start, [event, *between], self.stopped.later):
+                earlier = [e for e, _ in between]
+                yield (
+                    f"this happening before {earlier[0].place}",
+                    _on_other_nodes(event[0], earlier),
+                )
+                return
+
+    def _try_free_arguments(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries silent steps with other arguments than [names] gives them."""
+        for rule in self.search.rules.silent_rules:
+            names = sorted({name for call in calls_in([rule.plan]) for name in call.named})
+            if not names:
+                continue
+            declared = rule.plan
+            rule.plan = without_names(declared, names)
+            try:
+                helps = self._explains(self.configs, [event], after)
+            finally:
+                rule.plan = declared
+            if helps:
+                arguments = ", ".join(f'{name} = "missing"' for name in names)
+                text = (
+                    f"a silent step {rule.silent.do} with other arguments than [names] reads from "
+                    "this line"
+                )
+                yield f"{text}: `args = {{ {arguments} }}` allows any", False
+
+    def _try_missing_step(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries a step that left no line."""
+        start = self.configs[0]
+        for label, config in chain(
+            self.reasons.steps(start, event[0], self.search.machine.actions),
+            self.reasons.faults(start, event[0]),
+        ):
+            broken = self.search.machine.find_violation(start.state, config.state)
+            if broken is None and self._explains([config], [event], after):
+                yield f"a step before it that left no line: {label}", False
+
+    def _try_drop(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
+        """Tries to leave out the rejected event."""
+        # Without a restart there is no last step before it.
+        configs = [
+            c for c in self.configs if all(g.restart.event.seq != event[0].seq for g in c.killed)
+        ]
+        if len(after) >= 2 and self._explains(configs, [], after):
+            n = min(LATER_EVENTS, len(after))
+            yield f"this line not being there: the next {n} are explained without it", False
+
+
+def _waits_for(c: Config, positions: set[int]) -> bool:
+    return any(w.decoded.event.seq in positions for w in c.waiting)
+
+
+def _on_other_nodes(e: LogEvent, others: list[LogEvent]) -> bool:
+    """Could a log have misordered e relative to `others`?
+
+    Not if one is from e's node, as a node logs in its own order.
+    """
+    return e.node is None or all(other.node != e.node for other in others)
+
+
+def diagnose(result: LogResult, logs: list[Log]) -> Diagnosis:
+    """Explains why a log is rejected."""
+    taken = result.search.statistics.actions.copy()
+    diagnosis = Diagnoser(result, logs).diagnose()
+    result.search.statistics.actions = taken  # the steps that were only tried are no coverage
+    return diagnosis

@@ -1,0 +1,239 @@
+"""The file format of bindings, which map the lines of a log to a spec.
+
+`validation/rules` interprets them, and `spectrace docs validate` explains them with examples.
+Errors name the line of the binding where possible. Unknown keys are errors.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, is_dataclass
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.report.units import truncate
+from spectrace.logs.events.toml_file import TomlFile, read_toml
+
+Texts = dict[str, Any]
+
+
+@dataclass
+class EventSection:
+    """One kind of event."""
+
+    name: str = ""
+    when: str = "true"
+    do: str | list[str] = ""  # its steps; empty if the event only reports the state
+    args: Texts = field(default_factory=dict)
+    before: Texts = field(default_factory=dict)
+    after: Texts = field(default_factory=dict)
+    require: list[str] = field(default_factory=list)
+    require_before: list[str] = field(default_factory=list)
+    set: Texts = field(default_factory=dict)  # the initial values that it gives
+    where: str = ""  # a condition on the arguments of each step
+    # also apply the binding's top-level [before] and [after]; "before": both before the steps
+    observe: bool | str = True
+    sends: bool = True  # also compare the sent messages, as [send] describes them
+    at: int = 0  # the line of this table in the binding; 0 if unknown
+
+
+@dataclass
+class SilentSteps:
+    """Steps that are not logged."""
+
+    do: str = ""
+    when: str = "true"  # they may happen before events that match this
+    args: Texts = field(default_factory=dict)
+    where: str = ""
+    limit: int = 1_000_000  # in total
+    run: int = 1  # in a row
+    at: int = 0  # the line of this table in the binding; 0 if unknown
+
+
+@dataclass
+class UnloggedSteps:
+    """A step that a killed process may have taken without logging it."""
+
+    when: str = "false"  # matches the event with which the process restarts
+    do: str | list[str] = ""  # the candidates for the step
+    args: Texts = field(default_factory=dict)
+
+
+@dataclass
+class Sends:
+    """The messages that an event sent."""
+
+    each: str = "[]"  # their list
+    as_: str = "it"  # the name of one item, in the expressions below
+    message: str = "it"
+    id: str | None = None
+    to: str | None = None
+    lost: str = "false"
+    complete: bool = True  # the list omits no message
+
+
+@dataclass
+class Receives:
+    """The message that an event received."""
+
+    when: str = "false"
+    message: str = "msg"
+    id: str | None = None
+    sender: str | None = None
+    open: bool = False  # it may come from outside the log, so it need not have been sent
+
+
+@dataclass
+class OrderSection:
+    """The order of events.
+
+    `by`: "file" (line order), "clock" (vector clocks), "time" (timestamps, within an uncertainty),
+    or "pairs" (each node's own order, and each send before its receive).
+    """
+
+    by: str = "file"
+    node: str = "node"
+    clock: str = "vc"
+    time: str = "ts"
+    uncertainty: float = 0.0  # in the unit of `time`
+    until: str = "missing"  # by time: the end of an event that took effect after its `time`
+    lateness: float = 10.0  # seconds that a span of a followed log waits for earlier ones
+    shuffled: bool = False  # with clocks: a file is ordered only within each node
+    lazy: bool = False  # try another order only where nothing else explains an event
+    # merge several files by `time`; with clocks, `time` orders concurrent events
+    merge: bool = False
+    # by time: only events that meet this condition may take effect later than they are logged
+    loose: str = "true"
+    sent: str = "missing"  # by time: the id of the message that an event sends
+    # the id that it receives; if no earlier line has sent that, the event is not postponed
+    received: str = "missing"
+
+
+@dataclass
+class AgreeSection:
+    """A consistency rule for facts that no variable of the spec holds.
+
+    Events with equal values of `of` must have equal values of `field`, where both are present.
+    """
+
+    of: str = "missing"
+    field: str = "missing"
+    at: int = 0  # the line of this table in the binding; 0 if unknown
+
+
+@dataclass
+class GroupSection:
+    """Lines that form one event."""
+
+    by: str | None = None  # consecutive lines with the same value of this
+    begin: str | None = None  # or the lines from one that matches this
+    end: str | None = None  # to one that matches this
+    per: str = "node"  # the node of a line; the lines of each node are grouped separately
+
+
+@dataclass
+class Binding(TomlFile):
+    """A whole binding."""
+
+    instance: str | None = None
+    spec: str | None = None
+    per: str | None = None  # a sort whose identities are checked one by one
+    lines: str = "true"  # a condition on the first lines of a log; chooses among several bindings
+    sizes: dict[str, Any] = field(default_factory=dict)
+    faults: list[str] = field(default_factory=list)
+    volatile: list[str] = field(default_factory=list)
+    durable: list[str] = field(default_factory=list)
+    fields: dict[str, str] = field(default_factory=dict)
+    definitions: str = ""  # of TLA+, for the expressions of the binding
+    names: dict[str, str] = field(default_factory=dict)
+    values: dict[str, dict[str, str]] = field(default_factory=dict)
+    ignore: list[str] = field(default_factory=list)
+    before: Texts = field(default_factory=dict)
+    after: Texts = field(default_factory=dict)
+    message: dict[str, dict[str, Any]] = field(default_factory=dict)
+    send: Sends = field(default_factory=Sends)
+    receive: Receives = field(default_factory=Receives)
+    order: OrderSection = field(default_factory=OrderSection)
+    group: GroupSection = field(default_factory=GroupSection)
+    event: list[EventSection] = field(default_factory=list)
+    silent: list[SilentSteps] = field(default_factory=list)
+    agree: list[AgreeSection] = field(default_factory=list)
+    unlogged: UnloggedSteps = field(default_factory=UnloggedSteps)
+    skip: list[str] = field(default_factory=list)
+    initial: str = "spec"  # without effect; accepted because released bindings may have it
+    states: int = 20_000  # limit on the states that explain a prefix of the log
+    repeat: int = 64  # limit on the repetitions of `*` in one event
+
+
+def load_binding(path: str | Path) -> Binding:
+    """The binding in a file. Raises UsageError."""
+    return parse_binding(read_toml(path), str(path))
+
+
+def parse_binding(text: str, file: str = "<binding>") -> Binding:
+    """Parses a binding. Raises UsageError."""
+    binding = Binding(file, text)
+    _fill(binding, binding, binding.data(), "the binding")
+    for rule in binding.agree:
+        if "missing" in (rule.of, rule.field):
+            raise binding.error("[[agree]] needs both `of` and `field`", rule.at)
+    return binding
+
+
+TABLE_LISTS: dict[str, type] = {"event": EventSection, "silent": SilentSteps, "agree": AgreeSection}
+KEYS = {"as_": "as", "sender": "from"}  # of the attributes that are called differently
+TOML_TYPES: dict[str, tuple[type, ...]] = {  # by the annotation of an attribute
+    "str": (str,),
+    "str | None": (str,),
+    "str | list": (str, list),
+    "list": (list,),
+    "dict": (dict,),
+    "Texts": (dict,),
+    "bool": (bool,),
+    "bool | str": (bool, str),
+    "int": (int,),
+    "float": (int, float),
+}
+TYPE_NAMES = {str: "a string", dict: "a table", list: "a list", bool: "true or false"}
+
+
+def _fill(binding: Binding, target: Any, data: dict[str, Any], where: str) -> None:
+    """Sets the attributes of `target` from a TOML table, and checks their types."""
+    fields = {KEYS.get(name, name): f for name, f in target.__dataclass_fields__.items()}
+    keys = sorted(fields.keys() - {"file", "text", "at"})
+    for key, value in data.items():
+        binding.check_key(key, keys, where)
+        name = fields[key].name
+        if is_dataclass(getattr(target, name)):
+            _check_type(binding, value, (dict,), key, where)
+            _fill(binding, getattr(target, name), value, f"[{name}]")
+        elif target is binding and name in TABLE_LISTS:
+            _check_type(binding, value, (list,), key, where)
+            for table, at in zip(value, binding.find_tables(name), strict=False):
+                _check_type(binding, table, (dict,), name, f"[[{name}]]")
+                item = TABLE_LISTS[name](at=at)
+                _fill(binding, item, table, f"[[{name}]]")
+                getattr(binding, name).append(item)
+        else:
+            _check_type(binding, value, TOML_TYPES[fields[key].type.partition("[")[0]], key, where)
+            _check_items(binding, value, key, where)
+            setattr(target, name, value)
+
+
+def _check_items(binding: Binding, value: Any, key: str, where: str) -> None:
+    if key == "observe" and value not in (True, False, "before"):
+        raise binding.error(f'`observe` of {where} should be true or false, or "before"', key)
+    if isinstance(value, list) and not all(isinstance(x, str) for x in value):
+        raise binding.error(f"`{key}` of {where} should be a list of strings", key)
+    for inner in value.values() if isinstance(value, dict) else ():
+        if key in ("fields", "names") and not isinstance(inner, str):
+            raise binding.error(f"`{key}` should map names to strings", key)
+        if key in ("values", "message"):
+            _check_type(binding, inner, (dict,), key, where)
+
+
+def _check_type(
+    binding: Binding, value: Any, wanted: tuple[type, ...], key: str, where: str
+) -> None:
+    if type(value) not in wanted:
+        what = f"{truncate(repr(value), 40)}, but should be {TYPE_NAMES.get(wanted[0], 'a number')}"
+        raise binding.error(f"`{key}` of {where} is {what}", key)

@@ -1,0 +1,429 @@
+"""Expressions over the fields of a line, such as `ev == "recv" and msg.entries[0][1] > 2`.
+
+They are a subset of Python's. Names are fields of the line (`_["in"]` for a field named like an
+operator), `.` and `[…]` select parts, `null`, `true` and `false` are as in JSON. A missing field
+is `missing`; so is anything computed from it, except that comparisons with it are false (`!=` and
+`not in`: true). What fails on a present field, as `len(null)` does, is an error: a missing value
+is not compared, so it would hide a bug.
+
+`compiler` accepts this subset only, `functions` limits its cost.
+"""
+
+from __future__ import annotations
+
+import ast
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from functools import cached_property, lru_cache
+from types import CodeType
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.scalars import ConversionError, name_of
+from spectrace.core.report.units import truncate
+from spectrace.logs.events.compiler import (
+    FIND,
+    GET,
+    MISSING_NAME,
+    NAMED,
+    WORDS,
+    FieldDefinitions,
+    Formula,
+    Keys,
+    free_names,
+    is_word,
+    keys_of,
+    parse_expression,
+)
+from spectrace.logs.events.expression_errors import ExpressionError, with_line
+from spectrace.logs.events.functions import MISSING as MISSING
+from spectrace.logs.events.functions import (
+    ExpressionBudget,
+    Missing,
+    MissingOperand,
+    other_notation,
+)
+from spectrace.logs.events.regex import TooCostly, shorten
+from spectrace.logs.events.toml_file import TomlFile
+from spectrace.logs.files.lines import Log, json_text
+
+Fields = dict[str, Any]
+Getter = Callable[[Fields], Any]
+Code = tuple[CodeType, bool]  # a compiled expression, and whether it can be costly
+EVALUATION_ERRORS = (
+    TypeError,
+    ValueError,
+    LookupError,
+    ArithmeticError,
+    AttributeError,
+    RecursionError,
+)
+FAILURE_HINT = (
+    "convert a text with `int(x)`; say what null means, as in `len(x or [])`; "
+    "or skip the comparison with `… if x != null else missing`"
+)
+
+
+class NoSuchPart(Missing):
+    """The result of selecting a part that a present value cannot have, such as `null.term`."""
+
+    def __init__(self, base: Any, key: Any) -> None:
+        self.base = base
+        self.key = key
+
+    @property
+    def is_out_of_range(self) -> bool:
+        return isinstance(self.base, list | tuple) and type(self.key) is int
+
+    def describe(self) -> str:
+        return f"{_show(self.base)} has no part {_show(self.key)}"
+
+
+class Round(dict[str, Any]):
+    """The fields of a line in one round of a repeated step. `i`: the number of the round."""
+
+    def __init__(self, line: Fields, i: int) -> None:
+        super().__init__(line, i=i)
+        self.line = line
+
+
+def get(base: Any, key: Any) -> Any:
+    """A part of a JSON value, MISSING if there is none.
+
+    The common cases avoid exceptions, which are slow.
+    """
+    if type(base) is dict and type(key) is str:
+        return base.get(key, MISSING)
+    if base is MISSING:
+        return MISSING
+    if type(base) is list and type(key) is int:
+        return base[key] if -len(base) <= key < len(base) else MISSING
+    for notation in (key, other_notation(key)):  # the keys of a JSON object are texts
+        try:
+            return base[notation]
+        except (KeyError, IndexError, TypeError):
+            continue
+    return MISSING
+
+
+def _get_or_explain(base: Any, key: Any) -> Any:
+    """Like `get`, but only a field that an object omits is plainly MISSING."""
+    if type(base) is dict and type(key) is str:
+        return base.get(key, MISSING)
+    if type(base) in (list, tuple) and type(key) is int and -len(base) <= key < len(base):
+        return base[key]
+    if isinstance(base, Missing):
+        return base
+    if isinstance(key, Missing):
+        return key
+    part = get(base, key)
+    if part is not MISSING or (isinstance(base, dict) and type(key) in (str, int, tuple)):
+        return part
+    return NoSuchPart(base, key)
+
+
+def _make_selector(keys: Keys, select: Callable[[Any, Any], Any]) -> Getter:
+    """A fast function for `a.b.c`. Whatever is not the field of an object is left to `select`."""
+
+    def follow_keys(part: Any) -> Any:
+        for key in keys:
+            if type(part) is not dict or type(key) is not str:
+                part = select(part, key)
+            elif (part := part.get(key, MISSING)) is MISSING:
+                break
+        return part
+
+    return follow_keys
+
+
+def _show(value: Any) -> str:
+    try:
+        return truncate(json_text(value), 40)
+    except (TypeError, ValueError, RecursionError):  # built by an expression, and not JSON
+        return "a value"
+
+
+def key_of(x: Any) -> Any:
+    """A value as a dict key: its name, or MISSING if it has none, as null."""
+    if type(x) is str or x is MISSING:
+        return x
+    try:
+        return str(x) if type(x) is int else name_of(x)
+    except ConversionError:
+        return MISSING
+
+
+class FieldCompiler:
+    """Compiles expressions.
+
+    `defined`: names for other expressions (the binding's `[fields]`).
+    `file`: their source file.
+    `logs`: those whose lines are read, to locate errors and to collect warnings.
+
+    Compiling raises UsageError, and the compiled functions raise ExpressionError.
+    """
+
+    def __init__(
+        self,
+        defined: dict[str, str] | None = None,
+        file: TomlFile | None = None,
+        logs: Sequence[Log] = (),
+    ) -> None:
+        self.defined = defined or {}
+        self.logs = logs
+        self.optional: set[str] = set()  # fields that are null where they are absent
+        self.has_missed_part = False  # until then, no missing value needs an explanation
+        self.file = file
+        self.budget = ExpressionBudget()
+        trees = {name: self._parse(text, None) for name, text in self.defined.items()}
+        try:
+            self.names = FieldDefinitions(trees)
+        except UsageError as why:
+            raise self._locate_error(why, "[fields]") from None
+        self.namespace = {
+            "__builtins__": {},
+            GET: self._get_and_note,
+            FIND: lambda items, at: items if isinstance(items, Missing) else get(items, at),
+            MISSING_NAME: MISSING,
+            NAMED: self.evaluate_named,
+            **self.budget.functions,
+            **self.budget.operators,
+        }
+        self.codes = _codes(repr(self.defined))
+        self.getters = {
+            name: self._guard(self._code(tree, self.defined[name], None)[0], self.defined[name])
+            for name, tree in trees.items()
+        }
+        # names that depend on the round
+        self.by_round = {name for name, uses in self.names.uses.items() if "i" in uses}
+        self.line: Fields | None = None
+        self.cached_values: dict[str, Any] = {}
+
+    def evaluate_named(self, fields: Fields, name: str) -> Any:
+        """The value of a defined name on a line, computed once."""
+        if isinstance(fields, Round):
+            if name in self.by_round:
+                self.budget.spend(1)
+                return self.getters[name](fields)
+            fields = fields.line
+        if self.line is not fields:
+            self.line = fields
+            self.cached_values = {}
+        if name not in self.cached_values:
+            self.cached_values[name] = self.getters[name](fields)
+        return self.cached_values[name]
+
+    def field(self, name: str) -> Getter:
+        """The field of this name, even if it is a keyword of Python."""
+        if name in self.names.trees:
+            return self.read(name)
+        for log in self.logs:
+            log.used_fields.add(name)
+            log.checked_fields.add(name)
+        return lambda fields: fields.get(name, MISSING)
+
+    def read(self, text: Any, near: Any = None) -> Getter:
+        """Compiles an expression to a function of a line. Raises UsageError.
+
+        Anything but a string is a constant. `near`: what to search for in the file to locate an
+        error (default: `text`).
+        """
+        if not isinstance(text, str):
+            return lambda _: text
+        code, is_costly = self.codes.get(text) or self._code(self._parse(text, near), text, near)
+        for log in self.logs:
+            log.used_fields |= self._list_fields(text)
+        if shortcut := self._shortcut(text):
+            return shortcut
+        value = self._guard(code, text, near)
+        if not is_costly:
+            return value
+        budget = self.budget
+
+        def evaluate_within_budget(fields: Fields) -> Any:
+            budget.reset()
+            try:
+                return value(fields)
+            except TooCostly as why:
+                what = f"`{shorten(text)}` is too costly on this line: {why}"
+                raise self._line_error(what, None, near or text, fields) from None
+
+        return evaluate_within_budget
+
+    def read_value(self, text: Any, near: Any = None, only_warns: bool = False) -> Getter:
+        """Like `read`, for a value that is not checked if it is missing.
+
+        So `post.term` is an error if `post` is null or a number, and `queue[0]` gets a warning if
+        the queue is empty. In a condition, both are just missing, as lines differ in shape.
+        """
+        value = self.read(text, near)
+        if not isinstance(text, str):
+            return value
+        for log in self.logs:
+            log.checked_fields |= self._list_fields(text)
+        keys = keys_of(_parse_cached(text), self.names, {})
+        if text == "missing" or (keys is not None and len(keys) < 2):
+            return value
+        if keys:
+            value = _make_selector(keys, _get_or_explain)
+        explain = None if keys else self._explainer.read(text, near)
+
+        def read_checked(fields: Fields) -> Any:
+            result = value(fields)
+            if result is MISSING and explain and self.has_missed_part:
+                result = explain(fields)
+            if type(result) is not NoSuchPart:
+                return result
+            if not (only_warns or result.is_out_of_range):
+                what = f"`{shorten(text)}` fails on this line: {result.describe()}"
+                raise self._line_error(what, FAILURE_HINT, near or text, fields)
+            self.warn(fields, f"`{shorten(text)}` is not checked", result.describe())
+            return MISSING
+
+        return read_checked
+
+    def read_leniently(self, text: Any) -> Getter:
+        """Like `read`, but a failure is MISSING: for a survey of lines that decides no verdict."""
+        value = self.read(text)
+
+        def read_or_skip(fields: Fields) -> Any:
+            try:
+                return value(fields)
+            except ExpressionError as error:
+                if error.hint is None:  # it is too costly
+                    raise
+                return MISSING
+
+        return read_or_skip
+
+    def warn(self, fields: Fields, what: str, why: str) -> None:
+        """Adds a warning about a line to the result, once for each `what`."""
+        if self.logs and what not in self.logs[0].warnings:
+            self.logs[0].warnings[what] = with_line(f"{what}: {why}", fields, self.logs)
+
+    def _list_fields(self, text: str) -> set[str]:
+        """The names of the fields and their parts that an expression reads."""
+        direct = _list_names(text)
+        named = direct & self.defined.keys()
+        named = named.union(*(self.names.uses[name] for name in named)) & self.defined.keys()
+        every = direct.union(*(_list_names(self.defined[name]) for name in named))
+        return every - named - {"_", "missing", *WORDS}
+
+    def _get_and_note(self, base: Any, key: Any) -> Any:
+        if type(base) is dict and type(key) is str:
+            return base.get(key, MISSING)
+        if type(part := _get_or_explain(base, key)) is not NoSuchPart:
+            return part
+        self.has_missed_part = True
+        return MISSING
+
+    @cached_property
+    def _explainer(self) -> FieldCompiler:
+        """A slower compiler, whose missing values may be a NoSuchPart."""
+        explainer = FieldCompiler(self.defined, self.file, self.logs)
+        explainer.namespace[GET] = _get_or_explain
+        return explainer
+
+    def _shortcut(self, text: str) -> Getter | None:
+        """A faster function for the commonest forms, such as `a.b` and `a == 'text'`."""
+        tree = _parse_cached(text)
+        match keys_of(tree, self.names, {}):
+            case (str(key),):
+                return lambda fields: fields.get(key, MISSING)
+            case (str(key), str(part)):
+                return lambda fields: get(fields.get(key, MISSING), part)
+            case (_, _, *_) as keys:
+                return _make_selector(keys, get)
+        match tree:
+            case ast.Compare(left, [ast.Eq()], [ast.Constant(wanted) as right]) if is_word(right):
+                match keys_of(left, self.names, {}):
+                    case (str(key),):
+                        return lambda fields: fields.get(key) == wanted
+            case ast.Call(ast.Name("get"), [argument, ast.List([])], []):
+                match keys_of(argument, self.names, {}):
+                    case (str(key),):
+                        return lambda fields: fields.get(key, [])
+            case ast.Name("true" | "false" as word):
+                value = word == "true"
+                return lambda _: value
+            case ast.Call(ast.Name("has"), [argument], []):
+                match keys_of(argument, self.names, {}):
+                    case (str(key),):
+                        return lambda fields: fields.get(key, MISSING) is not MISSING
+        return None
+
+    def _locate_error(self, why: UsageError, near: Any) -> UsageError:
+        return self.file.error(why.text, near, why.hint) if self.file else why
+
+    def _line_error(self, what: str, hint: str | None, near: Any, fields: Fields) -> UsageError:
+        problem = self._locate_error(UsageError(what), near).text
+        line = fields.line if isinstance(fields, Round) else fields
+        return ExpressionError(problem, hint, line, self.logs)
+
+    def _describe_inputs(self, e: ast.AST, fields: Fields) -> Iterator[str]:
+        """The fields that an expression reads, with their values."""
+        keys = keys_of(e, self.names, {}) if isinstance(e, ast.expr) else None
+        if keys and (value := _make_selector(keys, get)(fields)) is not MISSING:
+            yield f"`{ast.unparse(e)}` is {_show(value)}"
+        else:
+            for part in e.args if isinstance(e, ast.Call) else ast.iter_child_nodes(e):
+                yield from self._describe_inputs(part, fields)
+
+    def _parse(self, text: Any, near: Any) -> ast.expr:
+        try:
+            return parse_expression(text)
+        except UsageError as why:
+            raise self._locate_error(why, near or text) from None
+
+    def _code(self, tree: ast.expr, text: str, near: Any) -> Code:
+        if text not in self.codes:
+            try:
+                formula = Formula(text, tree, self.names, self.budget.functions)
+                self.codes[text] = formula.code(), formula.is_costly
+            except UsageError as why:
+                raise self._locate_error(why, near or text) from None
+        return self.codes[text]
+
+    def _guard(self, code: CodeType, text: str, near: Any = None) -> Getter:
+        """The compiled expression as a function that raises ExpressionError if it fails."""
+        run = eval(code, self.namespace)  # `Formula` built this code from allowed nodes only
+
+        def value(fields: Fields) -> Any:
+            try:
+                return run(fields)
+            except MissingOperand as operand:
+                return operand.value
+            except EVALUATION_ERRORS as why:
+                if absent := {name for name in self.optional if fields.get(name, "") is None}:
+                    return value({k: x for k, x in fields.items() if k not in absent})
+                inputs = dict.fromkeys(self._describe_inputs(_parse_cached(text), fields))
+                where = f"where {truncate(', '.join(inputs), 150)}" if inputs else "on this line"
+                what = f"`{shorten(text)}` fails {where}: {truncate(str(why), 100)}"
+                raise self._line_error(what, FAILURE_HINT, near or text, fields) from None
+
+        return value
+
+
+_parse_cached = lru_cache(maxsize=1024)(parse_expression)
+
+
+@lru_cache(maxsize=1024)
+def _list_names(text: str) -> set[str]:
+    tree = _parse_cached(text)
+    names = Counter(free_names(tree))
+    for node in ast.walk(tree):
+        match node:
+            case ast.Attribute(attr=name) | ast.Subscript(slice=ast.Constant(str(name))):
+                names[name] += 1
+            case ast.Call(ast.Name(name)):
+                names[name] -= 1
+    return set(+names)
+
+
+@lru_cache(maxsize=16)
+def _codes(defined: str) -> dict[str, Code]:
+    """The cache of compiled expressions, by text, for these definitions.
+
+    Every pass of a validation needs them again.
+    """
+    return {}

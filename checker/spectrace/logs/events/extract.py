@@ -1,0 +1,390 @@
+"""Extracts events from text logs, with the regular expressions in a TOML file (`extract_rules`).
+
+Each log belongs to one node and is in order. Between logs, messages come before their receipts;
+otherwise time decides. `ExtractionReport` counts whatever is left out.
+
+Invariant: the result is never empty; `mismatch` explains why no line is an event.
+"""
+
+from __future__ import annotations
+
+import gzip
+import json
+import os
+import re
+from collections import defaultdict, deque
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from functools import cached_property
+from itertools import pairwise
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import describe_error
+from spectrace.core.models.plain.floats import WrittenFloat
+from spectrace.logs.events.expression_errors import ExpressionError
+from spectrace.logs.events.expressions import MISSING, key_of
+from spectrace.logs.events.extract_report import ExtractionReport
+from spectrace.logs.events.extract_rules import ExtractionRule, ExtractionRules
+from spectrace.logs.events.line_groups import (
+    LineGroups,
+    PlainLine,
+    TextRecord,
+    TextRecords,
+    as_text,
+    lookup,
+)
+from spectrace.logs.events.mismatch import NoLineMatches
+from spectrace.logs.events.regex import WATCHDOG, TooCostly, limit_search_time
+from spectrace.logs.files.encodings import DAMAGED, open_text
+from spectrace.logs.files.lines import Log, json_text
+from spectrace.logs.files.times import tiebreak
+
+ROTATED = re.compile(
+    r"(?P<log>.+?)(?:\.(?P<n>\d{1,4})|[-.](?P<date>\d{4}-?\d\d-?\d\d[\d_T-]*))(?:\.(?:gz|bz2|xz|zst))?"
+)
+
+
+@dataclass
+class ExtractedEvent:
+    """An event with its fields and time."""
+
+    fields: dict[str, Any]
+    time: float
+    after: ExtractedEvent | None = None  # the event that sent the message it receives
+    done: bool = False  # it has been merged
+    written_time: Any = None  # its time with all digits, as the log has it
+
+    @cached_property
+    def moment(self) -> tuple[float, Decimal]:
+        """The key by which events are ordered in time."""
+        return self.time, tiebreak(self.written_time)
+
+
+def extract_events(
+    rules: ExtractionRules, paths: list[Path], report: ExtractionReport | None = None
+) -> Iterator[dict[str, Any]]:
+    """The events of some logs in one order, after a header line.
+
+    `-` is standard input.
+    `report`: gets the counts and warnings. Raises UsageError.
+    """
+    report = report or ExtractionReport(rules)
+    names = _log_names(paths)
+    readers = [
+        _LogReader(rules, path, name, report) for path, name in zip(paths, names, strict=True)
+    ]
+    with limit_search_time():
+        logs = [_events_of(pieces, report) for pieces in _group_rotated(readers)]
+        if not report.lines:
+            raise UsageError(f"there is nothing in {', '.join(names)}")
+        if not any(logs):
+            raise NoLineMatches(rules, [(r.name, r.sample) for r in readers]).error()
+        try:
+            _pair_messages(rules, [event for events in logs for event in events])
+        except ExpressionError as why:
+            raise UsageError(f"{why.fields['at']}: {why}", why.hint) from None
+    named = {key_of(event.fields.get("node")) for events in logs for event in events}
+    nodes = sorted(named - {MISSING}, key=str)
+    yield {"i": 1, "ev": "meta", **rules.meta, "nodes": nodes}
+    for i, event in enumerate(_merge(logs), 2):
+        yield {"i": i, **event.fields}
+
+
+def _events_of(pieces: list[_LogReader], report: ExtractionReport) -> list[ExtractedEvent]:
+    """The events of one log. Those of `each` are sorted by time: batches have no order."""
+    events = [event for reader in pieces for event in reader.events()]
+    if not events:
+        report.empty_logs.append(pieces[-1].name)
+    if report.rules.each is not None and all(event.written_time is not None for event in events):
+        return sorted(events, key=lambda event: event.moment)
+    for before, event in pairwise(events):
+        if event.time < before.time:
+            report.note(
+                "events that are earlier than the one before, and stay after it", event.fields["at"]
+            )
+    return events
+
+
+def _log_names(paths: list[Path]) -> list[str]:
+    """The file names of the logs, with as many folders as are needed to make them unique."""
+    split_paths = [Path(os.path.abspath(p)).parts for p in paths]
+    max_depth = max(map(len, split_paths), default=1)
+    different = len(set(split_paths))
+    enough = (n for n in range(1, max_depth) if len({x[-n:] for x in split_paths}) == different)
+    n = next(enough, max_depth)
+    return [
+        "/".join(x[-n:]) if len({y for y in split_paths if y[-1] == x[-1]}) > 1 else x[-1]
+        for x in split_paths
+    ]
+
+
+def _group_rotated(readers: list[_LogReader]) -> list[list[_LogReader]]:
+    """Groups rotated files by log, oldest first: `app.log.2.gz`, `app.log.1`, `app.log`.
+
+    They share the tables of `learn`.
+    """
+    given = {r.path.absolute(): r for r in readers}
+    pieces: dict[Path, list[tuple[tuple[int, str], _LogReader]]] = {
+        path: [((1, ""), r)] for path, r in given.items()
+    }
+    for path, reader in given.items():
+        match = ROTATED.fullmatch(path.name)
+        main_log = path.with_name(match["log"]) if match else path
+        if match and main_log in given:
+            age = (-int(match["n"]), "") if match["n"] else (0, match["date"])
+            pieces[main_log].append((age, reader))
+            del pieces[path]
+            reader.main_log = given[main_log].path
+            reader.tables = given[main_log].tables
+    return [[r for _, r in sorted(match, key=lambda x: x[0])] for match in pieces.values()]
+
+
+class _LogReader:
+    """One log while it is read."""
+
+    def __init__(
+        self, rules: ExtractionRules, path: Path, name: str, report: ExtractionReport
+    ) -> None:
+        self.rules = rules
+        self.path = path
+        self.name = name
+        self.report = report
+        self.main_log = path  # for a rotated file: the log that it belongs to
+        self.groups = LineGroups(rules)
+        self.kinds = [
+            (r, [(part, p.search, p.pattern) for part, p in r.match]) for r in rules.events
+        ]
+        self.tables: dict[str, Any] = defaultdict(dict)  # tables filled by `learn`
+        self.time = 0.0
+        self.sample: list[tuple[int, str]] = []  # the first lines, for `mismatch`
+
+    def events(self) -> Iterator[ExtractedEvent]:
+        named = self._file_groups()
+        records = TextRecords(self.rules)
+        try:
+            for record in records.read(self._text()):
+                self.report.lines += record.lines
+                if len(self.sample) < 200:
+                    self.sample.append((record.number, record.text))
+                yield from self._record_events(record, {**self.tables, **named})
+                WATCHDOG.pattern = ""
+        except ExpressionError as why:
+            raise UsageError(f"{self.name}:{records.number}: {why}", why.hint) from None
+        except TooCostly as why:
+            raise UsageError(
+                f"{self.name}:{records.number}: {self._pattern_place()}{why}"
+            ) from None
+        finally:
+            WATCHDOG.pattern = ""
+
+    def _record_events(
+        self, record: TextRecord, context: dict[str, Any]
+    ) -> Iterator[ExtractedEvent]:
+        """The events in a record. What is left out is counted."""
+        place = f"{self.name}:{record.number}"
+        objects = [] if record.groups is None else self.groups.objects(context | record.groups)
+        if record.groups is not None and self.groups.has_broken_json:
+            self.report.note("lines with JSON that cannot be read", place)
+        if not objects:
+            self.report.unreadable.add(place, record.lines)
+        is_used = False
+        for groups in objects:
+            applicable = self._find_rule(groups, place)
+            if applicable is None:
+                self.report.unmatched.add(place)
+                continue
+            is_used = True
+            index, fields = applicable
+            self.report.matches[index] += 1
+            if event := self._apply_rule(self.rules.events[index], fields, groups, place):
+                yield event
+        if is_used or (trimmed := record.text.strip()) == record.text:
+            return
+        if any(self._find_rule(groups) for groups in self.groups.all(trimmed, context)):
+            self.report.note("lines that match only without the spaces around them", place)
+
+    def _find_rule(
+        self, groups: dict[str, Any], place: str = ""
+    ) -> tuple[int, dict[str, Any]] | None:
+        """The index of the first rule that applies, and the groups with those of its patterns.
+
+        `place`: the line, if conditions without a value are to be reported.
+        """
+        is_text = type(groups) is PlainLine
+        for index, (rule, parts) in enumerate(self.kinds):
+            if is_text and not rule.reads_text:
+                continue
+            fields = dict(groups)
+            for part, search, pattern in parts:
+                WATCHDOG.pattern = pattern
+                if (match := search(as_text(lookup(groups, part)))) is None:
+                    break
+                fields.update({k: v for k, v in match.groupdict().items() if v is not None})
+            else:
+                holds = rule.when(fields)
+                if holds:
+                    return index, fields
+                if holds is MISSING and place:
+                    self.report.note(
+                        f"{self.rules.place_of(rule)}: lines for which `when` has no value", place
+                    )
+        return None
+
+    def _apply_rule(
+        self, rule: ExtractionRule, fields: dict[str, Any], groups: dict[str, Any], place: str
+    ) -> ExtractedEvent | None:
+        """Stores what the rule learns from a line. Returns the event, if the rule gives fields."""
+        getters = self.rules.give | rule.give if rule.give else {}
+        given = {name: _copy(getter(fields)) for name, getter in getters.items()}
+        # All entries are computed before any is stored.
+        learned = [
+            (table, key_of(get_key(fields)), _copy(get_value(fields)))
+            for table, (get_key, get_value) in rule.learn.items()
+        ]
+        for table, key, value in learned:
+            self.tables[table][key] = value
+        if not rule.give:
+            return None
+        if str(self.path) == "-" and "node" in given and given["node"] in (None, MISSING):
+            raise UsageError(
+                "`node` comes from the file name, but standard input has none",
+                "give the log as a file",
+            )
+        event = ExtractedEvent({}, self.time)
+        if self.rules.time is not None:
+            self._set_time(event, fields, groups, place)
+        for name, value in given.items():
+            if type(value) is not str and _has_missing(value):
+                self.report.note(
+                    f"{self.rules.place_of(rule)}: events in which `{name}` has no value", place
+                )
+            elif name == "at":
+                self.report.note("events whose `at` is replaced by their file and line", place)
+            else:
+                event.fields[name] = value
+        event.fields["at"] = place
+        return event
+
+    def _set_time(
+        self, event: ExtractedEvent, fields: dict[str, Any], groups: dict[str, Any], place: str
+    ) -> None:
+        """Gives an event the time of its line, or else that of the event before.
+
+        Raises UsageError.
+        """
+        rules = self.rules
+        assert rules.time is not None
+        is_text = type(groups) is PlainLine
+        written = rules.time(groups)
+        may_be_in_rule = (is_text or rules.line) and (rules.has_time_key or "time" in fields)
+        if written is MISSING and may_be_in_rule:
+            written = rules.time(fields)  # a group of the rule's own patterns
+        if written is MISSING and not rules.line:
+            if not is_text or rules.has_time_key:
+                event.fields["ts"] = self.time
+                self.report.note("events without a time, which get that of the event before", place)
+            return
+        seconds = rules.times.after(written, self.time)
+        if seconds is None:
+            how = f"the format {rules.times.format}" if rules.times.format else "a known format"
+            hint = "`time` selects the group or expression, and `time_format` gives its format"
+            raise UsageError(f"{place}: `{written}` is not a time in {how}", hint)
+        self.time = event.time = event.fields["ts"] = seconds
+        event.written_time = written
+
+    def _file_groups(self) -> dict[str, Any]:
+        """The groups that `file` matches in the shortest matching suffix of the log's path."""
+        if str(self.path) == "-":
+            return dict.fromkeys(self.rules.file.groupindex)
+        parts = Path(os.path.abspath(self.main_log)).parts
+        for n in range(1, len(parts) + 1):
+            if match := self.rules.file.search("/".join(parts[-n:]).replace("//", "/")):
+                return match.groupdict()
+        raise UsageError(
+            f"{self.path}: its name does not match `file` of {self.rules.name}: "
+            f"{self.rules.file.pattern}"
+        )
+
+    def _text(self) -> Iterator[str]:
+        source = Log("-") if str(self.path) == "-" else None  # a copy on disk
+        try:
+            with open_text(source.path if source else self.path, self.rules.encoding) as f:
+                for line in f:
+                    yield line.rstrip("\n")
+        except (*DAMAGED, UnicodeError) as why:
+            raise UsageError(f"{self.path}: {describe_error(why)}") from None
+
+    def _pattern_place(self) -> str:
+        """The place of the current regular expression in the rules."""
+        return self.rules.source.error("", WATCHDOG.pattern).text if WATCHDOG.pattern else ""
+
+
+def _copy(x: Any) -> Any:
+    """A copy that later lines do not change."""
+    if type(x) in (str, int):
+        return x
+    if isinstance(x, set):
+        x = sorted(x, key=repr)
+    if isinstance(x, dict):
+        return {k: _copy(v) for k, v in x.items()}
+    return [_copy(y) for y in x] if isinstance(x, list | tuple) else x
+
+
+def _has_missing(x: Any) -> bool:
+    """Is a value or a part of it missing, or not representable in JSON?"""
+    if isinstance(x, dict):
+        return any(k is MISSING or isinstance(k, tuple) or _has_missing(v) for k, v in x.items())
+    return any(map(_has_missing, x)) if isinstance(x, list) else x is MISSING
+
+
+def _pair_messages(rules: ExtractionRules, events: list[ExtractedEvent]) -> None:
+    """Gives each message and its receipt the same `mid`."""
+    n = 0
+    for pair in rules.pairs:
+        sent: dict[Any, deque[ExtractedEvent]] = defaultdict(deque)
+        sends = [event for event in events if pair.send(event.fields)]
+        receipts = [event for event in events if pair.receive(event.fields)]
+        for event in sorted(sends, key=lambda event: event.moment):
+            sent[key_of(pair.sent(event.fields))].append(event)
+        sent.pop(MISSING, None)  # without an id, no receipt is known to be theirs
+        for event in sorted(receipts, key=lambda event: event.moment):
+            queue = sent[key_of(pair.received(event.fields))]
+            if queue and queue[0].time <= event.time:
+                event.after = queue.popleft()
+                n += 1
+                event.fields["mid"] = event.after.fields["mid"] = f"m{n}"
+
+
+def _merge(logs: list[list[ExtractedEvent]]) -> Iterator[ExtractedEvent]:
+    """Merges the logs by time, keeping the order of each, and sends before their receipts."""
+    if len(logs) == 1:
+        yield from logs[0]
+        return
+    queues = [deque(events) for events in logs]
+    while any(queues):
+        by_time = sorted(filter(None, queues), key=lambda queue: queue[0].moment)
+        ready = (queue for queue in by_time if queue[0].after is None or queue[0].after.done)
+        event = next(ready, by_time[0]).popleft()
+        event.done = True
+        yield event
+
+
+def encode_events(events: list[dict[str, Any]], name: str) -> bytes:
+    """The events as the content of a file: NDJSON, gzipped if the name ends in .gz."""
+    text = "".join(_encode(event) + "\n" for event in events).encode()
+    return gzip.compress(text, mtime=0) if name.endswith(".gz") else text
+
+
+def _encode(event: dict[str, Any]) -> str:
+    if _has_long_decimal(event):  # `json` would round it
+        return json_text(event)
+    return json.dumps(event, separators=(",", ":"))
+
+
+def _has_long_decimal(x: Any) -> bool:
+    if isinstance(x, dict | list):
+        return any(map(_has_long_decimal, x.values() if isinstance(x, dict) else x))
+    return type(x) is WrittenFloat and x != float(x)

@@ -1,0 +1,313 @@
+"""Rules for `spectrace extract`: which lines are events, and which fields the events get.
+
+`spectrace docs extract` explains the file format. Errors give the line number.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.events.compiler import WORDS, free_names, parse_expression
+from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
+from spectrace.logs.events.regex import compile_pattern
+from spectrace.logs.events.toml_file import TomlFile, read_toml
+from spectrace.logs.files.times import AnyTimeReader
+
+KEYS = (
+    "line",
+    "json",
+    "logfmt",
+    "each",
+    "file",
+    "encoding",
+    "time",
+    "time_format",
+    "zone",
+    "meta",
+    "fields",
+    "event",
+    "pair",
+    "give",
+)
+Pattern = re.Pattern[str]
+TIMES = (
+    "time",
+    "ts",
+    "timestamp",
+    "@timestamp",
+    "t",
+    "asctime",
+    "datetime",
+    "eventTime",
+    "__REALTIME_TIMESTAMP",
+)
+# a negated class, an escape, a line break
+PATTERN_PART = re.compile(r"\[\^\]?(?:\\.|[^\]\\])*\]|\\.|\n", re.DOTALL)
+
+BUILT_IN = {*WORDS, "missing", "_"}
+
+
+@dataclass
+class ExtractionRule:
+    """One kind of event."""
+
+    match: list[tuple[str, Pattern]]  # groups of a line, each with a pattern that it must contain
+    give: dict[str, Getter]  # the fields of the event
+    learn: dict[str, tuple[Getter, Getter]]  # stored for later lines: table → (key, value)
+    when: Getter  # a further condition
+    at: int = 0  # its line in the file
+    reads_text: bool = False  # it also applies to whole lines that are not JSON
+
+
+@dataclass
+class MessagePairing:
+    """Matches messages with receipts that have the same key, first in first out."""
+
+    send: Getter  # does an event send a message?
+    receive: Getter  # does it receive one?
+    sent: Getter  # the key of the message that it sends
+    received: Getter  # the key of the one that it receives
+
+
+@dataclass
+class ExtractionRules:
+    """A file of rules, compiled."""
+
+    source: TomlFile
+    line: list[Pattern]  # split a line into groups; if empty, the only group is "line"
+    json: list[str]  # the groups that are parsed as JSON, for more fields
+    logfmt: list[str]  # those that are parsed as logfmt
+    each: Getter | None  # the list of objects in a line, if a line has several
+    file: Pattern  # for the name of a log; gives more groups
+    encoding: str | None
+    time: Getter | None  # the time of a line as it is written; None if lines have none
+    times: AnyTimeReader  # parses it
+    meta: dict[str, Any]  # more fields for the header
+    give: dict[str, Getter]  # fields of every event
+    events: list[ExtractionRule]
+    pairs: list[MessagePairing]
+
+    @property
+    def name(self) -> str:
+        return self.source.file
+
+    @cached_property
+    def has_time_key(self) -> bool:
+        return "time" in self.source.data()
+
+    def place_of(self, rule: ExtractionRule) -> str:
+        return f"{self.name}:{rule.at}" if rule.at else self.name
+
+
+def spans_lines(pattern: Pattern) -> bool:
+    """Does a pattern ask for a line break? `[^\\n]` does not."""
+    parts = PATTERN_PART.findall(pattern.pattern)
+    return "\\n" in parts or ("\n" in parts and not pattern.flags & re.VERBOSE)
+
+
+class _RuleParser:
+    """Parses a file of rules."""
+
+    def __init__(self, path: str | Path) -> None:
+        self.source = TomlFile(str(path), read_toml(path))
+        self.data = self.source.data()
+        self.check_keys(self.data, KEYS, "the file", None)
+
+        self.reader = FieldCompiler(self.texts(self.data, "fields"), self.source)
+
+    def check_keys(self, data: Any, keys: tuple[str, ...], where: str, near: Any) -> None:
+        if not isinstance(data, dict):
+            raise self.source.error(f"{where} should be a table", near)
+        for key in data:
+            self.source.check_key(key, keys, where)
+
+    def table(self, data: dict[str, Any], key: str) -> dict[str, Any]:
+        value = data.get(key, {})
+        if not isinstance(value, dict):
+            raise self.source.error(f"`{key}` should be a table", key)
+        return value
+
+    def texts(self, data: dict[str, Any], key: str) -> dict[str, str]:
+        value = self.table(data, key)
+        for name, text in value.items():
+            if not isinstance(text, str):
+                raise self.source.error(f"`{name}` of `{key}` should be a string", name)
+        return value
+
+    def text(self, key: str, default: str) -> str:
+        value = self.data.get(key, default)
+        if not isinstance(value, str):
+            raise self.source.error(f"`{key}` should be a string", key)
+        return value
+
+    def patterns(self, given: Any, near: Any) -> list[Pattern]:
+        """One regular expression, or a list of them."""
+        try:
+            return [compile_pattern(x) for x in (given if isinstance(given, list) else [given])]
+        except UsageError as why:
+            raise self.source.error(
+                why.text, given if isinstance(given, str) else near, why.hint
+            ) from None
+
+    def names(self, key: str, default: list[str]) -> list[str]:
+        """A string, or a list of strings."""
+        value = self.data.get(key, default)
+        value = [value] if isinstance(value, str) else value
+        if not isinstance(value, list) or not all(isinstance(x, str) for x in value):
+            raise self.source.error(f"`{key}` should be a string or a list of strings", key)
+        return value
+
+    def getters(self, data: dict[str, Any], key: str) -> dict[str, Getter]:
+        return {name: self.reader.read(text) for name, text in self.table(data, key).items()}
+
+    def rule(self, data: Any, at: int) -> ExtractionRule:
+        self.check_keys(data, ("match", "give", "learn", "when"), "[[event]]", at)
+        learn = {}
+        for table, entry in self.table(data, "learn").items():
+            if not isinstance(entry, dict) or set(entry) != {"key", "value"}:
+                raise self.source.error(
+                    f"`{table}` of `learn` should be {{ key = …, value = … }}", at
+                )
+            learn[table] = self.reader.read(entry["key"]), self.reader.read(entry["value"])
+        match = [
+            (part, p)
+            for part, given in self.table(data, "match").items()
+            for p in self.patterns(given, at)
+        ]
+        return ExtractionRule(
+            match, self.getters(data, "give"), learn, self.reader.read(data.get("when", "true")), at
+        )
+
+    def pair(self, data: Any) -> MessagePairing:
+        keys = ("send", "receive", "sent", "received")
+        self.check_keys(data, keys, "[[pair]]", "[[pair]]")
+        if missing := [k for k in keys if k not in data]:
+            hint = "conditions `send` and `receive`, and their keys `sent`, `received`"
+            raise self.source.error(f"[[pair]] needs `{missing[0]}`", "[[pair]]", hint)
+        # over the fields that events give, not over groups
+        reader = FieldCompiler(file=self.source)
+        return MessagePairing(*(reader.read(data[k]) for k in keys))
+
+    def rules(self) -> ExtractionRules:
+        events = self.data.get("event")
+        if not isinstance(events, list) or not events:
+            raise self.source.error(
+                "it needs an [[event]], which says which lines are events",
+                None,
+                "see `spectrace docs extract`",
+            )
+        line = self.patterns(self.data["line"], "line") if "line" in self.data else []
+        line = [re.compile(p.pattern, re.MULTILINE) if spans_lines(p) else p for p in line]
+        logfmt = self.names("logfmt", [])
+        json = self.names("json", [] if line or logfmt else ["line"])
+        time: Getter | None = None
+        if "time" not in self.data and (json or logfmt):
+            time = _usual_time
+        elif "time" in self.data or any("time" in p.groupindex for p in line):
+            time = self.reader.read(self.text("time", "time"))
+        pairs = self.data.get("pair", [])
+        pairs = pairs if isinstance(pairs, list) else [pairs]
+        rules = ExtractionRules(
+            self.source,
+            line,
+            json,
+            logfmt,
+            self.reader.read(self.text("each", "")) if "each" in self.data else None,
+            self.patterns(self.text("file", "(?P<node>.*)"), "file")[0],
+            self.encoding(),
+            time,
+            self.times(),
+            self.table(self.data, "meta"),
+            self.getters(self.data, "give"),
+            list(map(self.rule, events, self.source.find_tables("event"))),
+            [self.pair(p) for p in pairs],
+        )
+        self.check_groups(rules)
+        self.check_pairs(rules, pairs)
+        return rules
+
+    def check_groups(self, rules: ExtractionRules) -> None:
+        """Raises UsageError for an unknown group, and marks the rules that read whole lines."""
+        of_line = {name for p in (*rules.line, rules.file) for name in p.groupindex}
+        self.reader.optional = set(of_line)  # a group that took no part in a match
+        of_line |= {table for rule in rules.events for table in rule.learn}
+        if not rules.line:
+            of_line.add("line")
+        known = of_line | {
+            name for rule in rules.events for _, p in rule.match for name in p.groupindex
+        }
+        common = list(self.table(self.data, "give").values())
+        is_complete = not (rules.json or rules.logfmt or rules.each)  # no fields come from the log
+        is_whole_line = self.data.keys().isdisjoint(("line", "json", "logfmt", "each"))
+        for rule, data in zip(rules.events, self.data["event"], strict=True):
+            learned = [x for entry in data.get("learn", {}).values() for x in entry.values()]
+            own = [*data.get("give", {}).values(), *learned, data.get("when")]
+            expressions = [*common, *own, self.data.get("time")]
+            matched = {part.split(".")[0] for part, _ in rule.match}
+            if is_complete:
+                self.check_names(matched, of_line, rule.at, "group of `line` or `file`")
+                for expression in expressions:
+                    names = _names_in(expression, self.reader)
+                    self.check_names(names, known, expression, "group of any pattern")
+            elif is_whole_line:
+                used = matched
+                if "line" not in matched:
+                    used = matched.union(*(_names_in(x, self.reader) for x in expressions))
+                rule.reads_text = "line" in used and used <= known
+
+    def check_pairs(self, rules: ExtractionRules, pairs: list[dict[str, Any]]) -> None:
+        """Raises UsageError if a [[pair]] reads a field that no event has."""
+        given = {"ts", "at", "mid", *rules.give}.union(*(rule.give for rule in rules.events))
+        reader = FieldCompiler()
+        for expression in (x for pair in pairs for x in pair.values()):
+            self.check_names(_names_in(expression, reader), given, expression, "field of any event")
+
+    def check_names(self, names: set[str], known: set[str], near: Any, what: str) -> None:
+        """Raises UsageError for a name that is not known. `what`: what such a name should be."""
+        for name in sorted(names - known):
+            quotes = f"a string needs quotes, as in \"'{name}'\""
+            hint = suggest_name(name, known) or f"there are {', '.join(sorted(known))}; {quotes}"
+            raise self.source.error(f"`{name}` is not a {what}", near, hint)
+
+    def encoding(self) -> str | None:
+        name = self.text("encoding", "")
+        try:
+            "".encode(name or "utf-8")
+        except (LookupError, UnicodeError, ValueError):
+            raise self.source.error(
+                f"`{name}` is not an encoding", "encoding", "for example latin-1 or cp1252"
+            ) from None
+        return name or None
+
+    def times(self) -> AnyTimeReader:
+        try:
+            return AnyTimeReader(self.names("time_format", [""]), self.text("zone", ""))
+        except UsageError as why:
+            raise self.source.error(why.text, "zone", why.hint) from None
+
+
+def _usual_time(fields: dict[str, Any]) -> Any:
+    """The time of a line in JSON or logfmt, by its usual names."""
+    value = next((fields[n] for n in TIMES if fields.get(n) is not None), MISSING)
+    return value.get("$date", value) if isinstance(value, dict) else value
+
+
+def read_rules(path: str | Path) -> ExtractionRules:
+    """The rules in a file. Raises UsageError."""
+    return _RuleParser(path).rules()
+
+
+def _names_in(expression: Any, reader: FieldCompiler) -> set[str]:
+    """The groups and fields that an expression reads, also through `[fields]`."""
+    if not isinstance(expression, str):
+        return set()
+    names = set(free_names(parse_expression(expression)))
+    defined = reader.names.uses
+    names = names.union(*(defined[name] for name in names & defined.keys()))
+    return names - defined.keys() - reader.budget.functions.keys() - BUILT_IN

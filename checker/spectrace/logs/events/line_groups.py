@@ -1,0 +1,210 @@
+"""Cuts a text log into records, and splits each into named groups.
+
+A record is a single line, or several that belong together. Its groups come from a regular
+expression, and from parsing JSON or logfmt.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from itertools import accumulate
+from typing import Any
+
+import msgspec
+
+from spectrace.logs.events.expressions import MISSING, Fields, get
+from spectrace.logs.events.extract_rules import ExtractionRules, spans_lines
+from spectrace.logs.events.regex import WATCHDOG
+from spectrace.logs.files.lines import decode_line, json_text
+
+PAIR = re.compile(r'([\w.@/-]+)=("(?:[^"\\]|\\.)*"|[^\s"]*)')
+COLOUR = re.compile(r"\x1b\[[0-9;]*m")
+
+
+class PlainLine(dict[str, Any]):
+    """The groups of a line that is not JSON, for rules that read the whole line."""
+
+
+class LineGroups:
+    """Reads the named groups of lines."""
+
+    def __init__(self, rules: ExtractionRules) -> None:
+        self.rules = rules
+        self.line_patterns = [(p.match, p.pattern) for p in rules.line]
+        self.reads_text = any(rule.reads_text for rule in rules.events)
+        self.has_broken_json = False  # in the last line
+
+    def all(self, text: str, known: Fields) -> Iterator[Fields]:
+        """The groups of each object in a line, added to `known`. Empty if it does not match."""
+        if (groups := self.split(text)) is not None:
+            yield from self.objects({**known, **groups})
+
+    def split(self, text: str) -> Fields | None:
+        """The groups of `line` in a text; None if no pattern matches."""
+        if not self.line_patterns:
+            return {"line": text}
+        for match, pattern in self.line_patterns:
+            WATCHDOG.pattern = pattern
+            if (matched := match(text)) is not None:
+                WATCHDOG.pattern = ""
+                return matched.groupdict()
+        WATCHDOG.pattern = ""
+        return None
+
+    def objects(self, groups: Fields) -> list[Fields]:
+        """The groups of a line with the fields of each object in it."""
+        if not self._add_fields(groups):
+            return [PlainLine(groups)] if self.reads_text else []
+        if self.rules.each is None:
+            return [groups]
+        items = self.rules.each(groups)
+        if not isinstance(items, list):
+            return []
+        return [{**groups, **x} if isinstance(x, dict) else {**groups, "item": x} for x in items]
+
+    def _add_fields(self, groups: Fields) -> bool:
+        """Parses the groups that hold JSON or logfmt and adds their fields.
+
+        False if the line needs such fields and has none.
+        """
+        added = not self.rules.json and not self.rules.logfmt
+        self.has_broken_json = False
+        for name in self.rules.json:
+            fields = _object(lookup(groups, name))
+            if fields is None:
+                self.has_broken_json = True
+                continue
+            groups.update(fields)
+            added |= bool(fields)
+        for name in self.rules.logfmt:
+            pairs = {k: _value(v) for k, v in PAIR.findall(as_text(lookup(groups, name)))}
+            groups.update(pairs)
+            added |= bool(pairs)
+        return added or bool(self.line_patterns)
+
+
+def lookup(groups: Fields, name: str) -> Any:
+    """A group by its name, or a part of one: `attr.term`."""
+    if name in groups or "." not in name:
+        return groups.get(name)
+    value: Any = groups
+    for part in name.split("."):
+        value = get(value, part)
+    return value
+
+
+def as_text(x: Any) -> str:
+    """A value as a string for a regular expression to match."""
+    if isinstance(x, str):
+        return x
+    if x is None or x is MISSING:
+        return ""
+    return json_text(x)
+
+
+def _object(x: Any) -> Fields | None:
+    """The fields of a JSON object; None if a text only begins like one."""
+    if isinstance(x, dict):
+        return x
+    text = x.strip() if isinstance(x, str) else ""
+    if not text.startswith("{"):
+        return {}
+    try:
+        return dict(decode_line(text.encode()))
+    except (msgspec.DecodeError, RecursionError):
+        return None
+
+
+def _value(text: str) -> str:
+    if not text.startswith('"'):
+        return text
+    try:
+        return str(msgspec.json.decode(text))
+    except msgspec.DecodeError:
+        return text[1:-1]
+
+
+@dataclass(slots=True)
+class TextRecord:
+    """One or more lines that belong together."""
+
+    number: int  # of its first line
+    text: str
+    groups: Fields | None  # those of `line`; None if no pattern matches
+
+    @property
+    def lines(self) -> int:
+        return self.text.count("\n") + 1
+
+
+class TextRecords:
+    """The records of one log. `number`: the line that is being matched."""
+
+    def __init__(self, rules: ExtractionRules) -> None:
+        self.rules = rules
+        self.groups = LineGroups(rules)
+        self.number = 0
+
+    def read(self, lines: Iterable[str]) -> Iterator[TextRecord]:
+        """Raises TooCostly."""
+        lines = (COLOUR.sub("", line) if "\x1b" in line else line for line in lines)
+        if any(map(spans_lines, self.rules.line)):
+            yield from self._matches(list(lines))
+            return
+        numbered: Iterable[tuple[int, str]] = enumerate(lines, 1)
+        if self.rules.json and not self.rules.line:
+            numbered = _join_indented_objects(iter(numbered))
+        for self.number, text in numbered:
+            if text and not text.isspace():
+                WATCHDOG.number += 1
+                yield TextRecord(self.number, text, self.groups.split(text))
+
+    def _matches(self, lines: list[str]) -> Iterator[TextRecord]:
+        """The records if a pattern spans lines. A record ends with the last line of its match."""
+        text = "\n".join(lines) + "\n"
+        starts = [0, *accumulate(len(line) + 1 for line in lines)]
+        patterns = [(p, spans_lines(p)) for p in self.rules.line]
+        index = 0
+        while index < len(lines):
+            self.number = index + 1
+            WATCHDOG.number += 1
+            record = TextRecord(self.number, lines[index], None)
+            if not record.text.strip():
+                index += 1
+                continue
+            for pattern, is_long in patterns:
+                WATCHDOG.pattern = pattern.pattern
+                match = (
+                    pattern.match(text, starts[index]) if is_long else pattern.match(record.text)
+                )
+                if match:
+                    count = match[0].removesuffix("\n").count("\n") + 1
+                    record.text = "\n".join(lines[index : index + count])
+                    record.groups = match.groupdict()
+                    break
+            WATCHDOG.pattern = ""
+            yield record
+            index += record.lines
+
+
+def _join_indented_objects(lines: Iterator[tuple[int, str]]) -> Iterator[tuple[int, str]]:
+    """Joins the lines from a `{` to the `}` below it, as pretty-printers write JSON."""
+    pending: list[tuple[int, str]] = []
+    indent = ""
+    for number, text in lines:
+        if pending and text.rstrip().removesuffix(",") == indent + "}":
+            yield pending[0][0], "\n".join([*(x for _, x in pending), "}"])
+            pending = []
+        elif pending and (text.startswith((indent + " ", indent + "\t")) or not text.strip()):
+            pending.append((number, text))
+        else:
+            yield from pending  # the object was cut off
+            pending = []
+            if text.strip() == "{":
+                pending = [(number, text)]
+                indent = text[: text.index("{")]
+            else:
+                yield number, text
+    yield from pending

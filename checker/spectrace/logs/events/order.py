@@ -1,0 +1,331 @@
+"""Puts the events of a log in a linear extension of their partial order.
+
+`Ordering.events` streams such an order. `may_wait(e, f)` says whether e, which came first, may
+also happen after f. It defines the partial order: an order of the events is possible if it
+reverses only such pairs.
+"""
+
+from __future__ import annotations
+
+import heapq
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import cached_property, partial
+from math import inf, ulp
+from operator import attrgetter
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.floats import parse_float, to_decimal
+from spectrace.core.models.plain.scalars import is_same
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.causality import CausalOrder, PairClocks
+from spectrace.logs.events.event import Grouping, LogEvent, name_or_none
+from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
+from spectrace.logs.files.lines import Log, LogLine
+from spectrace.logs.files.times import TimeReader
+
+DECIMAL = re.compile(r"-?\d+(\.\d+)?", re.ASCII)
+INTEGERS = frozenset([int, bool])
+MAX_READ_AHEAD = 20_000  # events read ahead to find the next one
+
+
+class Ordering:
+    """The order of events as the binding defines it, for a number of `files`."""
+
+    def __init__(self, binding: Binding, reader: FieldCompiler, files: int = 1) -> None:
+        self.binding = binding
+        self.reader = reader
+        self.kind = binding.order.by
+        if self.kind not in ("file", "clock", "time", "pairs"):
+            raise binding.error(
+                f"the order is by file, clock, time or pairs, not by `{self.kind}`", self.kind
+            )
+        self.node = reader.read(binding.order.node)
+        self.clock = reader.read(binding.order.clock)
+        self.time = reader.read(binding.order.time)
+        self.until = reader.read(binding.order.until)
+        self.loose = reader.read(binding.order.loose)
+        self.sent_id = reader.read(binding.order.sent)
+        self.received_id = reader.read(binding.order.received)
+        self.grouping = Grouping(binding, reader)
+        self.agreement = Agreement(binding, reader)
+        self.times = TimeReader()
+        self.tables: set[int] = set()  # the numbers of the logs that are tables
+        self.by_time = False  # timestamps order the events that clocks leave concurrent
+        self.ignore = [reader.read(x) for x in binding.ignore]
+        merges = binding.order.merge and (
+            self.kind == "file" or (self.kind == "clock" and not binding.order.shuffled)
+        )
+        self.only_ties = merges  # the only open order is that of equal times in different files
+        self.reorders = files > 1 if merges else self.kind != "file"  # other orders may be possible
+        # by pairs: ids that several nodes send, as far as is known
+        self.shared_ids: set[Any] = set()
+        self.max_read_ahead: float = MAX_READ_AHEAD
+        self.gave_up_waiting = False  # an event was yielded without its cause, which may come later
+        self.misordered = False  # such a cause did come later
+        self.gaps: list[str] = []  # places where a node's clock skips a line
+        self.forgets = False  # a restarted node may have forgotten the clocks of others
+        self.sent: Callable[[Fields], list[Any]] | None = None
+        self.received: Getter | None = None
+        if self.kind == "pairs" and not (binding.send.id and binding.receive.id):
+            raise binding.error(
+                "an order by pairs needs the `id` of [send] and of [receive]", "pairs"
+            )
+        if self.kind in ("pairs", "clock") and binding.send.id and binding.receive.id:
+            self.sent, self.received = self.message_ids
+
+    def events(self, logs: Sequence[Iterable[LogLine]]) -> Iterator[LogEvent]:
+        """All events in one linear extension of the order."""
+        merge = self.binding.order.merge and len(logs) > 1
+        timed = self.kind == "time" or (merge and self.kind == "file")
+        self.by_time = merge and self.kind == "clock" and not self.binding.order.shuffled
+        streams = [self._events_of(log, n, timed, len(logs) > 1) for n, log in enumerate(logs)]
+        if timed or self.kind != "file":
+            ordered = self._merge(streams, timed)
+        else:
+            ordered = (e for stream in streams for e in stream)
+        if self.kind == "time":
+            ordered = self._with_deadlines(ordered)
+        elif self.kind == "pairs" and self.sent and self.received:
+            ordered = map(PairClocks(self.sent, self.received, self.shared_ids).stamp, ordered)
+        statements: Statements = {}
+        for n, e in enumerate(ordered):
+            e.seq = n
+            if self.agreement.rules and not self.is_ignored(e):
+                e.conflict = self.agreement.conflict(e, statements)
+            if self.only_ties:
+                e.deadline = e.time
+            yield e
+
+    def _events_of(
+        self, log: Iterable[LogLine], source: int, timed: bool, merged: bool
+    ) -> Iterator[LogEvent]:
+        """The events of one log, with their nodes, clocks and times.
+
+        An ignored event needs neither.
+        """
+        last = -inf
+        for e in self.grouping.events(log):
+            e.node = name_or_none(self.node(e.data))
+            e.source = source
+            try:
+                if self.kind == "clock":
+                    e.clock = self._clock_of(e, merged)
+                # The time of an ignored line must not hold back the lines after it in a merge.
+                if (timed or self.by_time) and not (merged and self.is_ignored(e)):
+                    last = self._time_of(e, last, log)
+            except UsageError:
+                if not self.is_ignored(e):
+                    raise
+            e.time = last if timed or self.by_time else 0.0
+            yield e
+
+    def is_ignored(self, e: LogEvent) -> bool:
+        return any(condition(e.data) for condition in self.ignore)
+
+    @cached_property
+    def message_ids(self) -> tuple[Callable[[Fields], list[Any]], Getter]:
+        """The ids that an event sends, and the one that it receives, as functions."""
+        binding = self.binding
+        reader = self.reader
+        get_items = reader.read(binding.send.each)
+        get_sent_id = reader.read(binding.send.id)
+        get_received_id = reader.read(binding.receive.id)
+        receives = reader.read(binding.receive.when)
+        item_name = binding.send.as_
+
+        def sent_ids(data: Fields) -> list[Any]:
+            items = get_items(data)
+            if not items or not isinstance(items, (list, tuple)):
+                return []
+            ids = []
+            for item in items:
+                sent_id = key_of(get_sent_id({**data, item_name: item}))
+                if sent_id is not MISSING:
+                    ids.append(sent_id)
+            return ids
+
+        def received_id(data: Fields) -> Any:
+            return key_of(get_received_id(data)) if receives(data) else MISSING
+
+        return sent_ids, received_id
+
+    def _with_deadlines(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
+        """Sets how late each event may have happened.
+
+        One that is not `loose` may only be as late as the last loose event of its node, which it
+        has to follow.
+        """
+        sent_ids: set[Any] = set()
+        deadlines: dict[Any, float] = {}
+        for event in events:
+            sent_ids.add(key_of(self.sent_id(event.data)))
+            received_id = key_of(self.received_id(event.data))
+            is_loose = self.loose(event.data) and (
+                received_id is MISSING or received_id in sent_ids
+            )
+            own_deadline = _add_uncertainty(self.end_of(event), self.binding.order.uncertainty)
+            if is_loose and not self.is_ignored(event):
+                deadlines[event.node] = own_deadline
+            event.deadline = min(own_deadline, deadlines.get(event.node, -inf))
+            yield event
+
+    def end_of(self, event: LogEvent) -> float:
+        """The time by which an event had taken effect."""
+        end = self.until(event.data)
+        if end is MISSING or end is None or self.is_ignored(event):
+            return event.time
+        is_start_a_text = isinstance(self.time(event.data), str)
+        end = self._seconds(end, keeps_unit=event.source in self.tables or not is_start_a_text)
+        if end is None:
+            raise UsageError(
+                f"{event.place}: `{self.binding.order.until}` is neither a number nor a date"
+            )
+        return max(end, event.time)
+
+    def _clock_of(self, event: LogEvent, merged: bool) -> dict[str, int]:
+        clock = self.clock(event.lines[-1].data)
+        if merged and clock and event.node is None:
+            order = self.binding.order
+            raise UsageError(
+                f"{event.place}: the line has `{order.clock}`, but no `{order.node}`",
+                "to order several logs, a line with a vector clock must name its node",
+            )
+        if clock is MISSING or event.node is None:
+            return {}
+        if not isinstance(clock, dict) or not INTEGERS.issuperset(map(type, clock.values())):
+            raise UsageError(
+                f"{event.place}: `{self.binding.order.clock}` is not a vector clock: "
+                "an object with a number for each node"
+            )
+        if str(event.node) not in clock:
+            raise UsageError(
+                f"{event.place}: the vector clock has no entry for `{event.node}` itself"
+            )
+        return clock
+
+    def _time_of(self, event: LogEvent, last: float, log: Iterable[LogLine]) -> float:
+        """The time of an event.
+
+        An event of no node, such as a header, may have none: then it has that of its
+        predecessor.
+        """
+        if isinstance(log, Log) and log.columns:
+            self.tables.add(event.source)
+        written = self.time(event.data)
+        t = self._seconds(written, keeps_unit=event.source in self.tables)
+        is_absent = written is MISSING or (self.by_time and written is None)
+        if is_absent and (self.by_time or event.node is None):
+            return last
+        if t is None:
+            raise UsageError(
+                f"{event.place}: `{self.binding.order.time}` is neither a number nor a date",
+                "dates are written as in ISO 8601",
+            )
+        return t
+
+    def _seconds(self, t: Any, keeps_unit: bool) -> float | None:
+        """A time: a number as it is, a text in seconds. None for anything else.
+
+        `keeps_unit`: a number in a text stands beside plain ones, as `1.50` and `1.5` in a table.
+        """
+        if isinstance(t, str):
+            is_number = keeps_unit and DECIMAL.fullmatch(t)
+            return parse_float(t) if is_number else self.times.read_exactly(t)
+        return t if isinstance(t, int | float) and type(t) is not bool and t == t else None
+
+    def _merge(self, streams: list[Iterator[LogEvent]], timed: bool) -> Iterator[LogEvent]:
+        """Merges the queues of files or nodes, yielding each event as soon as it is ready."""
+        if timed:
+            yield from heapq.merge(*streams, key=attrgetter("time"))
+            return
+        causal = CausalOrder(self.kind, self.sent, self.received, self.forgets, self.gaps)
+        live = list(enumerate(streams))
+        by_node = self.kind == "pairs" or self.binding.order.shuffled
+        while True:
+            if len(live) == 1 and not causal.waiting and not self.by_time:
+                n, stream = live[0]
+                for first in stream:
+                    if not causal.take_at_once(first):
+                        causal.add(first, first.node if by_node else n)
+                        break
+                    yield first
+            if self.by_time:  # the next event of each file is needed to compare times
+                for n, s in live:
+                    if not causal.waits(n) and (head := next(s, None)) is not None:
+                        causal.add(head, n)
+            event = causal.first()
+            while event is None and live and causal.waiting < self.max_read_ahead:
+                for n, s in list(live):
+                    head = next(s, None)
+                    if head is None:
+                        live.remove((n, s))
+                    else:
+                        causal.add(head, head.node if by_node else n)
+                event = causal.first()
+            if event is None:
+                event = causal.forced()
+                if event is None:
+                    return
+                if live:
+                    self.gave_up_waiting = True
+                    causal.note_skipped_causes(event)
+            causal.take(event)
+            self.misordered = causal.misordered
+            yield event
+
+    def may_wait(self, e: LogEvent, f: LogEvent) -> bool:
+        """May e, which was yielded before f, happen after f?"""
+        if not self.reorders or f.time > e.deadline or e.unsent_id in f.sent_ids:
+            return False
+        if e.node is None or f.node is None:
+            if self.kind == "time" or e.source == f.source:
+                return False
+        elif e.node == f.node or (self.only_ties and e.source == f.source):
+            return False
+        return not e.clock or f.clock.get(str(e.node), -inf) < e.clock[str(e.node)]
+
+
+def _add_uncertainty(time: float, uncertainty: float) -> float:
+    """The sum, rounded up, so that 1.002 is within 0.002 of 1.0.  Whole numbers stay exact."""
+    if type(time) is int and float(uncertainty).is_integer():
+        return time + int(uncertainty)
+    if not uncertainty:
+        return time
+    if type(time) is not float:  # it has more digits than a float
+        return parse_float(str(to_decimal(time) + to_decimal(uncertainty)))
+    latest = time + uncertainty
+    return latest + ulp(latest) if time != -inf else latest
+
+
+Statements = dict[tuple[int, Any], tuple[Any, str]]  # (rule, key) → field and place
+
+
+class Agreement:
+    """[[agree]], compiled: lines with the same key must have the same value."""
+
+    def __init__(self, binding: Binding, reader: FieldCompiler) -> None:
+        read = partial(reader.read_value, only_warns=True)  # these apply to every kind of line
+        self.rules = [(a, read(a.of), read(a.field)) for a in binding.agree]
+
+    def content(self, data: Fields) -> list[tuple[Any, Any]]:
+        """The key and the value that each rule reads from a line."""
+        return [(key_of(of(data)), field_(data)) for _, of, field_ in self.rules]
+
+    def conflict(self, event: LogEvent, statements: Statements) -> str:
+        """How an event contradicts an earlier one, "" if it does not.
+
+        Adds what the event says to `statements`.
+        """
+        for n, (key, value) in enumerate(self.content(event.data)):
+            if key is MISSING or value is MISSING:
+                continue
+            before, place = statements.setdefault((n, key), (value, event.place))
+            if not is_same(before, value):
+                rule = self.rules[n][0]
+                return (
+                    f"`{rule.field}` is {value} here, but {before} at {place}, "
+                    f"where `{rule.of}` is the same"
+                )
+        return ""

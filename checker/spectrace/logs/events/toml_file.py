@@ -1,0 +1,86 @@
+"""TOML files that users write. Errors name the line."""
+
+from __future__ import annotations
+
+import re
+import tomllib
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import repeat
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.source import decode_text
+from spectrace.core.base.spec_files import load_bytes
+
+
+@dataclass
+class TomlFile:
+    """A TOML file: its name for messages, and its text."""
+
+    file: str
+    text: str
+
+    def error(self, what: str, near: Any = None, hint: str | None = None) -> UsageError:
+        """A UsageError with the line of `near`, which is a line number or a text in the file."""
+        at = 0
+        if isinstance(near, int):
+            at = near
+        elif isinstance(near, str) and near:
+            at = self._find_line(near)
+        location = f"{self.file}:{at}" if at else self.file
+        return UsageError(f"{location}: {what}", hint)
+
+    def _find_line(self, near: str) -> int:
+        """The line of a text: as a whole value or key if possible, else as a part of one.
+
+        0 if it does not occur.
+        """
+        forms = dict.fromkeys(
+            (near, near.replace("\\", "\\\\").replace('"', '\\"'), near.replace("\\", "\\\\"))
+        )
+        lines = [
+            (n, x) for n, x in enumerate(self.text.split("\n"), 1) if not x.lstrip().startswith("#")
+        ]
+        for template in (r"""(["']){}\1""", r"""^\s*["']?{}["']?\s*=""", r"(?<!\w){}(?!\w)", "{}"):
+            for form in forms:
+                pattern = re.compile(template.replace("{}", re.escape(form)))
+                if number := next((n for n, x in lines if pattern.search(x)), 0):
+                    return number
+        # a text over several lines
+        at = next((i for f in forms if (i := self.text.find(f)) >= 0), -1)
+        return self.text.count("\n", 0, at) + 1 if at >= 0 else 0
+
+    def find_tables(self, name: str) -> Iterator[int]:
+        """The line of each `[[name]]`, and then 0 for tables that are written in other ways."""
+        head = re.compile(rf"\s*\[\[\s*{name}\s*\]\]")
+        yield from (n for n, line in enumerate(self.text.split("\n"), 1) if head.match(line))
+        yield from repeat(0)
+
+    def check_key(self, key: str, known: Sequence[str], where: str) -> None:
+        """Raises UsageError for an unknown key of a table."""
+        if key not in known:
+            hint = suggest_name(key, known) or f"it has {', '.join(known)}"
+            raise self.error(f"{where} has no `{key}`", key, hint)
+
+    def data(self) -> dict[str, Any]:
+        """The content of the file. Raises UsageError."""
+        try:
+            return tomllib.loads(self.text)
+        except tomllib.TOMLDecodeError as why:
+            at = re.search(r"\(at line (\d+), column \d+\)", str(why))
+            raise self.error(
+                f"not TOML: {str(why).split(' (at')[0]}", int(at[1]) if at else None
+            ) from None
+        except RecursionError:
+            raise self.error("not TOML: it is nested too deeply") from None
+
+
+def read_toml(path: str | Path) -> str:
+    """The text of a TOML file, UTF-8 or UTF-16. Raises UsageError."""
+    try:
+        return decode_text(load_bytes(Path(path)))
+    except UnicodeDecodeError as why:
+        raise UsageError(f"{path} is not {why.encoding.upper()} text") from None

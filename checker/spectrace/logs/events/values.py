@@ -1,0 +1,54 @@
+"""Reads the JSON values of a log as values of the spec."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.machine import Value
+from spectrace.core.models.plain.reader import UnreadableValue
+
+FieldReader = Callable[[Any, Any], Value]
+
+
+class ForeignValue(UsageError):
+    """A value that no state of the spec can have, in a field that was readable on other lines.
+
+    This means that the log contradicts the spec, not that the binding is wrong.
+    """
+
+
+class FieldDecoder(ABC):
+    """Reads the fields of events, and tells a wrong binding from a wrong value."""
+
+    def __init__(self) -> None:
+        # the fields that were readable at least once, each with the name of the type
+        self.readable_fields: set[tuple[str, str | None]] = set()
+
+    @abstractmethod
+    def read(self, t: Any, given: Any) -> Value:
+        """Raises UnreadableValue."""
+
+    def _name_type(self, t: Any) -> str | None:
+        return None
+
+    def field(self, event: Any, t: Any, encoded: Any, text: str) -> Value:
+        """The value of a field of an event.
+
+        `text`: the field as the binding writes it. If the value is not of type t, raises
+        ForeignValue, or UsageError if the field was never readable.
+        """
+        key = (text, self._name_type(t))
+        try:
+            value = self.read(t, encoded)
+        except UnreadableValue as why:
+            kind = ForeignValue if key in self.readable_fields else UsageError
+            raise kind(f"{event.place}: `{text}`: {why}", why.hint) from None
+        self.readable_fields.add(key)
+        return value
+
+    def field_reader(self, t: Any, text: str) -> FieldReader:
+        """`field` for one field, as a function of the event and the JSON value."""
+        return lambda event, encoded: self.field(event, t, encoded, text)

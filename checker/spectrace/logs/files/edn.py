@@ -1,0 +1,160 @@
+"""Parses Jepsen histories: the EDN maps of history.edn, and the columns of history.txt.
+
+EDN becomes JSON: keywords and symbols become strings without the colon; lists, vectors and sets
+become lists; tags are dropped. The members of a set are sorted. Each form comes with its line
+number.
+"""
+
+from __future__ import annotations
+
+import json
+import math
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from spectrace.core.models.plain.floats import parse_float
+
+TOKEN = re.compile(
+    r"""[ ,]*+ ( [^\s,;"()\[\]{}\\\#] [^\s,;"()\[\]{}\\]*  # an atom
+    | "(?:[^"\\]|\\.)*" | ;[^\n]* | \\\S\w*                # a string, a comment, a character
+    | \#[_{] | \#\#-?\w+ | \#[^\s"(\[{}\])]*               # `#_`, a set, ##NaN, a tag
+    | . | \n )""",
+    re.VERBOSE,
+)
+SPECIAL = re.compile(r"##-?\w")
+CLOSING = {"{": "}", "#{": "}", "[": "]", "(": ")"}
+NUMBER = re.compile(r"[-+]?\d+[NM]?$|[-+]?\d+/\d+$|[-+]?\d*\.?\d+(?:[eE][-+]?\d+)?M?$")
+WORDS = {"nil": None, "true": True, "false": False}
+COLUMNS = re.compile(r"(?:^|.*?\s)(\S+)\s+:(invoke|ok|fail|info)\s+:(\S+)(?:\s+(.*))?$")
+# a line with an unknown type, which is passed on so that it can be reported
+OTHER_TYPE = re.compile(r"(?:^|.*?\s)(\d+)\s+:(\S+)\s+:(\S+)(?:\s+(.*))?$")
+
+
+MAX_DIGITS = 4300  # digits; `int` refuses more
+
+
+class NotEdn(Exception):
+    """The text is not valid EDN at the line `line`."""
+
+    def __init__(self, line: int, what: str) -> None:
+        super().__init__(what)
+        self.line = line
+
+
+def parse_forms(text: str) -> Iterator[tuple[int, Any]]:
+    """The forms of a text with their line numbers; if the text is a single vector, its items.
+
+    Raises NotEdn.
+    """
+    forms, lines, inner_lines = _parse(text)
+    if len(forms) == 1 and isinstance(forms[0], list):
+        return zip(inner_lines, forms[0], strict=True)
+    return zip(lines, forms, strict=True)
+
+
+def parse_columns(text: str) -> Iterator[tuple[int, Any]]:
+    """Parses lines of the form `process  :type  :f  value`, ignoring any logger prefix."""
+    for n, line in enumerate(text.split("\n"), 1):
+        matched = COLUMNS.match(line) or OTHER_TYPE.match(line)
+        if matched:
+            try:
+                rest, _, _ = _parse(matched[4] or "")
+            except NotEdn as why:
+                raise NotEdn(n, str(why)) from None
+            value = rest[0] if rest else None
+            yield (
+                n,
+                {"process": _atom(matched[1]), "type": matched[2], "f": matched[3], "value": value},
+            )
+
+
+def _parse(text: str) -> tuple[list[Any], list[int], list[int]]:
+    """The forms of a text, their lines, and the lines of the items of the last one."""
+    line = 1
+    items: list[Any] = []
+    lines: list[int] = []
+    inner_lines: list[int] = []
+    to_discard = 0  # forms, after as many `#_`
+    outer: list[tuple[str, int, list[Any], list[int], int]] = []  # for each open bracket
+    keywords: dict[str, Any] = dict(WORDS)
+    for match in TOKEN.finditer(text):
+        token = match[1]
+        start = line
+        if token in keywords:
+            form = keywords[token]
+        elif token.isdecimal() and len(token) < MAX_DIGITS:
+            form = int(token)
+        elif token in CLOSING:
+            outer.append((token, line, items, lines, to_discard))
+            items, lines, to_discard = [], [], 0
+            continue
+        elif token in ")]}":
+            if not outer or token != CLOSING[outer[-1][0]]:
+                raise NotEdn(line, f"unmatched `{token}`")
+            if to_discard:
+                raise NotEdn(line, "`#_` is not followed by a form")
+            parts, part_lines = items, lines
+            bracket, start, items, lines, to_discard = outer.pop()
+            form = _make_collection(bracket, parts, start)
+            if not (outer or to_discard):
+                inner_lines = part_lines
+        elif token.isspace() or (token[0] in ";#" and not SPECIAL.match(token)):
+            line += token == "\n"
+            to_discard += token == "#_"
+            continue
+        elif token in ('"', "\\"):
+            raise NotEdn(line, f"`{text[match.start(1) : match.start(1) + 20]}`")
+        else:
+            form = _read_scalar(token)
+            line += token.count("\n")
+            if token[0] == ":":
+                keywords[token] = form
+        if to_discard:
+            to_discard -= 1
+        else:
+            items.append(form)
+            lines.append(start)
+    if outer:
+        bracket, start, *_ = outer[-1]
+        raise NotEdn(max([start, *lines]), f"`{CLOSING[bracket]}` is missing")
+    return items, lines, inner_lines
+
+
+def _read_scalar(token: str) -> Any:
+    if token[0] == '"':
+        try:
+            return json.loads(token, strict=False) if "\\" in token else token[1:-1]
+        except ValueError:
+            return token[1:-1]
+    if token[0] == "\\":
+        return token[1:]
+    return token[2:] if token[0] == "#" else _atom(token)
+
+
+def _make_collection(bracket: str, items: list[Any], line: int) -> Any:
+    if bracket != "{":
+        return sorted(items, key=_sort_key) if bracket == "#{" else items
+    if len(items) % 2:
+        raise NotEdn(line, "a map has a key without a value")
+    pairs = dict(zip(map(str, items[::2]), items[1::2], strict=True))
+    if 2 * len(pairs) < len(items):
+        raise NotEdn(line, "two keys of a map have the same name")
+    return pairs
+
+
+def _sort_key(member: Any) -> tuple[str, str]:
+    return json.dumps(member, sort_keys=True), repr(member)  # JSON rounds long decimals
+
+
+def _atom(text: str) -> Any:
+    if text in WORDS:
+        return WORDS[text]
+    if NUMBER.match(text) and len(text) < MAX_DIGITS:
+        digits = text.rstrip("NM")
+        if re.fullmatch(r"[-+]?\d+", digits):
+            return int(digits)
+        if "/" in digits or not math.isfinite(float(digits)):
+            return digits
+        return parse_float(digits)
+    return text.lstrip(":")

@@ -1,0 +1,86 @@
+"""Files as text, compressed or not, in UTF-8, UTF-16 or UTF-32.
+
+Bytes that are not valid UTF-8 are read as latin-1.
+"""
+
+from __future__ import annotations
+
+import bz2
+import codecs
+import gzip
+import io
+import lzma
+from importlib import import_module
+from pathlib import Path
+from typing import Any, BinaryIO
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.installing import suggest_install
+from spectrace.core.base.source import MARKS
+
+LATIN = "spectrace-latin"
+# by the first bytes
+DECOMPRESSORS = {b"\x1f\x8b": gzip.open, b"BZh": bz2.open, b"\xfd7zXZ\x00": lzma.open}
+ZSTD = b"\x28\xb5\x2f\xfd"
+DAMAGED = (OSError, EOFError, lzma.LZMAError)  # raised while a damaged file is read
+
+
+def _first_bytes(path: Path) -> bytes:
+    with path.open("rb") as f:
+        return f.read(6)
+
+
+def is_compressed(path: Path) -> bool:
+    return _first_bytes(path).startswith((ZSTD, *DECOMPRESSORS))
+
+
+def open_decompressed(path: Path) -> BinaryIO:
+    """Opens a file for reading, and decompresses it if it is compressed. Raises UsageError."""
+    first = _first_bytes(path)
+    if first.startswith(ZSTD):
+        return io.BufferedReader(_zstd(path))
+    opener: Any = next((o for mark, o in DECOMPRESSORS.items() if first.startswith(mark)), None)
+    return opener(path, "rb") if opener else path.open("rb")
+
+
+def _zstd(path: Path) -> Any:
+    """Opens a Zstandard file, with the standard library (Python 3.14) or `zstandard`."""
+    for module in ("compression.zstd", "zstandard"):
+        try:
+            return import_module(module).open(path, "rb")
+        except ImportError:
+            continue
+    raise UsageError(
+        f"{path} is compressed with Zstandard",
+        f"`{suggest_install('zstandard')}`, or decompress it with `zstd -d`",
+    )
+
+
+def encoding_of(first: bytes) -> str:
+    """The encoding of a text that begins with these bytes."""
+    for mark, name in MARKS.items():
+        if first.startswith(mark):
+            return name
+    sample = first[:64]
+    # ASCII characters in UTF-16 have one zero byte each
+    if len(sample) >= 4 and sample.count(0) * 3 >= len(sample):
+        return "utf-16-be" if sample[0] == 0 else "utf-16-le"
+    return "utf-8"
+
+
+def open_text(path: Path, encoding: str | None = None) -> io.TextIOWrapper:
+    """Opens a file as text."""
+    f = open_decompressed(path)
+    return io.TextIOWrapper(f, encoding or encoding_of(f.peek(64)), errors=LATIN)  # type: ignore[attr-defined]
+
+
+def _latin(why: UnicodeError) -> tuple[str, int]:
+    """Error handler of a decoder: reads invalid UTF-8 as latin-1."""
+    if not isinstance(why, UnicodeDecodeError):
+        raise why
+    if not why.encoding.startswith("utf-8"):
+        return "\N{REPLACEMENT CHARACTER}", why.end
+    return why.object[why.start : why.end].decode("latin-1"), why.end
+
+
+codecs.register_error(LATIN, _latin)

@@ -1,0 +1,190 @@
+"""A log that is read while it grows.
+
+A search may read a log several times, but a pipe or a rotated file can be read only once. So the
+lines are copied to a temporary file, unless the reader needs only one pass.
+"""
+
+from __future__ import annotations
+
+import codecs
+import sys
+import time
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import ExitStack, closing
+from itertools import count
+from pathlib import Path
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.files import exists
+from spectrace.core.system.files import is_seekable, open_named_temporary
+from spectrace.logs.files import otlp
+from spectrace.logs.files.encodings import DECOMPRESSORS, ZSTD, encoding_of
+from spectrace.logs.files.layouts import FRAME
+from spectrace.logs.files.lines import (
+    START_BYTES,
+    Log,
+    LogLine,
+    Raw,
+    flatten_otlp,
+    is_whole_line,
+)
+from spectrace.logs.files.tail import POLL_SECONDS, Pipe, RotatingFile
+
+NEXT_FILE = b"\0\n"  # stands between the lines of two files; no line starts with a zero byte
+CATCH_UP_SECONDS = 0.25  # a pass that does not follow reads a pipe for at most so long
+RECENT_LINES = 256  # lines that a message can still be traced to
+
+
+def is_stdin_ndjson() -> bool:
+    """Is standard input a pipe that starts with a line of NDJSON? Waits for its first bytes."""
+    stream = sys.stdin.buffer
+    if is_seekable(stream) or not hasattr(stream, "peek"):
+        return False
+    start = stream.peek(START_BYTES)
+    is_other = FRAME.match(start) or otlp.is_otlp(start.decode(errors="replace"))
+    return start.startswith(b"{") and is_whole_line(start.partition(b"\n")[0]) and not is_other
+
+
+class FollowedLog(Log):
+    """A file across its rotations, or a pipe. Line numbers start again in each file.
+
+    While `follow` is true, a pass waits for more lines at the end, until the pipe ends or
+    `interrupted` is set. Otherwise it ends with the lines that are there.
+    """
+
+    def __init__(self, name: str, has_peeked: bool = False) -> None:
+        """Waits until the log exists and has a line. Raises UsageError."""
+        self._resources = ExitStack()
+        self._copy = self._resources.enter_context(open_named_temporary())
+        super().__init__(name)
+        self.keeps_lines = True  # False: the next pass is the last one
+        self.on_idle: Callable[[], bool] | None = None  # returns whether to end the pass
+        self._recent = deque[LogLine](maxlen=RECENT_LINES)
+        self._partial = b""
+        self._undecided: bytes | None = b""  # the first bytes of a file, which tell its encoding
+        self._decoder: codecs.IncrementalDecoder | None = None
+        try:
+            self.source = self._open_source(name, has_peeked)
+            self._resources.enter_context(closing(self.source))
+            while not (self._copy.tell() or self.source.has_ended):
+                if self._pull() is None:
+                    self.source.wait()
+        except BaseException:
+            self.close()
+            raise
+
+    def _locate(self, name: str) -> Path:
+        return Path(self._copy.name)
+
+    def _open_source(self, name: str, has_peeked: bool) -> Pipe | RotatingFile:
+        if name == "-":
+            return Pipe(sys.stdin.buffer, has_peeked)
+        path = Path(name)
+        while not exists(path):
+            time.sleep(POLL_SECONDS)
+        if path.is_dir():
+            raise UsageError(f"{name}: is a directory", "--follow takes one file, or `-`")
+        if path.is_file():
+            return RotatingFile(path)
+        return Pipe(self._resources.enter_context(path.open("rb")))
+
+    def close(self) -> None:
+        self._resources.close()
+
+    def has_spans(self) -> bool:
+        """Spans may come later, so only a first line with log records rules them out."""
+        return self.is_otlp() and not otlp.LOG_RECORDS.match(self.start())
+
+    def reread(self) -> Iterable[LogLine]:
+        return self._recent
+
+    def _lines(self) -> Iterator[LogLine]:
+        for line in self._decode():
+            self._recent.append(line)
+            yield line
+
+    def _decode(self) -> Iterator[LogLine]:
+        lines = self.decode_rows(self._numbered_rows())
+        if not self.is_otlp():
+            return lines
+        serials = count()
+        self.gaps.clear()
+        return (
+            line
+            for request in lines
+            for line in flatten_otlp(request, self.gaps, f".{next(serials)}")
+        )
+
+    def _numbered_rows(self) -> Iterator[tuple[int, Raw]]:
+        number = 0
+        for row in self._rows():
+            if self.interrupted and self.follow:
+                return
+            if row == NEXT_FILE:
+                number = 0
+            else:
+                number += 1
+                yield number, row
+
+    def _rows(self) -> Iterator[Raw]:
+        deadline = None
+        with self.path.open("rb") as copy:
+            while True:
+                yield from copy
+                if self.source.has_ended or self.interrupted:
+                    return
+                is_pipe = isinstance(self.source, Pipe)
+                if is_pipe and not self.follow:
+                    deadline = deadline or time.monotonic() + CATCH_UP_SECONDS
+                    if time.monotonic() > deadline:
+                        return
+                    self.source.wait()
+                rows = self._pull()
+                if rows is not None:
+                    yield from () if self.keeps_lines else rows
+                elif not self.follow or (self.on_idle and self.on_idle()):
+                    return
+                else:
+                    self.source.wait()
+
+    def _pull(self) -> list[Raw] | None:
+        """Reads the source once. Returns the lines that are now complete; None if it is idle."""
+        chunk = self.source.read()
+        if not (chunk.data or self.source.has_ended):
+            return None
+        rows = self._end_file() if chunk.starts_file else []
+        *lines, self._partial = (self._partial + self._to_utf8(chunk.data)).split(b"\n")
+        # A writer that does not append leaves zeros where a truncated file had its content.
+        rows += [line.lstrip(b"\0") + b"\n" for line in lines]
+        self._partial = self._partial.lstrip(b"\0")
+        if self.source.has_ended and self._partial:
+            rows.append(self._partial)
+            self._partial = b""
+        if self.keeps_lines:
+            self._copy.writelines(rows)
+            self._copy.flush()
+        return rows
+
+    def _end_file(self) -> list[Raw]:
+        """A last line without its newline is complete if it is JSON, and else goes on."""
+        self._undecided = b""
+        if not is_whole_line(self._partial):
+            return [NEXT_FILE]
+        last = self._partial
+        self._partial = b""
+        return [last + b"\n", NEXT_FILE]
+
+    def _to_utf8(self, data: bytes) -> bytes:
+        if self._undecided is not None:
+            data = self._undecided + data
+            if len(data) < len(ZSTD) and b"\n" not in data and not self.source.has_ended:
+                self._undecided = data
+                return b""
+            self._undecided = None
+            if data.startswith((ZSTD, *DECOMPRESSORS)):
+                raise UsageError("--follow takes a file that is not compressed")
+            encoding = "utf-8" if data.startswith(b"\0" * 4) else encoding_of(data[:64])
+            is_utf8 = encoding in ("utf-8", "utf-8-sig")
+            self._decoder = None if is_utf8 else codecs.getincrementaldecoder(encoding)()
+        return self._decoder.decode(data).encode() if self._decoder else data

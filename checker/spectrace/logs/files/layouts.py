@@ -1,0 +1,78 @@
+"""Logs in JSON that are not NDJSON: an array of objects, or a table as pandas writes it.
+
+Neither is streamed.
+"""
+
+from __future__ import annotations
+
+import ast
+import re
+from collections.abc import Iterator
+from typing import Any
+
+import msgspec
+
+from spectrace.core.models.plain.floats import JSON_DECODER, parse_float
+
+Row = tuple[int, Any]  # line number and content
+MAX_LITERAL = 10_000  # longest Python literal in a cell, in characters
+TEXT_OR_DECIMAL = re.compile(
+    r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|(-?\b\d+\.\d+(?:[eE][+-]?\d+)?)"""
+)
+FRAME = re.compile(
+    rb'\s*\{\s*"(?:(?:columns|index)"\s*:\s*\[|schema"\s*:\s*\{\s*"fields"|[^"]*"\s*:\s*\{\s*"0"\s*:)'
+)
+
+
+def parse_literal(x: str) -> Any:
+    """Parses a Python list, tuple or dict literal; returns the text unchanged if it is not one."""
+    if len(x) > MAX_LITERAL:
+        return x
+    try:
+        value = ast.literal_eval(TEXT_OR_DECIMAL.sub(_quote_long_decimal, x))
+        return msgspec.json.decode(msgspec.json.encode(value))
+    except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
+        return x
+
+
+def _quote_long_decimal(token: re.Match[str]) -> str:
+    """A text keeps the digits that a float would lose."""
+    is_long = token[1] and parse_float(token[1]) != float(token[1])
+    return repr(token[1]) if is_long else token[0]
+
+
+def pandas_rows(data: bytes) -> Iterator[Row] | None:
+    """The rows of a table that pandas wrote as one JSON object, in any `orient`; else None."""
+    try:
+        whole = JSON_DECODER.decode(data)
+    except (msgspec.DecodeError, RecursionError):
+        return None
+    names = whole.get("columns")
+    rows = whole.get("data")
+    if (
+        isinstance(names, list)
+        and isinstance(rows, list)
+        and all(isinstance(r, list) and len(r) == len(names) for r in rows)
+    ):
+        return enumerate((dict(zip(map(str, names), r, strict=True)) for r in rows), 1)
+    if isinstance(rows, list) and isinstance(whole.get("schema"), dict):
+        return enumerate(rows, 1)
+    columns = list(whole.values())
+    if not all(isinstance(c, dict) and c.keys() == columns[0].keys() for c in columns):
+        return None
+    records = ([column[index] for column in columns] for index in next(iter(columns), ()))
+    return enumerate((dict(zip(whole, record, strict=True)) for record in records), 1)
+
+
+def array_items(data: bytes) -> Iterator[Row]:
+    """The items of a JSON array. Raises DecodeError."""
+    at = 0
+    line = 1
+    for raw in msgspec.json.decode(data, type=list[msgspec.Raw]):
+        item = bytes(raw)
+        start = data.index(item, at)
+        line += data.count(b"\n", at, start)
+        at = start
+        yield line, JSON_DECODER.decode(item)
+        line += data.count(b"\n", at, start + len(item))
+        at = start + len(item)

@@ -1,0 +1,387 @@
+"""Lines of a log file: NDJSON or another layout, plain or compressed, or standard input.
+
+Files are streamed, once for each pass; a pipe is first copied to a temporary file.
+Invariant: every LogLine knows its location, `file:number`.
+"""
+
+from __future__ import annotations
+
+import io
+import json
+import shutil
+import sys
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from contextvars import ContextVar
+from copy import copy
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, BinaryIO
+
+import msgspec
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import describe_error, not_a_file
+from spectrace.core.base.files import is_file
+from spectrace.core.models.plain.floats import JSON_DECODER, WrittenFloat, parse_float, to_decimal
+from spectrace.core.report.units import truncate
+from spectrace.core.system.files import open_named_temporary
+from spectrace.logs.files import otlp
+from spectrace.logs.files.encodings import (
+    DAMAGED,
+    LATIN,
+    encoding_of,
+    open_decompressed,
+)
+from spectrace.logs.files.layouts import FRAME, array_items, pandas_rows, parse_literal
+from spectrace.logs.files.tables import (
+    CsvTable,
+    log_rows,
+    match_columns,
+    read_table,
+    rename_fields,
+)
+
+Raw = bytes
+BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark
+WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # the first bytes of .xlsx, .ods and .xls
+ROUNDING_ENCODER = msgspec.json.Encoder(enc_hook=float)
+START_BYTES = 4096  # that tell the layout of a file
+
+
+@dataclass(slots=True)
+class LogLine:
+    """One line of a log; `number` counts from 1."""
+
+    file: str
+    number: int
+    data: dict[str, Any]
+
+    @property
+    def place(self) -> str:
+        return f"{self.file}:{self.number}"
+
+
+_LATEST_LOG: ContextVar[Log | None] = ContextVar("latest_log", default=None)
+
+
+class _LogType(type):
+    """Gives each thread its own `Log.latest`."""
+
+    @property
+    def latest(cls) -> Log | None:
+        return _LATEST_LOG.get()
+
+    @latest.setter
+    def latest(cls, log: Log | None) -> None:
+        _LATEST_LOG.set(log)
+
+
+class Log(metaclass=_LogType):
+    """A log that can be read several times.
+
+    `latest`: the log that was read last; `at`: its last line number.
+    """
+
+    def __init__(self, name: str) -> None:
+        self.follow = False  # a `FollowedLog` then waits for more lines at its end
+        self.interrupted = False  # the user has interrupted that wait
+        self.flattens_otlp = True  # a line is a span, and not a whole request
+        self.at = 0
+        self.columns: list[str] = []  # of a table, once it is read
+        self.table_rows: list[tuple[int, Any]] | None = None  # kept for the next pass
+        # the fields that a binding reads, and of those the ones that it checks
+        self.used_fields: set[str] = set()
+        self.checked_fields: set[str] = set()
+        self.truncated_line = 0  # number of a truncated last line: the writer was killed
+        self.gaps = Counter[str]()  # what the spans and log records of OTLP lack
+        self.warnings: dict[str, str] = {}  # about what was not compared: cause → its first report
+        self.name = "<stdin>" if name == "-" else name
+        self.path = self._locate(name)
+        if not is_file(self.path):
+            what = "is a directory" if self.path.is_dir() else "no such file"
+            raise UsageError(
+                f"{name}: {what}",
+                "a trace is an NDJSON file (compressed, too), an ITF file, or `-`",
+            ) from not_a_file(name)
+
+    def _locate(self, name: str) -> Path:
+        """The file with the content. A pipe is copied, as it can be read only once."""
+        if name == "-":
+            return self._spool_input(sys.stdin.buffer)
+        if Path(name).is_fifo():
+            with open(name, "rb") as pipe:
+                return self._spool_input(pipe)
+        return Path(name)
+
+    def _spool_input(self, pipe: BinaryIO) -> Path:
+        self.spool = open_named_temporary()
+        shutil.copyfileobj(pipe, self.spool)
+        self.spool.flush()
+        return Path(self.spool.name)
+
+    def open(self) -> BinaryIO:
+        return open_decompressed(self.path)
+
+    def bytes(self) -> bytes:
+        """The whole content as UTF-8. Raises UsageError."""
+        try:
+            with self.open() as f:
+                data = f.read().removeprefix(BOM)
+            encoding = encoding_of(data[:64])
+            return data if encoding == "utf-8" else data.decode(encoding).encode()
+        except UnicodeError:
+            raise UsageError(
+                f"{self.name}: it begins as {encoding.upper()}, but later bytes are not"
+            ) from None
+        except DAMAGED as why:
+            raise UsageError(f"{self.name}: {describe_error(why)}") from None
+
+    def table(self) -> CsvTable | None:
+        """The content as a table (CSV); None if it is not one. Raises UsageError."""
+        data = self.bytes()
+        if data.startswith(WORKBOOKS):
+            raise UsageError(
+                f"{self.name}: this is a workbook or an archive", "save the table as CSV"
+            )
+        return read_table(data.decode("utf-8", LATIN), self.name)
+
+    def start(self) -> str:
+        """The first characters. Raises UsageError."""
+        try:
+            with self.open() as f:
+                first = f.read(START_BYTES)
+        except DAMAGED as why:
+            raise UsageError(f"{self.name}: {describe_error(why)}") from None
+        return first.decode(encoding_of(first[:64]), "replace").removeprefix("\ufeff")
+
+    def is_otlp(self) -> bool:
+        """Raises UsageError."""
+        return self.flattens_otlp and otlp.is_otlp(self.start())
+
+    def has_spans(self) -> bool:
+        """Is this OTLP JSON with spans? Raises UsageError."""
+        return self.is_otlp() and otlp.SPANS.search(self.bytes()) is not None
+
+    def __iter__(self) -> Iterator[LogLine]:
+        Log.latest = self
+        return self._read()
+
+    def reread(self) -> Iterable[LogLine]:
+        """The lines again, without disturbing a pass that is under way. Raises UsageError."""
+        other = copy(self)
+        other.gaps = Counter()
+        return other._read()
+
+    def _read(self) -> Iterator[LogLine]:
+        self.at = 0
+        try:
+            yield from self._lines()
+        except UnicodeError as why:
+            problem = f"not {why.encoding.upper()}: {why.reason}"  # type: ignore[attr-defined]
+            raise UsageError(f"{self.name}:{self.at + 1}: {problem}") from None
+        except RecursionError:
+            raise UsageError(f"{self.name}:{self.at}: nested too deeply") from None
+        except DAMAGED as why:
+            raise UsageError(f"{self.name}: after line {self.at}: {describe_error(why)}") from None
+
+    def _lines(self) -> Iterator[LogLine]:
+        with self.open() as f:
+            start = f.peek(START_BYTES)  # type: ignore[attr-defined]
+            encoding = encoding_of(start[:64])
+            text = start[:START_BYTES].decode(encoding, "replace").removeprefix("\ufeff").lstrip()
+            rows: Iterable[Raw] = f
+            if encoding not in ("utf-8", "utf-8-sig"):
+                rows = _as_utf8(f, encoding)
+            if self.flattens_otlp and otlp.is_otlp(text):
+                yield from self._otlp_lines(rows)
+                return
+            if not start.startswith(b"{") or FRAME.match(start):
+                items = self._layout(text)
+                if items is not None:
+                    yield from (self._line(n, x) for n, x in items)
+                    return
+            yield from self.decode_rows(enumerate(rows, 1))
+
+    def decode_rows(self, rows: Iterable[tuple[int, Raw]]) -> Iterator[LogLine]:
+        """The lines of NDJSON, from its rows with their numbers."""
+        for number, raw in rows:
+            if number == 1:
+                raw = raw.removeprefix(BOM)
+            if raw.isspace() or not raw:
+                continue
+            before = self.at
+            self.at = number
+            try:
+                data = decode_line(raw)
+            except UnicodeError:
+                self.at = number - 1
+                raise
+            except msgspec.DecodeError as why:
+                if number == 1 or raw.endswith(b"\n"):
+                    text = f"{self.name}:{number}: not JSON: {why}"
+                    raise UsageError(text, self._hint(number)) from None
+                self.truncated_line = number
+                self.at = before
+                return
+            if type(data) is not dict:
+                raise self._not_an_object_error(number, raw)
+            if raw.count(b":") != len(data):
+                self.warn_of_repeated_fields(raw, data, number)
+            yield LogLine(self.name, number, data)
+
+    def warn_of_repeated_fields(self, raw: Raw, decoded: Any, number: int = 0) -> None:
+        """The decoder keeps the last value of a field. If it has dropped one, a colon is gone."""
+
+        def check_object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+            fields = dict(pairs)
+            for name, value in pairs:
+                if value is not fields[name] and repr(value) != repr(fields[name]):
+                    what = f"`{truncate(name, 40)}` has two values, and only the last is read"
+                    place = f"{self.name}:{number}" if number else self.name
+                    self.warnings.setdefault(what, f"{place}: {what}")
+            return fields
+
+        try:
+            if raw.count(b":") != ROUNDING_ENCODER.encode(decoded).count(b":"):
+                json.loads(raw, object_pairs_hook=check_object)
+        except ValueError:  # a printed dict of Python, which has each key once
+            return
+
+    def _otlp_lines(self, rows: Iterable[Raw]) -> Iterator[LogLine]:
+        """The spans and log records, in the order of their starts."""
+        content = self.bytes().lstrip()
+        requests: Iterable[LogLine]
+        if is_whole_line(content[: content.find(b"\n") + 1]):
+            requests = self.decode_rows(enumerate(rows, 1))
+        else:  # one request has the whole file
+            try:
+                requests = [self._line(1, JSON_DECODER.decode(content))]
+            except msgspec.DecodeError as why:
+                raise UsageError(f"{self.name}: not JSON: {why}") from None
+        self.gaps.clear()
+        lines = [line for request in requests for line in flatten_otlp(request, self.gaps)]
+        for line in sorted(lines, key=lambda line: line.data[otlp.START]):
+            self.at = line.number
+            yield line
+
+    def _layout(self, start: str) -> Iterator[tuple[int, Any]] | None:
+        """The rows of a JSON array or a table; None for NDJSON."""
+        if start.startswith("{"):
+            return pandas_rows(self.bytes())
+        if start.startswith("["):
+            data = self.bytes()
+            try:
+                rows = list(array_items(data))
+            except msgspec.DecodeError:
+                return None
+            self.warn_of_repeated_fields(data, rows)
+            return iter(rows)
+        if self.table_rows is None:
+            if (table := self.table()) is None:
+                return None
+            self.columns = table.columns
+            self.table_rows = list(log_rows(table))
+            self.warnings |= table.warnings
+        names = match_columns(self.columns, self.used_fields)
+        return ((number, rename_fields(row, names)) for number, row in self.table_rows)
+
+    def _line(self, number: int, data: Any) -> LogLine:
+        if type(data) is not dict:
+            raise self._not_an_object_error(number, json_text(data).encode())
+        self.at = number
+        return LogLine(self.name, number, data)
+
+    def _not_an_object_error(self, number: int, raw: Raw) -> UsageError:
+        what = f"not a JSON object: {truncate(raw.decode(errors='replace').strip(), 60)}"
+        return UsageError(f"{self.name}:{number}: {what}", "each line of a log is one object")
+
+    def _hint(self, number: int) -> str | None:
+        """A hint for a line that is not JSON."""
+        if number != 1:
+            return (
+                "`spectrace extract` leaves out lines that are not events: "
+                "see `spectrace docs extract`"
+            )
+        with self.open() as f:
+            first = f.readline(1000).strip()
+        if first.startswith(b"```"):
+            return "remove the code fence around the log"
+        if first.startswith((b"{", b"[")):
+            return "a log has one object per line; `jq -c .` converts indented JSON"
+        return "`spectrace extract` converts text logs: see `spectrace docs extract`"
+
+
+class MemoryLog(Log):
+    """Lines in memory that stand in for the content of a log."""
+
+    def __init__(self, log: Log, lines: list[LogLine]) -> None:
+        vars(self).update(vars(log))
+        self.lines = lines
+
+    def __iter__(self) -> Iterator[LogLine]:
+        if names := match_columns(self.columns, self.used_fields):  # read before the binding was
+            for line in self.lines:
+                line.data = rename_fields(line.data, names)
+        return iter(self.lines)
+
+
+def flatten_otlp(request: LogLine, gaps: Counter[str], serial: str = "") -> list[LogLine]:
+    """The spans and log records in a line of OTLP JSON. Raises UsageError.
+
+    `serial` tells it from other lines at the same place.
+    """
+    try:
+        items = otlp.flatten(request.data, request.place + serial, gaps)
+    except otlp.NotOtlp as why:
+        raise UsageError(f"{request.place}: not OTLP JSON: {why}") from None
+    return [LogLine(request.file, request.number, item) for item in items]
+
+
+def is_whole_line(raw: Raw) -> bool:
+    """Is this one JSON object?"""
+    try:
+        return isinstance(msgspec.json.decode(raw), dict)
+    except (msgspec.DecodeError, RecursionError, UnicodeError):
+        return False
+
+
+def _as_utf8(f: BinaryIO, encoding: str) -> Iterator[Raw]:
+    for line in io.TextIOWrapper(f, encoding, newline="\n"):
+        yield line.encode()
+
+
+def decode_line(raw: Raw) -> Any:
+    """Decodes a line.
+
+    Also accepts NaN, Infinity and printed Python dicts, which some programs write instead of
+    JSON.
+    """
+    try:
+        return JSON_DECODER.decode(raw)
+    except msgspec.DecodeError:
+        if raw.startswith(b"{'"):
+            literal = parse_literal(raw.decode(errors="replace").strip())
+            if isinstance(literal, dict):
+                return literal
+        if b"NaN" not in raw and b"Infinity" not in raw:
+            raise
+        try:
+            return json.loads(raw, parse_float=parse_float)
+        except ValueError:
+            pass
+        raise
+
+
+def json_text(x: Any) -> str:
+    """A value of a line as JSON."""
+    return msgspec.json.encode(x, enc_hook=_encode_other).decode()
+
+
+def _encode_other(x: Any) -> Any:
+    is_number = isinstance(x, WrittenFloat)
+    return msgspec.Raw(str(to_decimal(x))) if is_number else repr(x)  # a part may be MISSING
+
+
+def no_lines_error(logs: Iterable[Log]) -> UsageError:
+    return UsageError(f"{', '.join(log.name for log in logs)}: there are no lines to read")

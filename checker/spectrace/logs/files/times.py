@@ -1,0 +1,191 @@
+"""Converts the times in logs to Unix time.
+
+A time is a date with or without a time zone, or a number of seconds, milliseconds, microseconds or
+nanoseconds.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from datetime import UTC, datetime, timedelta, timezone, tzinfo
+from decimal import Decimal
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.floats import parse_float, to_decimal
+
+UNITS = {"s": 0, "ms": 3, "us": 6, "µs": 6, "ns": 9}
+NUMBER = re.compile(r"[+-]?\d+(\.\d+)?(e[+-]?\d\d?)?", re.ASCII)
+MAX_SECONDS = 1e11  # a larger number is in a smaller unit
+DAY = 86_400.0
+DEFAULT_YEAR = 1972  # for dates without a year; a leap year
+USUAL_FORMATS = (
+    "%Y/%m/%d %H:%M:%S",  # Go
+    "%Y/%m/%d %H:%M:%S.%f",
+    "%d/%b/%Y:%H:%M:%S %z",  # web servers
+    "%d %b %Y %H:%M:%S.%f",  # Redis
+    "%b %d %H:%M:%S",  # syslog
+    "%a %b %d %H:%M:%S %Y",  # C
+    "%m%d %H:%M:%S.%f",  # Kubernetes
+    "%H:%M:%S.%f",  # logback
+    "%H:%M:%S",
+)
+UTC_ENDS = re.compile(
+    r"(?: ?(?:UTC|GMT)| ([+-]\d\d:?(?:\d\d)?)(?: [A-Z]{3,4})?)(?: m=[+-][\d.]+)?$"
+)
+BELOW_MICROSECONDS = re.compile(r":\d\d[.,]\d{6}(\d{1,12})")
+
+
+def below_microseconds(text: str) -> Decimal:
+    """The seconds in the digits of a date that `datetime` drops."""
+    digits = BELOW_MICROSECONDS.search(text)
+    return Decimal(f"0.000000{digits[1]}") if digits else Decimal(0)
+
+
+def tiebreak(x: Any) -> Decimal:
+    """A key that orders times which are equal when rounded to a float."""
+    text = str(x).strip()
+    return Decimal(text) if NUMBER.fullmatch(text) else below_microseconds(text)
+
+
+def parse_date(text: str) -> datetime | None:
+    """A date as in ISO 8601. It may end in ` UTC` or ` +0100`, as PostgreSQL and Go write it."""
+    try:
+        return datetime.fromisoformat(text)
+    except ValueError:
+        pass
+    try:
+        return datetime.fromisoformat(UTC_ENDS.sub(lambda m: m[1] or "+00:00", text, count=1))
+    except ValueError:
+        return None
+
+
+class TimeReader:
+    """Reads times.
+
+    `format`: "" (a number or an ISO 8601 date), a unit of numbers, "iso", or a format of
+        `strptime`.
+    `zone`: the time zone of dates without one; default: that of the machine.
+    """
+
+    def __init__(self, format: str = "", zone: str = "") -> None:
+        self.format = format
+        self.zone = _zone(zone)
+        # decimal places of the unit; if None, guessed from the first number
+        self.places = UNITS.get(format)
+        self.yearless = (
+            bool(format) and format not in ("iso", *UNITS) and not re.search(r"%[YyGcx]", format)
+        )
+        # Seconds after which times in this format repeat; 0: never.
+        self.period: float = 0
+        if self.yearless:
+            self.period = 366 * DAY if re.search(r"%[djbBm]", format) else DAY
+
+    def read(self, x: Any) -> float | None:
+        """Seconds since 1970; None if it is not a time."""
+        if isinstance(x, bool) or not isinstance(x, int | float | str):
+            return None
+        if isinstance(x, str):
+            x = x.strip()
+            if self.format not in ("", "iso", *UNITS):
+                return self._parse(x)
+            if self.format == "iso" or not NUMBER.fullmatch(x):
+                return None if self.format in UNITS else self._date(x)
+        return self._number(x)
+
+    def read_exactly(self, text: str) -> float | None:
+        """Like `read`, but with the digits below microseconds."""
+        seconds = self.read(text)
+        if seconds is None:
+            return None
+        if NUMBER.fullmatch(text.strip()):
+            return parse_float(f"{Decimal(text).scaleb(-(self.places or 0)):f}")
+        rest = below_microseconds(text)
+        return parse_float(f"{to_decimal(seconds) + rest:f}") if rest else seconds
+
+    def after(self, x: Any, last: float) -> float | None:
+        """The time of a log's next line.
+
+        `last`: the time of the line before. A date without year or day may be in the next year or
+        on the next day.
+        """
+        t: float | None = self.read(x)
+        if t is not None and self.period:
+            t += self.period * max(0, round((last - t) / self.period))
+        return t
+
+    def _number(self, x: Any) -> float | None:
+        if isinstance(x, float) and not math.isfinite(x):
+            return None
+        if len(str(x)) > 40:
+            return None
+        if self.places is None:
+            self.places = next((p for p in (0, 3, 6) if abs(float(x)) < MAX_SECONDS * 10**p), 9)
+        if isinstance(x, float) or "." in str(x) or "e" in str(x):
+            return round(float(x) / 10.0**self.places, 6)
+        return round(int(x) / 10.0**self.places, 6)
+
+    def _date(self, text: str) -> float | None:
+        moment = parse_date(text)
+        return None if moment is None else self._seconds(moment)
+
+    def _parse(self, text: str) -> float | None:
+        # %f has six digits
+        text = re.sub(r"(?<=[.,]\d{6})\d+", "", text)
+        form = self.format
+        if self.yearless:
+            text = f"{DEFAULT_YEAR} {text}"
+            form = f"%Y {form}"
+        try:
+            return self._seconds(datetime.strptime(text, form))
+        except ValueError:
+            return None
+
+    def _seconds(self, t: datetime) -> float | None:
+        if t.tzinfo is None and self.zone is not None:
+            t = t.replace(tzinfo=self.zone)
+        try:
+            return round(t.timestamp(), 6)
+        except (OverflowError, OSError, ValueError):
+            return None
+
+
+class AnyTimeReader:
+    """Times in one of several formats: the first that fits.
+
+    Without a format, the usual ones are tried.
+    """
+
+    def __init__(self, formats: list[str], zone: str = "") -> None:
+        self.readers = [
+            TimeReader(f, zone) for f in (("", *USUAL_FORMATS) if formats == [""] else formats)
+        ]
+        self.format = " or ".join(formats)
+
+    def after(self, x: Any, last: float) -> float | None:
+        if len(self.readers) > len(USUAL_FORMATS) and isinstance(x, str):
+            x = x.replace(",", ".")
+        for reader in self.readers:
+            if (t := reader.after(x, last)) is not None:
+                return t
+        return None
+
+
+def _zone(name: str) -> tzinfo | None:
+    """A time zone by its name or offset. Raises UsageError."""
+    from zoneinfo import ZoneInfo
+
+    if not name:
+        return None
+    if match := re.fullmatch(r"([+-])(\d\d):?(\d\d)", name):
+        offset = timedelta(hours=int(match[2]), minutes=int(match[3]))
+        return timezone(-offset if match[1] == "-" else offset)
+    if name in ("UTC", "Z"):
+        return UTC
+    try:
+        return ZoneInfo(name)
+    except (KeyError, ValueError, OSError):
+        raise UsageError(
+            f"`{name}` is not a time zone", "for example UTC, +02:00 or Europe/Zurich"
+        ) from None

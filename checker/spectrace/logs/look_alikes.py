@@ -1,0 +1,36 @@
+"""Finds keys and values that differ, although they were probably meant to be the same."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Collection
+from decimal import Decimal
+
+from spectrace.core.models.plain.scalars import DECIMAL, name_of
+
+GROUPED_DIGITS = re.compile(r"-?[1-9]\d{0,2}(?:[, ']\d{3})+(?:\.\d+)?", re.ASCII)
+USUAL = re.compile(r"[1-9]\d*|[A-Za-z_][!-~]*", re.ASCII)  # most names, which need no closer look
+
+
+def find_look_alikes(names: Collection[str]) -> tuple[str, str] | None:
+    """Two names that differ only in spaces, accents' encoding, notation, or a float's rounding."""
+    spellings: dict[str, str] = {}
+    for name in names:
+        if USUAL.fullmatch(name):
+            continue
+        text = unicodedata.normalize("NFKC", name).strip()
+        if GROUPED_DIGITS.fullmatch(text):
+            text = re.sub("[, ']", "", text)
+        if DECIMAL.fullmatch(text):
+            text = name_of(float(text) if "." in text else Decimal(text))
+        if text != name:
+            other = text if text in names else spellings.setdefault(text, name)
+            if other != name:
+                return other, name
+    return None
+
+
+def warn_of_look_alikes(sort: str, names: Collection[str]) -> list[str]:
+    pair = find_look_alikes(names)
+    return [f"{pair[0]!r} and {pair[1]!r} are different identities of {sort}"] if pair else []

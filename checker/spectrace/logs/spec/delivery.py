@@ -1,0 +1,317 @@
+"""Which messages a step can receive, and which are in flight after it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.spec.semantics.interpreter import Env, State, sort_elements
+from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.spec.duplicates import Duplicates
+from spectrace.logs.spec.in_flight import (
+    Delivered,
+    DiscardedId,
+    ExtraCopy,
+    MessagesById,
+    MessagesInFlight,
+)
+from spectrace.logs.spec.messages import (
+    AddressedMessage,
+    Identities,
+    MessagePattern,
+    ReceivedLine,
+    SentLine,
+    WantedMessage,
+    find_matchings,
+    fits_any,
+)
+from spectrace.logs.spec.rules import SpecRules
+from spectrace.logs.validation.configs import (
+    Attempt,
+    Config,
+    EventProgress,
+    SearchStatistics,
+)
+from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.rules import DecodedEvent, calls_in
+
+
+class Delivery:
+    """The network of one search.
+
+    `note`: is called with the fields of a `RejectionNote` when a message does not match.
+    """
+
+    def __init__(
+        self, rules: SpecRules, statistics: SearchStatistics, note: Callable[..., None]
+    ) -> None:
+        self.rules = rules
+        self.machine = rules.machine
+        self.statistics = statistics
+        self.note = note
+        self.instance = rules.instance
+        self.set_network = self.instance.network == "set"
+        # A rule of the binding duplicates messages, so only the state tracks the copies.
+        self.duplicates = any(call.action.kind == "duplication" for call in rules.calls())
+        self.inferred: Duplicates | None = None  # duplicates that no rule of the binding makes
+        self.unlogged_calls = frozenset(calls_in(rules.unlogged.plans if rules.unlogged else ()))
+
+    def fits(self, config: Config, decoded: DecodedEvent) -> bool:
+        """Is the received message in flight, with this content and between these processes?
+
+        If the network is part of the state, only the processes are checked here, and `receivable`
+        checks the rest.
+        """
+        r = decoded.received
+        receiver = decoded.env.get("self")
+        assert r
+        if r.open or r.id is MISSING:
+            return True
+        m = config.in_flight.get(r.id)
+        if self.machine.network_outside and (
+            m is None or not fits_any(r.patterns, m) or _is_consumed(config, m)
+        ):
+            self.note("received", config, (r, m, None))
+            return False
+        if m is None and self.inferred:
+            m = config.in_flight.get(Delivered("id", r.id))
+        if not isinstance(m, AddressedMessage):
+            return True
+        to = m.to if m.to and receiver is not None and receiver not in m.to else None
+        is_other_sender = r.sender and m.sender is not None and m.sender not in r.sender
+        sender = r.sender if is_other_sender else None
+        if to or sender:
+            self.note("astray", config, (r, m, to, sender))
+        return not (to or sender)
+
+    def wanted_by(
+        self, call: ActionCall, receiver: Value, line: ReceivedLine | None
+    ) -> WantedMessage | None:
+        """The message for a call; None if it is no handler, or not one of the line's message."""
+        if call.action.origin.receive is None:
+            return None
+        kind = self.instance.messages[call.action.origin.receive.message]
+        patterns = [x for x in line.patterns if x.message is kind] if line else []
+        return None if line and not patterns else WantedMessage(kind, receiver, patterns)
+
+    def receivable(
+        self, attempt: Attempt, progress: EventProgress, call: ActionCall, wanted: WantedMessage
+    ) -> Iterator[tuple[Rec, State]]:
+        """The messages that a handler can receive, each with the state in which it does."""
+        config = attempt.config
+        state = progress.state
+        line = attempt.received
+        message_id = line.id if line else MISSING
+        if line and line.open:
+            candidates = self._list_open(attempt, state, wanted)
+            yield from ((m, self.machine.with_message(state, m)) for m in candidates)
+        else:
+            if message_id is MISSING and self.machine.network_outside:
+                # To receive without an id, the network must be in the state.
+                self.statistics.is_void |= call not in self.unlogged_calls
+            candidates = _select(config, wanted, self.in_flight(config, state, wanted, message_id))
+            yield from ((m, state) for m in candidates)
+            if self.inferred:
+                by_id = message_id if self.rules.messages.paired else MISSING
+                for m in self.inferred.candidates(config, progress, wanted, by_id):
+                    if m not in candidates and (states := self.inferred.with_copy(state, m)):
+                        candidates.append(m)
+                        yield from ((m, with_copy) for with_copy in states)
+        if not candidates:
+            known = None if message_id is MISSING else config.in_flight.get(message_id)
+            self.note("received", config, (line, known, wanted.receiver), state, call)
+
+    def with_traffic(self, messages: MessagesInFlight, progress: EventProgress) -> MessagesInFlight:
+        """Remembers the messages that steps discarded, and those that may arrive again."""
+        if progress.discarded:
+            messages = messages.changed({DiscardedId(m): m for m in progress.discarded})
+        if self.inferred and progress.received:
+            messages = messages.changed(self.inferred.entries(progress.received))
+        return messages
+
+    def wants_discarded(
+        self, attempt: Attempt, state: State, call: ActionCall, args: Env, wanted: WantedMessage
+    ) -> bool:
+        """Could a handler use a message that was discarded from the network?
+
+        In another order of the events it might have stayed.
+        """
+        if id(call.action.origin) not in self.machine.discard_guards:
+            return False
+        in_flight = attempt.config.in_flight
+        exact = in_flight.get(attempt.received.id) if attempt.received else None
+        if exact is None:
+            exact = wanted.whole()
+        candidates = [exact] if exact is not None else [m for _, m in in_flight.items()]
+        return any(
+            in_flight.get(DiscardedId(m)) is not None
+            and wanted.matches(m)
+            and not self.machine.discards(call.action.origin, self.with_receiver(args, m), m, state)
+            for m in candidates
+        )
+
+    def in_flight(
+        self, config: Config, state: State, wanted: WantedMessage, message_id: Any = MISSING
+    ) -> Iterable[Rec]:
+        """The messages in flight among which the wanted one is."""
+        known = config.in_flight.get(message_id) if message_id is not MISSING else None
+        if self.machine.network_outside:
+            if message_id is MISSING:
+                return dict.fromkeys(m for _, m in config.in_flight.items())
+            return [] if known is None else [known]
+        if message_id is not MISSING and self.rules.messages.paired and known is None:
+            return []
+        whole = known or wanted.whole()
+        if whole is not None and self.instance.network in ("set", "bag"):
+            return [whole] if whole in state[wanted.kind.var] else []
+        there = self.machine.deliverable(state, wanted.kind, wanted.receiver)
+        return [m for m in there if m == known] if known is not None else there
+
+    def _list_open(self, attempt: Attempt, state: State, wanted: WantedMessage) -> list[Rec]:
+        """The messages for an `open` receive, which may come from outside the log.
+
+        Fields that the line leaves out must come from a message in flight. Raises UsageError.
+        """
+        kind = wanted.kind
+        has_receiver = kind.to is not None and wanted.receiver is not None
+        receiver = {len(kind.payload.fields): wanted.receiver} if has_receiver else {}
+        patterns = [MessagePattern(kind, receiver | x.known) for x in wanted.patterns]
+        messages = [m for x in patterns if (m := x.whole()) is not None]
+        if len(messages) == len(patterns):
+            return messages
+        if there := list(self.in_flight(attempt.config, state, wanted)):
+            return _select(attempt.config, wanted, there)
+        missing = [n for i, (n, _) in enumerate(kind.full.fields) if i not in patterns[0].known]
+        what = f"this line lacks fields of the message {kind.name}: {', '.join(missing)}"
+        raise UsageError(f"{attempt.decoded.event.place}: {what}")
+
+    def discarded_message(
+        self, config: Config, state: State, call: ActionCall, args: Env, line: ReceivedLine
+    ) -> Rec | None:
+        """A sent message that matches the received one, but that the receiver discards.
+
+        The network may have dropped it already, or may keep it for other receivers.
+        """
+        if line.open or id(call.action.origin) not in self.machine.discard_guards:
+            return None
+        wanted = self.wanted_by(call, args.get("self"), line)
+        if wanted is None:
+            return None
+        network = () if self.machine.network_outside else state[wanted.kind.var]
+        whole = wanted.whole()
+        candidates: list[Rec]
+        if line.id is not MISSING and self.rules.messages.paired:
+            known = config.in_flight.get(line.id)
+            candidates = [] if known is None else [known]
+        elif whole is not None and not self.machine.network_outside:
+            was_sent = whole in network or config.in_flight.get(DiscardedId(whole)) is not None
+            candidates = [whole] if was_sent else []
+        else:  # it may still be in the network, for other receivers
+            candidates = [*(m for _, m in config.in_flight.items()), *network]
+        for m in filter(wanted.matches, candidates):
+            if self.machine.discards(call.action.origin, self.with_receiver(args, m), m, state):
+                return m
+        return None
+
+    def with_receiver(self, args: Env, message: Rec) -> Env:
+        """Adds the receiver of the message as `self`, if the event does not name it."""
+        kind = self.instance.messages[message.name]
+        if not kind.to or "self" in args:
+            return args
+        return {**args, "self": message.values[len(kind.payload.fields)]}
+
+    def _with_id(self, config: Config, message_id: Any) -> Rec | None:
+        """The message in flight with this id."""
+        m: Rec | None = config.in_flight.get(message_id)
+        if m is None or not self.duplicates:
+            return m
+        decl = self.instance.messages[m.name]
+        to = m.values[len(decl.payload.fields)] if decl.to else None
+        return m if m in self.machine.deliverable(config.state, decl, to) else None
+
+    def _with_addresses(
+        self, config: Config, decoded: DecodedEvent, add: MessagesById
+    ) -> MessagesById:
+        """Adds receivers and sender from the log to messages.
+
+        A message with several lines collects the receivers of all.
+        """
+        assert decoded.sent is not None
+        receiver = decoded.env.get("self")
+        known = dict[Any, Identities]()
+        for line in decoded.sent:
+            if line.id in add and not line.has_both_ends():
+                before = known.get(line.id, self._receivers_so_far(config, line))
+                known[line.id] = before | line.to if before is not None and line.to else None
+        return {
+            i: AddressedMessage.of(m, known[i] or None, receiver) if i in known else m
+            for i, m in add.items()
+        }
+
+    def _receivers_so_far(self, config: Config, line: SentLine) -> Identities:
+        old = config.in_flight.get(line.id) if self.set_network else None
+        if old is None:
+            return frozenset()
+        return old.to if isinstance(old, AddressedMessage) else None
+
+    def update(self, messages: MessagesInFlight, add: MessagesById, gone: Any) -> MessagesInFlight:
+        """The messages in flight after some were sent and one was received."""
+        if self.inferred and gone is not MISSING and (received := messages.get(gone)) is not None:
+            messages = messages.changed({Delivered("id", gone): received})
+        leaves = gone is not MISSING and gone not in add and messages.get(gone) is not None
+        if self.set_network or self.duplicates:
+            return messages.changed(add) if add else messages
+        if leaves and messages.has_copies and messages.get(ExtraCopy(gone, 0)) is not None:
+            gone = ExtraCopy(gone, messages.unused_copy(gone).number - 1)
+        add = {
+            messages.unused_copy(i) if i != gone and messages.get(i) == m else i: m
+            for i, m in add.items()
+        }
+        if not add and not leaves:
+            return messages
+        return messages.changed(add, gone if leaves else None)
+
+    def gone(self, decoded: DecodedEvent, taken: bool) -> Any:
+        """The id that leaves the network with an event; MISSING if none does."""
+        if decoded.received and taken and not self.set_network and not self.duplicates:
+            return decoded.received.id
+        return MISSING
+
+    def after(
+        self, config: Config, decoded: DecodedEvent, progress: EventProgress
+    ) -> Iterator[MessagesInFlight]:
+        """The messages in flight after an event, for each assignment of ids to those sent."""
+        gone = self.gone(decoded, progress.taken)
+        if decoded.sent is None:
+            yield self.update(config.in_flight, {}, gone)
+            return
+        is_matched = False
+        complete = self.rules.binding.send.complete
+        for add in find_matchings(decoded.sent, progress.sent, complete, self.set_network):
+            is_matched = True
+            if self.rules.messages.with_addresses:
+                add = self._with_addresses(config, decoded, add)
+            for i, m in add.items():
+                if i != gone and self._with_id(config, i) not in (None, m):
+                    self.note("twice", config, (i, config.in_flight.get(i), m), progress.state)
+                    break
+            else:
+                yield self.update(config.in_flight, add, gone)
+        if not is_matched:
+            self.note("sent", config, (decoded.sent, progress.sent), progress.state)
+
+
+def _select(config: Config, wanted: WantedMessage, messages: Iterable[Rec]) -> list[Rec]:
+    """The wanted ones among some messages, in the same order in every run."""
+    return list(
+        sort_elements([m for m in messages if wanted.matches(m) and not _is_consumed(config, m)])
+    )
+
+
+def _is_consumed(config: Config, m: Rec) -> bool:
+    """Have steps that left no line taken all copies of this message?"""
+    return m in config.consumed and config.consumed.count(m) >= sum(
+        x == m for _, x in config.in_flight.items()
+    )

@@ -1,0 +1,217 @@
+"""A shortcut for the ordinary event: one step, whose parameters and message the line gives.
+
+It returns what `PlanRunner` would, several times faster. It never rejects: whatever is unusual or
+does not match is left to the general search.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.models.machine import ModelError
+from spectrace.core.spec.semantics.interpreter import EvaluationError, State
+from spectrace.core.spec.typed.ir import base_name
+from spectrace.core.spec.typed.types import Type, is_member
+from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.logs.compiled.layered import layer_large_maps
+from spectrace.logs.compiled.properties import PropertyChecker
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.events.values import ForeignValue
+from spectrace.logs.spec.delivery import Delivery
+from spectrace.logs.spec.in_flight import MessagesById, MessagesInFlight
+from spectrace.logs.spec.messages import AddressedMessage, SentLine, fits_any
+from spectrace.logs.validation.configs import Config, EventProgress, SearchStatistics
+from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.rules import DecodedEvent, EventRule, StateComparison
+
+MAX_MATCHED = 8  # more messages of one step are left to the general matching
+
+
+@dataclass(slots=True)
+class DirectCall:
+    """The only step that an event can stand for."""
+
+    call: ActionCall
+    run: Callable[..., Any]
+    """The compiled action."""
+    params: list[tuple[str, Type]]
+    """Its parameters, by their names in the spec."""
+    receiver_at: int | None
+    """For a handler, the position of the receiver in the message, if it has one."""
+    bit: int
+    """The action in `Config.covered`."""
+
+
+class DirectSteps:
+    """The shortcuts for the rules of one search."""
+
+    def __init__(
+        self, delivery: Delivery, properties: PropertyChecker, statistics: SearchStatistics
+    ) -> None:
+        self.delivery = delivery
+        self.properties = properties
+        self.statistics = statistics
+        self.rules = delivery.rules
+        self.machine = delivery.machine
+        # for each rule of the binding: the name of the received message, or None → the step
+        self.calls = {id(rule): self._find_calls(rule) for rule in self.rules.kinds}
+
+    def _find_calls(self, rule: EventRule) -> dict[str | None, DirectCall]:
+        if rule.sets or self.machine.discarding or len(rule.plans) != 1 or len(rule.plans[0]) != 1:
+            return {}
+        (item,) = rule.plans[0]
+        messages = [x.message if (x := c.action.origin.receive) else None for c in item.calls]
+        if item.kind or (None in messages and len(messages) > 1):
+            return {}
+        calls = {}
+        for message, call in zip(messages, item.calls, strict=True):
+            action = call.action.origin
+            step = self.machine.code[id(action)]
+            if step.chooses or messages.count(message) > 1:
+                continue
+            receiver_at = None
+            if message is not None:
+                declaration = self.machine.instance.messages[message]
+                receiver_at = len(declaration.payload.fields) if declaration.to else None
+            params = [(base_name(name), t) for name, t in action.params]
+            bit = self.machine.action_bits[id(action)]
+            calls[message] = DirectCall(call, step.run, params, receiver_at, bit)
+        return calls
+
+    def take(self, config: Config, decoded: DecodedEvent) -> Config | None:
+        """The configuration after an event; None if the shortcut does not apply."""
+        if config.killed or config.consumed:
+            return None
+        if self.rules.unlogged and self.rules.is_restart(decoded.event):
+            return None
+        message = None
+        if decoded.received is not None:
+            message = self._find_message(config, decoded)
+            if message is None:
+                return None
+        calls = self.calls.get(id(decoded.kind))
+        direct = calls.get(message.name if message else None) if calls else None
+        if direct is None:
+            return None
+        try:
+            return self._step(config, decoded, direct, message)
+        except (EvaluationError, ModelError, ForeignValue):
+            return None
+
+    def _find_message(self, config: Config, decoded: DecodedEvent) -> Rec | None:
+        """The message in flight that the event receives."""
+        received = decoded.received
+        assert received is not None
+        if received.open or received.id is MISSING or not self.machine.network_outside:
+            return None
+        return config.in_flight.get(received.id) if self.delivery.fits(config, decoded) else None
+
+    def _step(
+        self, config: Config, decoded: DecodedEvent, direct: DirectCall, message: Rec | None
+    ) -> Config | None:
+        params = self._find_params(decoded, direct, message)
+        if params is None:
+            return None
+        before = config.state
+        action = direct.call.action.origin
+        if message is None or action.receive is None:
+            result = direct.run(before, params, (), None, None)
+        else:
+            fields = message.values[: len(action.receive.fields)]
+            sender = message.values[-1] if action.receive.sender else None
+            result = direct.run(before, params, fields, sender, None)
+        if type(result) is int:
+            return None
+        after, sent, branches = result
+        if self.machine.has_large_maps:
+            after = layer_large_maps(after)
+        if decoded.before and not self._agrees(decoded.before, decoded, before, before):
+            return None
+        if not self._agrees(decoded.after, decoded, before, after):
+            return None
+        in_flight = self._deliver(config, decoded, after, sent, message)
+        if in_flight is None or self.properties.breach(before, after):
+            return None
+        for comparison, _ in decoded.before + decoded.after:
+            comparison.seen += 1
+        self.statistics.actions[action.name] = self.statistics.actions.get(action.name, 0) + 1
+        covered = config.covered | direct.bit | branches
+        return Config(after, in_flight, config.used, (), (), (), covered)
+
+    def _find_params(
+        self, decoded: DecodedEvent, direct: DirectCall, message: Rec | None
+    ) -> list[Value] | None:
+        """The parameters of the step, if the event gives all of them."""
+        arguments = self.rules.arguments(decoded, direct.call, 0)
+        if message is not None and direct.receiver_at is not None:
+            receiver = message.values[direct.receiver_at]
+            if arguments.setdefault("self", receiver) != receiver:
+                return None
+        params = []
+        for name, t in direct.params:
+            value = arguments.get(name, MISSING)
+            if value is MISSING or not is_member(value, t):
+                return None
+            params.append(value)
+        return params
+
+    def _agrees(
+        self,
+        wanted: list[tuple[StateComparison, Value]],
+        decoded: DecodedEvent,
+        before: State,
+        state: State,
+    ) -> bool:
+        for comparison, want in wanted:
+            evaluate = comparison.expr.evaluate
+            expected = evaluate(before, None, decoded.env) if want is MISSING else want
+            if evaluate(state, None, decoded.env) != expected:
+                return False
+        return True
+
+    def _deliver(
+        self,
+        config: Config,
+        decoded: DecodedEvent,
+        after: State,
+        sent: list[Rec],
+        message: Rec | None,
+    ) -> MessagesInFlight | None:
+        """The messages in flight after the step, if they match the line in exactly one way."""
+        delivery = self.delivery
+        lines = decoded.sent
+        if not sent and not lines and message is None:
+            unchanged: MessagesInFlight = config.in_flight
+            return unchanged
+        gone = delivery.gone(decoded, message is not None)
+        if lines is None or not (sent or lines):
+            return delivery.update(config.in_flight, {}, gone)
+        added = self._match_in_order(config, decoded, lines, sent)
+        if added is not None:
+            return delivery.update(config.in_flight, added, gone)
+        progress = EventProgress(after, dict(Counter(sent)), taken=message is not None)
+        ways = list(delivery.after(config, decoded, progress))
+        return ways[0] if len(ways) == 1 else None
+
+    def _match_in_order(
+        self, config: Config, decoded: DecodedEvent, lines: list[SentLine], sent: list[Rec]
+    ) -> MessagesById | None:
+        """The messages by their ids, if each line has a new id and fits only its own message."""
+        if len(lines) != len(sent) or len(sent) > MAX_MATCHED:
+            return None
+        added: MessagesById = {}
+        for line, message in zip(lines, sent, strict=True):
+            if line.lost or line.id is MISSING or line.id in added:
+                return None
+            if config.in_flight.get(line.id) is not None:
+                return None
+            for other in sent:
+                if fits_any(line.patterns, other) != (other is message):
+                    return None
+            added[line.id] = message
+            if self.rules.messages.with_addresses and not line.has_both_ends():
+                added[line.id] = AddressedMessage.of(message, line.to, decoded.env.get("self"))
+        return added

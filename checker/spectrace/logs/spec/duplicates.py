@@ -1,0 +1,70 @@
+"""Infers duplications of messages that the instance allows and no rule of the binding makes.
+
+A copy is made only when a message arrives again: guessing at its first receipt would double the
+configurations each time. This is exact as long as nothing but handlers reads the network.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from spectrace.core.spec.semantics.interpreter import State, sort_elements
+from spectrace.core.spec.typed.instance import Transition
+from spectrace.core.spec.typed.traversal import assigned_variables
+from spectrace.core.spec.typed.types import is_member
+from spectrace.core.spec.typed.values import Rec
+from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.spec.in_flight import Delivered, MessagesById
+from spectrace.logs.spec.messages import WantedMessage
+from spectrace.logs.validation.configs import Config, EventProgress
+
+
+class Duplicates:
+    """The duplicates that these fault actions allow."""
+
+    def __init__(self, machine: CompiledMachine, actions: list[Transition]) -> None:
+        self.machine = machine
+        self.instance = machine.instance
+        # the variable that counts a fault → its message, "" for all
+        self.counters: dict[str, str] = {}
+        for action in actions:
+            for name in assigned_variables(action.body):
+                if self.instance.vars[name].hidden == "fault":
+                    self.counters[name] = action.name.partition(" of ")[2]
+
+    def entries(self, received: Iterable[Rec]) -> MessagesById:
+        """What to remember of received messages."""
+        return {self._key(m): m for m in received}
+
+    def _key(self, m: Rec) -> Delivered:
+        if self.instance.network == "fifo":  # a copy stands next to its original
+            return Delivered("channel", (self.instance.messages[m.name].var, *m.values[-2:]))
+        return Delivered("content", m)
+
+    def candidates(
+        self, config: Config, progress: EventProgress, wanted: WantedMessage, message_id: Any
+    ) -> list[Rec]:
+        """The wanted messages that were received and can arrive again now."""
+        in_flight = delivered = config.in_flight
+        if progress.received:
+            delivered = in_flight.changed(self.entries(progress.received))
+        if message_id is not MISSING:
+            messages = [in_flight.get(message_id) or in_flight.get(Delivered("id", message_id))]
+        elif (whole := wanted.whole()) is not None:
+            messages = [whole]
+        else:
+            messages = list({m for _, m in delivered.items()})
+        matching = [m for m in messages if m is not None and wanted.matches(m)]
+        return list(sort_elements([m for m in matching if delivered.get(self._key(m)) == m]))
+
+    def with_copy(self, state: State, m: Rec) -> list[State]:
+        """The states in which a copy of the message can be received: one for each fault that has
+        not used up its budget."""
+        states = []
+        for counter, target in self.counters.items():
+            count = state[counter] + 1
+            if target in ("", m.name) and is_member(count, self.instance.vars[counter].type):
+                states.append({**self.machine.with_message(state, m), counter: count})
+        return states

@@ -1,0 +1,263 @@
+"""The footprints of events, from the statements of the actions that they may stand for."""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterable, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.instance import Instance, Transition
+from spectrace.core.spec.typed.traversal import BINDERS, expressions_of, parts, statements
+from spectrace.core.spec.typed.values import Value
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.spec.messages import ReceivedLine
+from spectrace.logs.spec.rules import SpecRules
+from spectrace.logs.validation.footprints import (
+    ANY,
+    CONFLICTS,
+    Access,
+    Conflicts,
+    Footprint,
+    Footprints,
+    Mode,
+)
+from spectrace.logs.validation.plans import ActionCall, PlanItem
+from spectrace.logs.validation.rules import DecodedEvent, calls_in
+
+OTHER_PROCESS = object()
+
+
+@dataclass(frozen=True)
+class Argument:
+    """Stands for a key until an event gives the value of this parameter or name."""
+
+    name: str
+
+
+Keys = dict[str, Any]  # local name → Argument or value
+
+
+class SpecFootprints(Footprints):
+    """Computes the footprints of events.
+
+    Unless `exact`, they leave out ghosts and the removal of discarded messages, which decide no
+    step unless a property or a fault notices them.
+    """
+
+    def __init__(self, rules: SpecRules, exact: bool) -> None:
+        self.rules = rules
+        self.instance = rules.instance
+        compared = (x.expr.origin for kind in rules.kinds for x in (*kind.before, *kind.after))
+        self.compared = variables_in(self.instance, compared)
+        self.left_out: set[str] = set()
+        if not exact:
+            ghosts = {v.name for v in self.instance.vars.values() if v.ghost}
+            self.left_out = set() if ghosts & self.compared else ghosts
+        self.with_discards = exact or reads_network(rules)
+        self.templates: dict[int, Footprint] = {}  # id of an action or expression → its accesses
+        skipped = rules.binding.skip
+        properties = [
+            p for p in rules.instance.properties if p.kind != "reachable" and p.name not in skipped
+        ]
+        self.observed = variables_in(rules.instance, (p.expr for p in properties))
+        self.observes_steps = any(p.kind == "step" for p in properties)
+
+    def is_visible(self, footprint: Footprint) -> bool:
+        changes = (a.target for a in footprint if a.mode in (Mode.WRITE, Mode.TRAFFIC))
+        return self.observes_steps or not self.observed.isdisjoint(changes)
+
+    def find_conflicts(self, accessed: Iterable[tuple[Hashable, Mode]]) -> Conflicts:
+        networks = {message.var for message in self.instance.messages.values()}
+        for target, mode in accessed:
+            if mode is Mode.RECEIVE or (mode is Mode.WRITE and target in networks):
+                # The copy that was sent under an id may be gone, and an equal one take its place.
+                return {**CONFLICTS, Mode.RECEIVE_BY_ID: (Mode.SEND,)}
+        return CONFLICTS
+
+    def of_event(self, decoded: DecodedEvent) -> Footprint:
+        accesses = set(self._of_plans(decoded.kind.plans, decoded, decoded.received))
+        silent_plans = [
+            rule.plan for rule in self.rules.silent_rules if rule.when(decoded.event.data)
+        ]
+        accesses.update(self._of_plans(silent_plans, decoded, None))
+        if self.rules.is_restart(decoded.event):
+            accesses |= self.of_last_step(decoded)
+        for comparison, _ in (*decoded.before, *decoded.after):
+            accesses.update(
+                _instantiate(self._expression_template(comparison.expr.origin), decoded.env)
+            )
+        for setting, _ in decoded.sets:
+            path = self.rules.phrase_reader.path(setting.path.origin, setting.field)
+            accesses.add(Access(path.var, ANY, Mode.WRITE))
+            for index in path.steps:
+                if not isinstance(index, str):
+                    accesses.update(_instantiate(self._expression_template(index), decoded.env))
+        if decoded.received and decoded.received.id is not MISSING:
+            mode = Mode.READ if self.instance.network == "set" else Mode.WRITE
+            accesses.add(Access(("id",), decoded.received.id, mode))
+        accesses.update(
+            Access(("id",), line.id, Mode.WRITE)
+            for line in decoded.sent or ()
+            if line.id is not MISSING
+        )
+        return frozenset(accesses)
+
+    def of_last_step(self, restart: DecodedEvent) -> Footprint:
+        assert self.rules.unlogged
+        return frozenset(self._of_plans(self.rules.unlogged.plans, restart, None))
+
+    def of_other_processes(self) -> Footprint:
+        accesses: set[Access] = set()
+        for call in self.rules.calls():
+            is_own = "self" in call.named or "self" in call.args
+            arguments = {"self": OTHER_PROCESS} if is_own else {}
+            accesses.update(_instantiate(self._action_template(call.action.origin), arguments))
+        return frozenset(accesses)
+
+    def _of_plans(
+        self, plans: list[list[PlanItem]], decoded: DecodedEvent, received: ReceivedLine | None
+    ) -> Iterator[Access]:
+        for call in calls_in(plans):
+            handled = call.action.origin.receive.message if call.action.origin.receive else None
+            patterns = (
+                [x for x in received.patterns if x.message.name == handled] if received else []
+            )
+            if handled and received and not patterns:
+                continue
+            yield from _instantiate(
+                self._action_template(call.action.origin), self._arguments(decoded, call)
+            )
+            if not handled:
+                continue
+            message = self.instance.messages[handled]
+            sender = ANY
+            if message.sender and len(patterns) == 1:
+                sender = patterns[0].known.get(len(message.full.fields) - 1, ANY)
+            has_id = received is not None and received.id is not MISSING and not received.open
+            by_id = has_id and self.rules.messages.paired
+            mode = Mode.RECEIVE_BY_ID if by_id else Mode.RECEIVE
+            yield Access(("message", handled), sender, mode)
+            if received and received.open:
+                yield Access(("message", handled), sender, Mode.SEND)
+
+    def _arguments(self, decoded: DecodedEvent, call: ActionCall) -> dict[str, Value]:
+        """The arguments that are the same in every round of a call."""
+        if not call.indexed:
+            try:
+                return self.rules.arguments(decoded, call, 0)
+            except UsageError:  # the search reports it, if it tries this call
+                pass
+        return {name: decoded.env[name] for name in call.named if name in decoded.env}
+
+    # ── templates: accesses whose keys may be arguments ──
+
+    def _expression_template(self, e: ir.Expr) -> Footprint:
+        if id(e) not in self.templates:
+            keys = {name: Argument(name) for name in self.rules.phrase_reader.names}
+            self.templates[id(e)] = frozenset(_reads(self.instance, e, keys))
+        return self.templates[id(e)]
+
+    def _action_template(self, action: Transition) -> Footprint:
+        if id(action) not in self.templates:
+            keys = {name: Argument(ir.base_name(name)) for name, _ in action.params}
+            accesses = set(self._of_statements(action, action.body, keys))
+            if action.receive:
+                network = self.instance.messages[action.receive.message].var
+                accesses.add(Access(network, ANY, Mode.TRAFFIC))
+                if self.instance.network != "set":  # receivers compete for messages
+                    accesses.add(Access(("inbox", network), keys.get("self", ANY), Mode.WRITE))
+            self.templates[id(action)] = frozenset(accesses)
+        return self.templates[id(action)]
+
+    def _of_statements(
+        self, action: Transition, body: tuple[ir.Stmt, ...], outer_keys: Keys
+    ) -> Iterator[Access]:
+        keys = dict(outer_keys)
+        for s in body:
+            if isinstance(s, ir.Assign):
+                if s.var in self.left_out or (
+                    _removes_discarded(self.instance, action, s) and not self.with_discards
+                ):
+                    continue
+                index = s.path[0] if s.path else ""
+                key = ANY if isinstance(index, str) else _key(index, keys)
+                yield Access(s.var, key, Mode.WRITE)
+            elif isinstance(s, ir.Send):
+                yield from self._of_send(s, keys)
+            elif isinstance(s, ir.Choose | ir.ForAll):
+                keys.pop(s.name, None)
+            for e in expressions_of(s):
+                yield from _reads(self.instance, e, keys)
+            if isinstance(s, ir.LetStmt):
+                keys[s.name] = _key(s.value, keys)
+            for block in ("then", "orelse", "body"):
+                yield from self._of_statements(action, getattr(s, block, ()), keys)
+
+    def _of_send(self, s: ir.Send, keys: Keys) -> Iterator[Access]:
+        network = self.instance.messages[s.message].var
+        sender = ANY if s.sender is None else _key(s.sender, keys)
+        yield Access(network, ANY, Mode.TRAFFIC)
+        yield Access(("message", s.message), sender, Mode.SEND)
+        if self.instance.network == "fifo":
+            yield Access(("outbox", network), sender, Mode.WRITE)
+
+
+def variables_in(instance: Instance, expressions: Iterable[ir.Expr]) -> set[Hashable]:
+    """The variables that these expressions read, those of the network included."""
+    return {access.target for e in expressions for access in _reads(instance, e, {})}
+
+
+def reads_network(rules: SpecRules) -> bool:
+    """Does a comparison of the binding, or an action, ask which messages were sent?"""
+    instance = rules.instance
+    expressions = [x.expr.origin for kind in rules.kinds for x in (*kind.before, *kind.after)]
+    for action in instance.actions:
+        if action.kind not in ("loss", "duplication"):
+            own = (
+                s for s in statements(action.body) if not _removes_discarded(instance, action, s)
+            )
+            expressions += [e for s in own for e in expressions_of(s)]
+    networks = {message.var for message in instance.messages.values()}
+    return not networks.isdisjoint(variables_in(instance, expressions))
+
+
+def _removes_discarded(instance: Instance, action: Transition, s: ir.Stmt) -> bool:
+    if not isinstance(s, ir.Assign) or action.kind in ("loss", "duplication"):
+        return False
+    return instance.vars[s.var].hidden == "network"
+
+
+def _key(e: ir.Expr, keys: Keys) -> Any:
+    while isinstance(e, ir.Fit):
+        e = e.value
+    if isinstance(e, ir.Local):
+        return keys.get(e.name, ANY)
+    return e.value if isinstance(e, ir.Const) else ANY
+
+
+def _reads(instance: Instance, e: ir.Expr, keys: Keys) -> Iterator[Access]:
+    if isinstance(e, ir.Apply) and e.op == "index" and isinstance(e.args[0], ir.Read):
+        yield Access(e.args[0].var, _key(e.args[1], keys), Mode.READ)
+        yield from _reads(instance, e.args[1], keys)
+    elif isinstance(e, ir.Read):
+        yield Access(e.var, ANY, Mode.READ)
+    elif isinstance(e, ir.Let):
+        yield from _reads(instance, e.value, keys)
+        yield from _reads(instance, e.body, {**keys, e.name: _key(e.value, keys)})
+    else:
+        if isinstance(e, ir.Sent):
+            yield Access(instance.messages[e.message].var, ANY, Mode.READ)
+        if isinstance(e, BINDERS) and e.name in keys:
+            keys = {**keys, e.name: ANY}
+        for part in parts(e):
+            yield from _reads(instance, part, keys)
+
+
+def _instantiate(template: Footprint, arguments: dict[str, Any]) -> Iterator[Access]:
+    for access in template:
+        if type(access.key) is Argument:
+            yield Access(access.target, arguments.get(access.key.name, ANY), access.mode)
+        else:
+            yield access

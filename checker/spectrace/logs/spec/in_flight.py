@@ -1,0 +1,108 @@
+"""The messages in flight, by id: a persistent map that is cheap to update at any size.
+
+Versions share a large base, and each has a small overlay of changes. When the overlay grows to
+about the square root of the base's size, the two are merged. Further copies of a message in flight
+are stored under `ExtraCopy` keys.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import count
+from math import isqrt
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.typed.values import Rec
+
+MessagesById = dict[Any, Rec]
+MIN_OVERLAY = 32  # a smaller overlay is never merged
+
+
+@dataclass(frozen=True, slots=True)
+class ExtraCopy:
+    """A further copy of the message with this id."""
+
+    of: Any
+    number: int
+
+
+@dataclass(frozen=True, slots=True)
+class DiscardedId:
+    """Stands for the id of a message that the spec has discarded as useless to its receiver."""
+
+    message: Rec
+
+
+@dataclass(frozen=True, slots=True)
+class Delivered:
+    """Stands for a message that was received and may arrive again as a duplicate.
+
+    `by`: "id", "content", or "channel" for the last message of a fifo channel.
+    """
+
+    by: str
+    key: Any
+
+
+class MessagesInFlight:
+    """id → message. Immutable. `_sum` is the sum of the hashes of all pairs."""
+
+    __slots__ = ("_base", "_over", "_sum", "has_copies")
+
+    def __init__(
+        self,
+        base: dict[Any, Rec] | None = None,
+        over: dict[Any, Rec | None] | None = None,
+        total: int = 0,
+        has_copies: bool = False,
+    ) -> None:
+        self.has_copies = has_copies  # false if there has never been an `ExtraCopy`
+        self._base = {} if base is None else base
+        self._over = over or {}
+        self._sum = total
+
+    def __hash__(self) -> int:
+        return hash(self._sum)
+
+    def __eq__(self, other: object) -> bool:
+        if not isinstance(other, MessagesInFlight) or self._sum != other._sum:
+            return False
+        if self._base is other._base:
+            return all(self.get(k) == other.get(k) for k in {**self._over, **other._over})
+        return dict(self.items()) == dict(other.items())
+
+    def get(self, key: Any) -> Rec | None:
+        """The message with this id, None if there is none."""
+        return self._over[key] if key in self._over else self._base.get(key)
+
+    def items(self) -> Iterator[tuple[Any, Rec]]:
+        yield from ((k, m) for k, m in self._base.items() if k not in self._over)
+        yield from ((k, m) for k, m in self._over.items() if m is not None)
+
+    def unused_copy(self, key: Any) -> ExtraCopy:
+        """The first unused copy of an id."""
+        return next(c for n in count() if self.get(c := ExtraCopy(key, n)) is None)
+
+    def changed(self, add: MessagesById, gone: Any = None) -> MessagesInFlight:
+        """A copy with the messages `add`, and without the message whose id is `gone`."""
+        base = self._base
+        over = self._over.copy()
+        total = self._sum
+        has_copies = self.has_copies
+        for key, message in add.items():
+            has_copies |= type(key) is ExtraCopy
+            old = over[key] if key in over else base.get(key)
+            if old is not None:
+                total -= hash((key, old))
+            total += hash((key, message))
+            over[key] = message
+        if gone is not None:
+            old = over.pop(gone) if gone in over else base.get(gone)
+            if old is not None:
+                total -= hash((gone, old))
+            if gone in base:
+                over[gone] = None
+        if len(over) <= MIN_OVERLAY or len(over) <= MIN_OVERLAY + isqrt(len(base)):
+            return MessagesInFlight(base, over, total, has_copies)
+        return MessagesInFlight(dict(MessagesInFlight(base, over).items()), None, total, has_copies)

@@ -1,0 +1,140 @@
+"""Chooses the instance for a log: sizes are given in the binding or derived from the log.
+
+A size is a number, a list of names (of identities), `{ from = FIELD }` (the names that occur in a
+field, single or in lists) or `{ max = FIELD, plus = N }` (the largest number in a field).
+Capacities are set so high that they reject nothing.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import BindError
+from spectrace.core.models.plain.scalars import name_of
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import FaultDecl, InstanceDecl, Model
+from spectrace.core.spec.typed.removed_params import removed_sizes
+from spectrace.core.spec.typed.types import INT
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.expressions import FieldCompiler
+from spectrace.logs.files.lines import Log
+from spectrace.logs.recent import RecentCache
+from spectrace.logs.validation.sizes import find_sizes
+
+UNLIMITED = 1 << 30  # larger than any capacity that is needed
+INSTANCE_CACHE = RecentCache[Instance]()
+
+
+def instance_for(
+    model: Model,
+    binding: Binding,
+    logs: list[Log],
+    reader: FieldCompiler,
+    name: str | None = None,
+    same_variables: bool = False,
+) -> Instance:
+    """The instance that the binding describes. Raises UsageError, BindError.
+
+    With `same_variables`, messages are stored in the same variables as in `check`.
+    """
+    name = name or binding.instance
+    if name is not None and name not in model.instances:
+        raise binding.error(
+            f"{model.name} has no instance `{name}`", name, suggest_name(name, model.instances)
+        )
+    base = model.instances[name] if name else InstanceDecl("trace")
+    sizes, names = _sizes(model, binding, logs, reader)
+    decl = replace(
+        base,
+        sizes={k: v for k, v in base.sizes.items() if k not in sizes},
+        names={k: v for k, v in base.names.items() if k not in sizes} | names,
+        faults=(*base.faults, *(_fault(model, binding, f) for f in binding.faults)),
+        volatile=(*base.volatile, *binding.volatile),
+        durable=(*base.durable, *binding.durable),
+        bound=None,
+        expect=None,
+    )
+
+    def bind_instance() -> Instance:
+        unlimited = without_capacity(model, same_variables)
+        return bind(replace(unlimited, instances={decl.name: decl}), decl.name, sizes)
+
+    identity = name, sizes, names, binding.faults, binding.volatile, binding.durable, same_variables
+    try:
+        return INSTANCE_CACHE.get(model, identity, bind_instance)
+    except BindError as why:
+        if why.span or not sizes:
+            raise
+        key = next((k for k in sizes if re.search(rf"\b{k}\b", why.text)), "[sizes]")
+        raise binding.error(why.text, key, why.hint) from None
+
+
+def without_capacity(model: Model, same_variables: bool = False) -> Model:
+    """The model with unlimited capacities.
+
+    With `same_variables`, they stay declared where they were, as that decides which variable stores
+    a message type.
+    """
+    unlimited = ir.Const(INT, UNLIMITED)
+    network = model.network
+    if network.capacity is not None or not same_variables:
+        network = replace(network, capacity=unlimited)
+    messages = {
+        name: replace(m, cap=unlimited if same_variables and m.cap is not None else None)
+        for name, m in model.messages.items()
+    }
+    return replace(model, network=network, messages=messages, capacities=UNLIMITED_CAPACITIES)
+
+
+def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
+    match = re.fullmatch(
+        r"\s*(crash|stop|loss|duplication)\s*(?:\(\s*(\w+)\s*\))?\s*(?:<=\s*(\d+))?\s*", text
+    )
+    if not match or (match[1] in ("crash", "stop") and not match[2]):
+        raise binding.error(
+            f"`{text}` is not a fault", text, "for example `crash(Server) <= 10`, or `loss`"
+        )
+    known: Any = model.processes if match[1] in ("crash", "stop") else model.messages
+    if match[2] and match[2] not in known:
+        raise binding.error(
+            f"{model.name} has no `{match[2]}`", text, suggest_name(match[2], known)
+        )
+    return FaultDecl(match[1], match[2], ir.Const(INT, int(match[3] or UNLIMITED)))
+
+
+def _sizes(
+    model: Model, binding: Binding, logs: list[Log], reader: FieldCompiler
+) -> tuple[dict[str, Any], dict[str, tuple[str, ...]]]:
+    sizes: dict[str, Any] = {}
+    names: dict[str, tuple[str, ...]] = {}
+    derived = find_sizes(binding, logs, reader)
+    for key, v in binding.sizes.items():
+        if key in removed_sizes(model):
+            continue
+        if key not in model.sorts and key not in model.params:
+            known = [*model.sorts, *model.params]
+            raise binding.error(
+                f"`{key}` is not a sort or parameter of {model.name}", key, suggest_name(key, known)
+            )
+        if isinstance(v, dict):
+            v = derived[key]
+        if key in model.sorts and isinstance(v, list):
+            every = [name_of(x) for x in v]
+            if v is binding.sizes[key] and (
+                twice := [x for i, x in enumerate(every) if x in every[:i]]
+            ):
+                raise binding.error(f"`{key}` has the name `{twice[0]}` twice", key)
+            names[key] = tuple(dict.fromkeys(every)) or (f"{key}1",)
+            v = len(names[key])
+        elif not isinstance(v, int | bool | str):
+            raise binding.error(
+                f"`{key}` of [sizes] is a number, a list of names, or found in the trace", key
+            )
+        sizes[key] = v
+    return sizes, names

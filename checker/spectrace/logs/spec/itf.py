@@ -1,0 +1,190 @@
+"""Validates a behaviour that is given as a sequence of states: ITF, or a trace of TLC.
+
+Each state must follow from the one before by the action it names, or by any action. If the
+behaviour loops, the step back must be possible, too, or change nothing. Variables that a file
+leaves out are not compared; then several states of the spec may match one of the file.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+from dataclasses import replace
+from operator import itemgetter
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.machine import Expression
+from spectrace.core.report.trace import (
+    begins_log,
+    is_trace,
+    loop_of,
+    names_in,
+    read_itf,
+    states_from_itf,
+)
+from spectrace.core.spec.typed.instance import Var
+from spectrace.core.spec.typed.ir import Read, base_name
+from spectrace.core.spec.typed.model import Model
+from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.events.binding import Binding, EventSection
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import FieldCompiler
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.files.encodings import DAMAGED
+from spectrace.logs.files.lines import Log, LogLine
+from spectrace.logs.spec.rules import SpecRules
+from spectrace.logs.spec.search import SpecSearch
+from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.plans import ActionCall, PlanItem
+from spectrace.logs.validation.rules import (
+    DecodedEvent,
+    EventRule,
+    StateComparison,
+)
+from spectrace.logs.validation.validate import LogResult
+
+MAX_FIRST_LINE = 1 << 20  # bytes of the first line to inspect
+
+
+def is_itf(log: Log) -> bool:
+    """Is the file one JSON object with a list of states, or a trace of TLC?"""
+    with contextlib.suppress(*DAMAGED), log.open() as f:
+        if begins_log(f.readline(MAX_FIRST_LINE)) and f.read(64).strip():
+            return False  # it is a log of lines; no need to read the rest
+    name = log.path.name.removesuffix(".gz")
+    return name.endswith((".itf.json", ".itf")) or is_trace(log.bytes(), name.endswith(".json"))
+
+
+class ItfRules(SpecRules):
+    """Rules for states instead of lines."""
+
+    def __init__(self, file: ItfValidation) -> None:
+        instance = file.instance
+        super().__init__(CompiledMachine(instance), file.binding, FieldCompiler())
+        self.states = states = file.states
+        self.loop = file.loop
+        name_in_file = {v: n for n, v in file.names.items()}
+        vars = [v for v in instance.vars.values() if any(v.name in s for s in states)]
+        self.comparisons = {
+            v.name: self._comparison(v, name_in_file.get(v.name, v.name)) for v in vars
+        }
+        after = list(self.comparisons.values())
+        self.first = EventRule(
+            EventSection("the initial state"), lambda _: True, [[]], [], after, []
+        )
+        self.any = self._step("a step", list(self.machine.actions), after)
+        self.step_or_stutter = replace(self.any, plans=[*self.any.plans, []])
+        actions = dict.fromkeys(a.name for a in self.machine.actions)
+        self.named = {
+            n: self._step(base_name(n), [a for a in self.machine.actions if a.name == n], after)
+            for n in actions
+        }
+        self.kinds = [self.first, self.any]
+
+    def _comparison(self, v: Var, name: str) -> StateComparison:
+        read = Expression(
+            lambda state, *_: state[v.name], v.type, frozenset(), Read(v.type, v.name)
+        )
+        return StateComparison(v.name, read, name, itemgetter(name))
+
+    def _step(self, name: str, actions: list[Any], after: list[StateComparison]) -> EventRule:
+        item = PlanItem(tuple(ActionCall(a, {}, ()) for a in actions))
+        return EventRule(EventSection(name), lambda _: True, [[item]], [], after, [])
+
+    def kind(self, e: LogEvent) -> EventRule:
+        if e.seq == 0:
+            return self.first
+        is_in_loop = self.loop is not None and e.seq > self.loop
+        if is_in_loop and self.states[e.seq] == self.states[e.seq - 1]:
+            return self.step_or_stutter  # a behaviour that never ends may stutter
+        meta = e.data.get("#meta")
+        named = meta.get("action") if isinstance(meta, dict) else None
+        action = named or e.data.get("mbt::actionTaken")  # as Quint calls it
+        return self.named.get(str(action).rsplit("::", 1)[-1], self.any)
+
+    def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
+        seen = self.states[e.seq]
+        after = [(x, seen[name]) for name, x in self.comparisons.items() if name in seen]
+        return DecodedEvent(e, kind, {}, [], after, None, None, [])
+
+
+class ItfStates(Log):
+    """The states of an ITF file as lines numbered from 0, then that to which a loop returns."""
+
+    def __init__(self, log: Log) -> None:
+        vars(self).update(vars(log))
+        self.data = read_itf(log.bytes(), log.name)
+        self.back: int | None = None  # the number of the state to which the loop returns
+
+    def __iter__(self) -> Iterator[LogLine]:
+        for n, s in enumerate(self.data["states"]):
+            yield LogLine(f"{self.name}, state", n, s)
+        if self.back is not None:  # omit the action that first reached this state
+            state = self.data["states"][self.back]
+            again = {k: v for k, v in state.items() if not k.startswith(("#", "mbt::"))}
+            yield LogLine(f"{self.name}, from the last state back to state", self.back, again)
+
+
+def _with_variables_of_file(model: Model, data: dict[str, Any]) -> Model:
+    """The model in which a message type has its own variable if it has one in the file.
+
+    In a network with a capacity, that depends on the sizes that `check` guessed for its fields.
+    """
+    if model.network.kind != "set" or model.network.capacity is None:
+        return model
+    from spectrace.core.report.export.names import identifier
+
+    in_file = {name for state in data["states"] for name in state}
+    messages = dict(model.messages)
+    for name, message in model.messages.items():
+        variable = f"sent {name}"
+        if variable in in_file or identifier(variable) in in_file:
+            messages[name] = replace(message, cap=model.network.capacity)
+    return replace(model, messages=messages)
+
+
+class ItfValidation(SpecValidation):
+    """Validates one ITF file against one spec."""
+
+    compares_states = True
+
+    def __init__(self, model: Model, log: Log, instance: str | None) -> None:
+        states = ItfStates(log)
+        meta = states.data.get("#meta")
+        named = meta.get("instance") if isinstance(meta, dict) else None
+        name = instance or (
+            named if named in model.instances else next(iter(model.instances), None)
+        )
+        model = _with_variables_of_file(model, states.data)
+        super().__init__(
+            model, Binding(log.name, "", event=[EventSection("state")]), [states], name
+        )
+        if not states.data["states"]:
+            raise UsageError(f"{log.name} has no states")
+        try:
+            self.states = states_from_itf(self.instance, states.data)
+            self.names = names_in(self.instance, states.data)
+            loop = loop_of(states.data)
+        except UsageError as why:
+            raise UsageError(f"{log.name}: {why.text}", why.hint) from None
+        if (empty := next((n for n, s in enumerate(self.states) if not s), None)) is not None:
+            in_file = dict.fromkeys(k for s in states.data["states"] for k in s if k[:1] != "#")
+            what = "there is nothing to compare"
+            if any(self.states):
+                what = f"state {empty} has no variable of the spec"
+            raise UsageError(
+                f"{log.name}: {what}: its variables are {', '.join(in_file) or 'none'}; "
+                f"{model.name} has {', '.join(self.instance.vars)}"
+            )
+        self.loop = states.back = loop
+        if loop is not None:
+            self.states.append(self.states[loop])
+
+    def run(self, follow: bool = False) -> LogResult:
+        result = super().run(follow)
+        result.fields.clear()  # all of them are read
+        return result
+
+    def _make_search(self, order: Ordering, thorough: bool) -> SpecSearch:
+        return SpecSearch(ItfRules(self), order, thorough)

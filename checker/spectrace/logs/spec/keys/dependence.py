@@ -1,0 +1,355 @@
+"""How an expression of a model depends on the keys.
+
+Compare an instance with many keys to the instances with one key each, whose states are the slices
+of its state. `Dependence` says how the values of an expression in these are related. An expression
+that fits no rule is refused, so a missing rule costs a feature and never a verdict.
+
+Invariant: a value that belongs to one key contains no other key, since no expression can name two.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from enum import Enum, auto
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.build import is_partial
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.operators.table import FALSE, TRUE
+from spectrace.core.spec.typed.traversal import conjuncts, parts
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.logs.spec.keys import key_types
+
+
+class Dependence(Enum):
+    """How the value with many keys follows from the values with one."""
+
+    FREE = auto()  # it is the same everywhere, and reads no state of any key
+    OWN = auto()  # it is the value in the instance of the key in scope
+    SLICED = auto()  # a collection: its slice for a key is the value in that key's instance
+    EVERY = auto()  # a condition that is true if it is true for every key
+    SOME = auto()  # a condition that is false if it is false for every key
+
+
+FREE = Dependence.FREE
+OWN = Dependence.OWN
+SLICED = Dependence.SLICED
+EVERY = Dependence.EVERY
+SOME = Dependence.SOME
+PLAIN = frozenset((FREE, OWN))
+NEGATION = {EVERY: SOME, SOME: EVERY}
+
+Comprehension = ir.SetOf | ir.Fold
+
+
+class CouplingError(Exception):
+    """An expression or statement relates several keys. `why` continues its text."""
+
+    def __init__(self, node: ir.Node, why: str) -> None:
+        super().__init__(why)
+        self.node = node
+        self.why = why
+
+
+class SharedStateError(UsageError):
+    """The keys of a spec are not independent, so they cannot be checked one by one."""
+
+    def __init__(self, text: str, hint: str | None = None, location: str | None = None) -> None:
+        super().__init__(text, hint)
+        self.location = location  # file:line
+
+
+@dataclass(frozen=True)
+class Scope:
+    """What an expression can name."""
+
+    names: dict[str, Dependence] = field(default_factory=dict)  # without those of another key
+    has_key: bool = False  # one key is in scope
+    in_action: bool = False  # an evaluation error for another key would disable this key's step
+
+    def bind(self, name: str, dependence: Dependence) -> Scope:
+        return replace(self, names={**self.names, name: dependence})
+
+    def open_key(self, name: str) -> Scope:
+        """The scope in which `name` is a value of any key."""
+        kept = {n: d for n, d in self.names.items() if d is FREE or not self.has_key}
+        return replace(self, names={**kept, name: OWN}, has_key=True)
+
+
+class Classifier:
+    """Finds the dependence of expressions. Its methods raise CouplingError."""
+
+    def __init__(self, model: Model, sort: str) -> None:
+        self.model = model
+        self.sort = sort
+        self._calls: dict[object, Dependence] = {}
+        self._checked_types: set[types.Type] = set()
+
+    def plain(self, e: ir.Expr, scope: Scope) -> Dependence:
+        """The dependence of an expression that must concern at most the key in scope."""
+        dependence = self.classify(e, scope)
+        if dependence not in PLAIN:
+            raise self._all_keys_error(e)
+        return dependence
+
+    def classify(self, e: ir.Expr, scope: Scope) -> Dependence:
+        self.check_type(e.type, e)
+        try:
+            return self._classify(e, scope)
+        except CouplingError as error:
+            if error.node.span is None:
+                error.node = e
+            raise
+
+    def check_type(self, t: types.Type, node: ir.Node) -> None:
+        if t not in self._checked_types and key_types.counts_keys(t, self.sort):
+            raise CouplingError(node, f"has a type that depends on the size of {self.sort}")
+        self._checked_types.add(t)
+
+    def _classify(self, e: ir.Expr, scope: Scope) -> Dependence:
+        match e:
+            case ir.Const() | ir.Param():
+                return FREE
+            case ir.Size() if e.sort != self.sort:
+                return FREE
+            case ir.Local():
+                if e.name not in scope.names:
+                    raise CouplingError(e, f"relates one {self.sort} to another")
+                return scope.names[e.name]
+            case ir.Read():  # a variable without keys is a constant, or the spec is refused
+                return SLICED if key_types.mentions_key(e.type, self.sort) else FREE
+            case ir.Apply():
+                return self._apply(e, scope)
+            case ir.If():
+                return self._conditional(e, scope)
+            case ir.Quant():
+                return self._quantifier(e, scope)
+            case ir.SetOf() | ir.Fold():
+                return self._comprehension(e, scope)
+            case ir.Mapping():
+                return self._mapping(e, scope)
+            case ir.Let():
+                return self._let(e, scope)
+            case ir.Call():
+                return self._call(e, scope)
+            case ir.Fit():
+                return self._fit(e, scope)
+            case ir.Sent() | ir.Enabled():
+                return self._query(e, scope)
+        raise self._all_keys_error(e)
+
+    def _all_keys_error(self, e: ir.Expr) -> CouplingError:
+        return CouplingError(e, f"depends on more than one {self.sort}")
+
+    def _apply(self, e: ir.Apply, scope: Scope) -> Dependence:
+        if e.op == "all" and key_types.mentions_key(e.attr, self.sort):
+            if not key_types.has_one_key(e.attr, self.sort):
+                raise self._all_keys_error(e)
+            return SLICED
+        args = [self.classify(argument, scope) for argument in e.args]
+        if PLAIN.issuperset(args):
+            return _join(*args)
+        if e.op == "not":
+            return NEGATION[args[0]]
+        result = None if EVERY in args or SOME in args else self._apply_to_slices(e, args, scope)
+        if result is None:
+            raise self._all_keys_error(e)
+        return result
+
+    def _apply_to_slices(
+        self, e: ir.Apply, args: list[Dependence], scope: Scope
+    ) -> Dependence | None:
+        first_is_plain = args[0] in PLAIN
+        rest_is_plain = PLAIN.issuperset(args[1:])
+        match e.op:
+            case "index" if rest_is_plain:
+                return OWN if self.is_map_of_keys(e.args[0].type) else SLICED
+            case "count" if rest_is_plain:
+                return OWN
+            case "member" | "in_set" | "subset" | "diff" if first_is_plain:
+                return OWN
+            case "inter" if first_is_plain or rest_is_plain:
+                return OWN if scope.has_key else SLICED
+            case "union" | "inter" | "diff":
+                return SLICED
+            case "bag_add" | "bag_remove" | "with_index" if rest_is_plain:
+                return SLICED
+            case "keys" if self.is_map_of_keys(e.args[0].type):
+                return SLICED
+            case "eq" | "subset" if not scope.has_key:
+                return EVERY
+            case "ne" if not scope.has_key:
+                return SOME
+        return None
+
+    def is_map_of_keys(self, t: types.Type) -> bool:
+        return isinstance(t, types.MapOf) and key_types.mentions_key(t.key, self.sort)
+
+    def _conditional(self, e: ir.If, scope: Scope) -> Dependence:
+        condition = self.classify(e.cond, scope)
+        then = self.classify(e.then, scope)
+        orelse = self.classify(e.orelse, scope)
+        if condition in PLAIN:
+            results = {then, orelse} - PLAIN
+            if len(results) < 2:
+                return results.pop() if results else _join(condition, then, orelse)
+        # One key can decide the condition for all, so the result must then be decided, too.
+        decided, rest = (e.orelse, then) if condition is EVERY else (e.then, orelse)
+        if decided == FALSE and rest in (EVERY, FREE):
+            return EVERY
+        if decided == TRUE and rest in (SOME, FREE):
+            return SOME
+        raise self._all_keys_error(e)
+
+    def _quantifier(self, e: ir.Quant, scope: Scope) -> Dependence:
+        domain = self.classify(e.domain, scope)
+        combined = EVERY if e.kind == "forall" else SOME
+        if domain in PLAIN:
+            body = self.classify(e.body, scope.bind(e.name, domain))
+            if body in PLAIN:
+                return _join(domain, body)
+            if body is not combined:
+                raise self._all_keys_error(e)
+            return combined
+        if not scope.has_key:
+            self.plain(e.body, scope.open_key(e.name))
+            return combined
+        guard = e.body
+        if e.kind == "forall":
+            guard = e.body.cond if isinstance(e.body, ir.If) and e.body.orelse == TRUE else TRUE
+        if not self.selects_own_key(guard, e.name, scope):
+            raise CouplingError(e, f"relates one {self.sort} to the others")
+        self.plain(e.body, scope.bind(e.name, OWN))
+        return OWN
+
+    def _comprehension(self, e: Comprehension, scope: Scope) -> Dependence:
+        domain = self.classify(e.domain, scope)
+        if domain is SLICED and self.selects_own_key(e.where, e.name, scope):
+            domain = OWN
+        if domain in PLAIN:
+            inner = scope.bind(e.name, domain)
+            where = self.plain(e.where, inner)
+            body = self.classify(e.body, inner)
+            if body in PLAIN:
+                return _join(domain, where, body)
+            if isinstance(e, ir.Fold) and e.kind == "union":
+                return SLICED
+            raise self._all_keys_error(e)
+        if isinstance(e, ir.Fold) or not key_types.carries_key(e.body.type, self.sort):
+            raise self._all_keys_error(e)
+        return self._for_each_key(e, (e.where, e.body), scope)
+
+    def _mapping(self, e: ir.Mapping, scope: Scope) -> Dependence:
+        if not self.is_map_of_keys(e.type):
+            body = self.classify(e.body, scope.bind(e.name, FREE))
+            if body in NEGATION:
+                raise self._all_keys_error(e)
+            return body
+        if not key_types.is_sliceable(e.type, self.sort):
+            raise self._all_keys_error(e)
+        return self._for_each_key(e, (e.body,), scope)
+
+    def _for_each_key(
+        self, e: Comprehension | ir.Mapping, bodies: tuple[ir.Expr, ...], scope: Scope
+    ) -> Dependence:
+        for body in bodies:
+            self.plain(body, scope.open_key(e.name))
+            if (scope.has_key or scope.in_action) and self.can_fail(body):
+                raise CouplingError(e, f"can fail because of another {self.sort}")
+        return SLICED
+
+    def _let(self, e: ir.Let, scope: Scope) -> Dependence:
+        value = self.classify(e.value, scope)
+        if value in NEGATION:
+            raise self._all_keys_error(e.value)
+        body = self.classify(e.body, scope.bind(e.name, value))
+        return _join(value, body) if body in PLAIN else body
+
+    def _call(self, e: ir.Call, scope: Scope) -> Dependence:
+        definition = self.model.defs[e.name]
+        args = [self.classify(argument, scope) for argument in e.args]
+        if EVERY in args or SOME in args:
+            raise self._all_keys_error(e)
+        names = dict(zip((name for name, _ in definition.params), args, strict=True))
+        if definition.process and "self" in scope.names:
+            names.setdefault("self", scope.names["self"])
+        signature = (e.name, tuple(names.items()), scope.has_key, scope.in_action)
+        if signature not in self._calls:
+            self._calls[signature] = OWN if scope.has_key else FREE  # for recursive calls
+            result = self.classify(definition.body, replace(scope, names=names))
+            if result not in PLAIN and self._is_recursive(e.name):
+                raise self._all_keys_error(e)
+            self._calls[signature] = result
+        result = self._calls[signature]
+        return _join(result, *args) if result in PLAIN else result
+
+    def _fit(self, e: ir.Fit, scope: Scope) -> Dependence:
+        value = self.classify(e.value, scope)
+        if value in PLAIN:
+            return value
+        can_fail_for_others = (scope.has_key or scope.in_action) and e.type != e.value.type
+        if can_fail_for_others or not key_types.is_sliceable(e.type, self.sort):
+            raise self._all_keys_error(e)
+        return value
+
+    def _query(self, e: ir.Sent | ir.Enabled, scope: Scope) -> Dependence:
+        """`sent` and `enabled` concern one key if an argument names it, and else any key."""
+        for argument in parts(e):
+            self.plain(argument, scope)
+        matched = list(e.args)
+        if isinstance(e, ir.Sent):
+            message = self.model.messages[e.message]
+            matched += [e.to if message.to else None, e.sender if message.sender else None]
+        if any(x is not None and key_types.carries_key(x.type, self.sort) for x in matched):
+            return OWN
+        if scope.has_key:
+            raise CouplingError(e, f"does not say which {self.sort} it means")
+        return SOME
+
+    # Filters by key
+
+    def selects_own_key(self, condition: ir.Expr, name: str, scope: Scope) -> bool:
+        """Is the condition false, and defined, for each value of `name` that has another key?"""
+        for conjunct in conjuncts(condition):
+            if self.compares_key(conjunct, "eq", name, scope):
+                return True
+            if self.can_fail(conjunct):
+                return False
+        return False
+
+    def compares_key(self, e: ir.Expr, op: str, name: str, scope: Scope) -> bool:
+        """Does `e` compare a key in the value of `name` with the key in scope?"""
+        if not (isinstance(e, ir.Apply) and e.op == op):
+            return False
+        if not all(key_types.carries_key(side.type, self.sort) for side in e.args):
+            return False
+        roots = [_root_name(side) for side in e.args]
+        if roots.count(name) != 1:
+            return False
+        roots.remove(name)
+        return scope.names.get(roots[0]) is OWN
+
+    def can_fail(self, e: ir.Expr) -> bool:
+        """Can an expression have an evaluation error?"""
+        return any(map(_is_partial, walk_with_definitions(self.model, e)))
+
+    def _is_recursive(self, name: str) -> bool:
+        reached = walk_with_definitions(self.model, self.model.defs[name].body)
+        return any(isinstance(node, ir.Call) and node.name == name for node in reached)
+
+
+def _join(*dependences: Dependence) -> Dependence:
+    return OWN if OWN in dependences else FREE
+
+
+def _root_name(e: ir.Expr) -> str:
+    """The `x` of `x`, `x.field` or `x[0]`; "" for other expressions."""
+    while isinstance(e, ir.Apply) and e.op in ("field", "item"):
+        e = e.args[0]
+    return e.name if isinstance(e, ir.Local) else ""
+
+
+def _is_partial(e: ir.Node) -> bool:
+    is_optional = isinstance(e, ir.Fit) and e.type == types.Option(e.value.type)
+    return is_partial(e) and not is_optional

@@ -1,0 +1,219 @@
+"""A binding for one key at a time: what it may contain, and how its lines are read."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.plain.scalars import name_of
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.model import Model
+from spectrace.logs.events.binding import Binding, SilentSteps
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import MISSING, Fields, Getter
+from spectrace.logs.events.values import ForeignValue
+from spectrace.logs.files.lines import Log
+from spectrace.logs.spec.instance import UNLIMITED
+from spectrace.logs.spec.keys import independence, key_types
+from spectrace.logs.spec.keys.dependence import (
+    OWN,
+    Classifier,
+    CouplingError,
+    Scope,
+    SharedStateError,
+)
+from spectrace.logs.spec.rules import SpecRules
+from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.rules import DecodedEvent, EventRule, calls_in
+
+PLACEHOLDER = "\0"  # the name of the key in the instance; no log has it
+MAX_READINGS = 20_000  # that are remembered
+
+
+def validation_of_one_key(
+    model: Model, binding: Binding, logs: list[Log], instance: str | None, key: str = PLACEHOLDER
+) -> SpecValidation:
+    """The validation in an instance with one key. Raises UsageError if keys share anything."""
+    sort = binding.per
+    assert sort is not None
+    declared = model.instances.get(instance or binding.instance or "")
+    carried = model.carried(declared) if declared else model
+    independence.check_independence(carried, sort, binding.skip)
+    if declared:
+        independence.check_sizes(model, sort, declared, binding.sizes)
+    _check_sections(binding, sort)
+    one_key = replace(binding, sizes={**binding.sizes, sort: [key]})
+    model = independence.without_assumed_size(model, sort)
+    validation = SpecValidation(model, one_key, logs, instance)
+    validation.outside = False
+    bound = validation.instance
+    analysis = independence.IndependenceAnalysis(carried, sort)
+    for fault in bound.model.instances[bound.name].faults:
+        analysis.check_fault(fault)
+        if not (isinstance(fault.budget, ir.Const) and fault.budget.value == UNLIMITED):
+            hint = f'declare it in the binding, without `<=`: `faults = ["{fault.kind}…"]`'
+            why = f"all keys share the budget of the fault {fault.kind}"
+            raise _refusal(binding, why, "faults", hint)
+    return validation
+
+
+def _refusal(binding: Binding, why: str, near: Any, hint: str | None = None) -> SharedStateError:
+    error = binding.error(f"cannot check per {binding.per}: {why}", near)
+    return SharedStateError(error.text, hint or independence.WHOLE_HINT)
+
+
+def _check_sections(binding: Binding, sort: str) -> None:
+    if binding.unlogged.do:
+        raise _refusal(binding, f"the last step of a process may be of any {sort}", "[unlogged]")
+    for silent in binding.silent:
+        if silent.limit < SilentSteps.limit:
+            raise _refusal(binding, "all keys share the `limit` of these steps", silent.at)
+    for event in binding.event:
+        if event.set:
+            hint = "let the variable start with any value, and compare it in `before`"
+            raise _refusal(binding, "`set` comes before the steps of all keys", event.at, hint)
+
+
+def check_comparisons(rules: SpecRules, sort: str) -> None:
+    """Raises SharedStateError if the binding compares something that several keys determine."""
+    reader = rules.phrase_reader
+    classifier = Classifier(rules.instance.model, sort)
+    scope = Scope(dict.fromkeys(reader.names, OWN), has_key=True)
+    for text in dict.fromkeys(x.text for kind in rules.kinds for x in (*kind.before, *kind.after)):
+        phrase = rules.machine.phrases.read(
+            text, "property", rules.binding.file, reader.model_types
+        )
+        try:
+            classifier.plain(phrase, scope)
+        except CouplingError as error:
+            raise _refusal(rules.binding, f"`{text}` {error.why}", text) from None
+
+
+@dataclass(eq=False, slots=True)
+class Reading:
+    """What a line says about its key. Lines that say the same share one."""
+
+    decoded: DecodedEvent | None  # None: the line contradicts the types of the spec
+    is_shared: bool = False
+
+
+@dataclass(frozen=True)
+class RuleFields:
+    """The fields that decide what a line of one rule means."""
+
+    keys: tuple[Getter, ...]  # each gives the key, or nothing
+    others: tuple[Getter, ...] | None  # None: the meaning cannot be told from a list of fields
+
+
+class KeyedReader:
+    """Reads the key of each line, and the rest of it as a `Reading`."""
+
+    def __init__(self, rules: SpecRules, binding: Binding) -> None:
+        assert binding.per is not None
+        self.rules = rules
+        self.sort = binding.per
+        self.renamed = binding.values.get(self.sort, {})
+        self.field_names: set[str] = set()
+        rules.decoder.read_as_keys(self.sort)
+        size = binding.sizes.get(self.sort)
+        listed = size.get("from", []) if isinstance(size, dict) else []
+        self.key_texts: list[Any] = list(listed) if isinstance(listed, list) else [listed]
+        self._size_fields = [rules.reader.read(text) for text in self.key_texts]
+        self._fields = {id(kind): self._find_fields(kind) for kind in rules.kinds}
+        self._readings: dict[tuple[Any, ...], Reading] = {}
+
+    def _typed_fields(self, kind: EventRule) -> Iterator[tuple[types.Type, Getter, str]]:
+        for name in self.rules.phrase_reader.names.values():
+            yield name.type, name.want, name.text
+        for comparison in (*kind.before, *kind.after):
+            if comparison.want is not None:
+                yield comparison.expr.type, comparison.want, comparison.field
+        for call in calls_in([*kind.plans, *(rule.plan for rule in self.rules.silent_rules)]):
+            yield from call.args.values()
+
+    def _find_fields(self, kind: EventRule) -> RuleFields:
+        rules = self.rules
+        plans = [*kind.plans, *(rule.plan for rule in rules.silent_rules)]
+        has_messages = rules.messages.sends or rules.binding.receive.when != "false"
+        is_plain = not (has_messages or any(call.indexed for call in calls_in(plans)))
+        keys: dict[str, Getter] = {}
+        others: dict[str, Getter] = {}
+        for t, getter, text in self._typed_fields(kind):
+            if key_types.is_key(t.elem if isinstance(t, types.Option) else t, self.sort):
+                keys[text] = getter
+            else:
+                others[text] = getter
+                is_plain = is_plain and not key_types.mentions_key(t, self.sort)
+        self.key_texts += [text for text in keys if text not in self.key_texts]
+        conditions = [rule.when for rule in rules.silent_rules]
+        counts = [item.count for plan in plans for item in plan if item.count]
+        rest = (*others.values(), *conditions, *counts) if is_plain else None
+        return RuleFields(tuple(keys.values()), rest)
+
+    def recall(self, kind: EventRule, data: Fields) -> tuple[str, tuple[Any, ...] | None]:
+        """The key of a line, and what identifies its reading; None if it must be decoded."""
+        fields = self._fields[id(kind)]
+        key = None
+        absent: tuple[Any, ...] = ()
+        for position, getter in enumerate(fields.keys):
+            value = getter(data)
+            if type(value) is int:
+                value = str(value)
+            if value is MISSING or value is None:
+                absent += (position, value)
+            elif type(value) is str and key in (None, value):
+                key = value
+            else:
+                return "", None
+        if key is None or fields.others is None:
+            return "", None
+        values = repr([getter(data) for getter in fields.others])  # tells true from 1
+        return self.renamed.get(key, key), (id(kind), absent, values)
+
+    def known_reading(self, signature: tuple[Any, ...] | None) -> Reading | None:
+        return self._readings.get(signature) if signature else None
+
+    def read(
+        self, event: LogEvent, kind: EventRule, signature: tuple[Any, ...] | None
+    ) -> tuple[str | None, Reading]:
+        """Decodes a line. Its key is None if it has none. Raises UsageError."""
+        rules = self.rules
+        rules.decoder.keys_read.clear()
+        self.field_names.update(event.data)
+        decoded = None
+        with suppress(ForeignValue):
+            decoded = rules.decode(event, kind)
+        for call in calls_in(kind.plans) if decoded else ():
+            assert decoded is not None
+            with suppress(ForeignValue):  # another step may not need the field
+                rules.arguments(decoded, call, 0)
+        key = self.only_key(event)
+        if key is None:
+            key = self._key_from_sizes(event.data)
+        if event.clock_error or event.conflict:
+            return key, Reading(None)
+        reading = Reading(decoded, is_shared=signature is not None)
+        if signature is not None:
+            if len(self._readings) >= MAX_READINGS:
+                self._readings.clear()
+            self._readings[signature] = reading
+        return key, reading
+
+    def only_key(self, event: LogEvent) -> str | None:
+        """The key among the values that were decoded last. Raises UsageError for several."""
+        keys = sorted(self.rules.decoder.keys_read)
+        if len(keys) > 1:
+            raise UsageError(
+                f"{event.place}: this line is about more than one {self.sort}: {', '.join(keys)}",
+                independence.WHOLE_HINT,
+            )
+        return keys[0] if keys else None
+
+    def _key_from_sizes(self, data: Fields) -> str | None:
+        for getter in self._size_fields:
+            if type(value := getter(data)) in (str, int, float):
+                return self.renamed.get(name_of(value), name_of(value))
+        return None

@@ -1,0 +1,310 @@
+"""Validates a log key by key, with the search of `validation/` behind an automaton.
+
+Every key is remembered until the end, so the verdict is exact.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import Counter, deque
+from collections.abc import Hashable, Iterable, Iterator
+from dataclasses import dataclass, field, replace
+from heapq import heappop, heappush, merge
+from math import inf
+from typing import Any, NamedTuple
+
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.files import otlp
+from spectrace.logs.files.following import FollowedLog
+from spectrace.logs.files.lines import LogLine
+from spectrace.logs.spec.keys.keyed_binding import KeyedReader, Reading, check_comparisons
+from spectrace.logs.spec.keys.stuttering import StutterCheck
+from spectrace.logs.spec.validation import SpecValidation
+from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.rules import EventRule
+from spectrace.logs.watching.automaton import Automaton, Edge, Node
+from spectrace.logs.watching.timeline import UNDO, Interval, Timeline, TooManyOrders
+
+HISTORY = 5  # events of a key that a rejection shows
+
+PastLine = tuple[str, int, EventRule]  # the file, the number and the rule of a line
+
+
+class Usage(NamedTuple):
+    """What an edge adds to the coverage."""
+
+    covered: int  # actions and branches
+    silent: tuple[int, ...]  # the fewest steps of each [[silent]]
+    compared: tuple[int, ...]  # the ids of comparisons
+
+
+@dataclass(slots=True)
+class KeyState:
+    """One key."""
+
+    node: Node
+    past: tuple[PastLine, ...] = ()
+    timeline: Timeline | None = None  # takes the place of `node` while spans are unsettled
+
+
+@dataclass
+class Stop:
+    """The event at which the search ended."""
+
+    key: str
+    event: LogEvent
+    kind: EventRule
+    state: KeyState
+    limit: str = ""  # why this is no rejection
+    overlapping: list[LogEvent] = field(default_factory=list)
+
+
+class KeyedSearch:
+    """One pass through the logs.
+
+    Args:
+        validation: That of one key.
+        binding: As the user wrote it.
+        has_spans: Lines are spans, in the default order of OTLP.
+    """
+
+    def __init__(self, validation: SpecValidation, binding: Binding, has_spans: bool) -> None:
+        assert binding.per is not None
+        self.validation = validation
+        self.binding = binding
+        self.sort = binding.per
+        self.search = validation.search(thorough=True)
+        self.rules = self.search.rules
+        check_comparisons(self.rules, self.sort)
+        self.reader = KeyedReader(self.rules, binding)
+        self._is_simple = not (binding.agree or binding.group.by or binding.group.begin)
+        self.has_spans = has_spans and self._is_simple
+        self.automaton = Automaton(self._compute)
+        self.stuttering = StutterCheck(self.search.machine, self.sort, binding.skip)
+        self.initial = self.make_node(validation.start(self.search), self.search.statistics.cut)
+        self.stuttering.check_first_states(config.state for config in self.initial.candidates)
+        self.keys: dict[str, KeyState] = {}
+        self.lines = 0
+        self.events = 0
+        self.explained = 0
+        self.usage = Counter[Usage]()
+        self.failed_at_limit = ""  # the limit that some edge without a target has reached
+
+    @property
+    def is_order_open(self) -> bool:
+        """Does the binding allow orders that are not tried, as they link keys through nodes?"""
+        return self.search.order.reorders and not self.has_spans
+
+    # The automaton
+
+    def make_node(self, configs: Iterable[Config], limit: str) -> Node:
+        fresh = (replace(c, used=(0,) * len(c.used), covered=0) for c in configs)
+        return self.automaton.node({_identify(config): config for config in fresh}, limit)
+
+    def _compute(self, node: Node, reading: Reading) -> Edge:
+        decoded = reading.decoded
+        if decoded is None:
+            return Edge(None, None)
+        self.search.statistics.cut = ""
+        self.rules.decoder.keys_read.clear()
+        configs = self.search.happen(list(node.candidates), decoded)
+        self.reader.only_key(decoded.event)
+        cut = self.search.statistics.cut
+        if not configs:
+            self.failed_at_limit = self.failed_at_limit or cut
+            return Edge(None, None)
+        covered = 0
+        for config in configs:
+            covered |= config.covered
+            self.stuttering.check(config.state)
+        compared = tuple(id(comparison) for comparison, _ in (*decoded.before, *decoded.after))
+        usage = Usage(covered, min((config.used for config in configs), key=sum), compared)
+        return Edge(usage, self.make_node(configs, node.limit or cut), covered)
+
+    def advance(self, node: Node, reading: Reading) -> Edge:
+        if reading.is_shared:
+            return self.automaton.advance(node, reading)
+        return self._compute(node, reading)
+
+    # Reading
+
+    def _events(self) -> Iterator[LogEvent]:
+        logs = self.validation.logs
+        order = self.search.order
+        lines: Iterable[LogLine]
+        if self.has_spans:
+            lines = merge(*logs, key=_start) if len(logs) > 1 else logs[0]
+        elif self._is_simple and order.kind == "file" and not order.reorders:
+            lines = (line for log in logs for line in log) if len(logs) > 1 else logs[0]
+        else:
+            return order.events(logs)
+        return (LogEvent([line], line.data) for line in lines)
+
+    def readings(self) -> Iterator[tuple[str, KeyState, LogEvent, EventRule, Reading]]:
+        """The events that concern a key. Raises UsageError."""
+        find_rule = self.rules.kind
+        reader = self.reader
+        keys = self.keys
+        key: str | None
+        for event in self._events():
+            self.lines += len(event.lines)
+            kind = find_rule(event)
+            if kind is None:
+                continue
+            self.events += 1
+            key, signature = reader.recall(kind, event.data)
+            reading = reader.known_reading(signature)
+            if reading is None or event.clock_error or event.conflict:
+                found, reading = reader.read(event, kind, signature)
+                key = key if signature else found
+            if key is None and reading.decoded is not None:
+                self._pass_without_key(event, kind, reading)
+                continue
+            key = "?" if key is None else key
+            state = keys.get(key)
+            if state is None:
+                state = keys[key] = KeyState(self.initial)
+            yield key, state, event, kind, reading
+
+    def _pass_without_key(self, event: LogEvent, kind: EventRule, reading: Reading) -> None:
+        decoded = reading.decoded
+        assert decoded is not None
+        if any(kind.plans) or decoded.before or decoded.after or decoded.received or decoded.sent:
+            raise UsageError(
+                f"{event.place}: this line does not say which {self.sort} it is about",
+                f'name the field in [names], such as `key = "{self.sort} = FIELD"`, '
+                "or `ignore` such lines",
+            )
+        kind.seen += 1
+        self.explained += 1
+
+    def count(self, state: KeyState, event: LogEvent, kind: EventRule, edge: Edge) -> None:
+        line = event.lines[0]
+        state.past = (*state.past[1 - HISTORY :], (line.file, line.number, kind))
+        kind.seen += 1
+        self.usage[edge.event] += 1
+        self.explained += 1
+
+    def run(self) -> Stop | None:
+        """Reads the logs up to the first event that cannot be explained. Raises UsageError."""
+        if self.has_spans:
+            return SpanAgenda(self).run()
+        for key, state, event, kind, reading in self.readings():
+            edge = self.advance(state.node, reading)
+            if edge.target is None:
+                limit = state.node.limit or self.failed_at_limit
+                return Stop(key, event, kind, state, limit if reading.decoded else "")
+            state.node = edge.target
+            self.count(state, event, kind, edge)
+        return None
+
+
+class SpanAgenda:
+    """Settles each span once all that may overlap it have been read.
+
+    Files are sorted by start. In a log that is followed, spans come late and in any order, so each
+    waits for the `lateness` of the binding.
+    """
+
+    def __init__(self, search: KeyedSearch) -> None:
+        self.search = search
+        log = search.validation.logs[0]
+        self.followed = log if isinstance(log, FollowedLog) else None
+        self._by_end: list[tuple[float, str]] = []  # a heap of the unsettled spans, for files
+        self._by_due = deque[tuple[float, str]]()  # the same for a log that is followed
+        self._stop: Stop | None = None
+
+    def run(self) -> Stop | None:
+        order = self.search.binding.order
+        if self.followed:
+            self.followed.on_idle = self._settle_due
+        for key, state, event, kind, reading in self.search.readings():
+            start = event.data[otlp.START]
+            end = max(start, event.data[otlp.END]) + int(order.uncertainty)
+            interval = Interval(start, end, reading, origin=(event, kind))
+            if self._settle_due() if self.followed else self._settle_ended(start):
+                return self._stop
+            if state.timeline is None:
+                state.timeline = Timeline(state.node, UNDO if self.followed else 0)
+            if self.followed:
+                interval.due = time.monotonic() + order.lateness
+                self._by_due.append((interval.due, key))
+            else:
+                heappush(self._by_end, (end, key))
+            if not state.timeline.add(interval):
+                why = "a span arrived too late to be ordered (`lateness` of [order])"
+                return self._make_stop(key, interval, why)
+        if self._stop is None and not (self.followed and self.followed.interrupted):
+            self._settle_ended(inf)
+            self._settle_due(inf)
+        return self._stop
+
+    def _settle_ended(self, moment: float) -> bool:
+        """Settles the spans that end before a moment. Returns whether the search stops."""
+        while self._by_end and self._by_end[0][0] < moment and self._stop is None:
+            end, key = heappop(self._by_end)
+            self._settle(key, end, inf)
+        return self._stop is not None
+
+    def _settle_due(self, now: float | None = None) -> bool:
+        now = time.monotonic() if now is None else now
+        while self._by_due and self._by_due[0][0] <= now and self._stop is None:
+            self._settle(self._by_due.popleft()[1], inf, now)
+        return self._stop is not None
+
+    def _settle(self, key: str, last_end: float, now: float) -> None:
+        search = self.search
+        state = search.keys[key]
+        timeline = state.timeline
+        while timeline and (first := timeline.first()) and first.end <= last_end:
+            if first.due > now:
+                return
+            try:
+                orders = timeline.explain(first, search.advance)
+            except TooManyOrders as limit:
+                self._stop = self._make_stop(key, first, str(limit))
+                return
+            if not orders:
+                limits = [*(node.limit for node in timeline.nodes()), search.failed_at_limit]
+                self._stop = self._make_stop(key, first, next(filter(None, limits), ""))
+                return
+            edge = timeline.settle(first, orders)
+            if edge is not None and not first.is_counted:
+                first.is_counted = True
+                event, kind = first.origin
+                search.count(state, event, kind, edge)
+        if timeline is not None and not timeline and not self.followed:
+            state.node = self._merge(timeline.nodes())
+            state.timeline = None
+
+    def _merge(self, nodes: list[Node]) -> Node:
+        if len(nodes) == 1:
+            return nodes[0]
+        limit = next((node.limit for node in nodes if node.limit), "")
+        return self.search.make_node(
+            (config for node in nodes for config in node.candidates), limit
+        )
+
+    def _make_stop(self, key: str, interval: Interval, limit: str) -> Stop:
+        state = self.search.keys[key]
+        assert state.timeline is not None
+        state.node = self._merge(state.timeline.nodes())
+        others = [x for x in state.timeline.overlapping if x is not interval]
+        overlapping = [x.origin[0] for x in others if x.start <= interval.end]
+        event, kind = interval.origin
+        return Stop(key, event, kind, state, limit, overlapping)
+
+
+def _start(line: LogLine) -> Any:
+    return line.data[otlp.START]
+
+
+def _identify(config: Config) -> Hashable:
+    """Equal for configurations that continue alike. Messages compare without their addresses."""
+    in_flight = frozenset(
+        (message_id, message, getattr(message, "to", None), getattr(message, "sender", None))
+        for message_id, message in config.in_flight.items()
+    )
+    return tuple(config.state.values()), in_flight

@@ -1,0 +1,410 @@
+"""Reads the messages that an event sent and received, and matches them with those of a step.
+
+`[message.M]` says when an object is an M (`when`, over the fields of the object) and where its
+fields are. By default a field has the same name, and an object is an M if its `type` (or
+`message`, `name`, `kind`) is "M".
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.spec.typed.instance import Instance, MessageType
+from spectrace.core.spec.typed.types import Type
+from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
+from spectrace.logs.events.values import FieldReader
+from spectrace.logs.spec.in_flight import MessagesById
+from spectrace.logs.spec.values import Decoder
+
+KIND_FIELDS = ("type", "message", "name", "kind")
+
+
+@dataclass(slots=True)
+class MessagePattern:
+    """What is known of a message: its kind, and some values by position in the full record."""
+
+    message: MessageType
+    known: dict[int, Value]
+
+    def fits(self, m: Rec) -> bool:
+        if m.name != self.message.name:
+            return False
+        for i, value in self.known.items():  # noqa: SIM110  # `all` takes twice as long
+            if m.values[i] != value:
+                return False
+        return True
+
+    def whole(self) -> Rec | None:
+        """The message itself, if all its values are known."""
+        n = len(self.message.full.fields)
+        if len(self.known) < n:
+            return None
+        return Rec(self.message.name, tuple(self.known[i] for i in range(n)))
+
+
+def fits_any(patterns: list[MessagePattern], m: Rec) -> bool:
+    for pattern in patterns:  # noqa: SIM110  # as above
+        if pattern.message.name == m.name and pattern.fits(m):
+            return True
+    return False
+
+
+@dataclass(slots=True)
+class WantedMessage:
+    """What is known of the message that a handler receives."""
+
+    kind: MessageType
+    receiver: Value  # None: any
+    patterns: list[MessagePattern]  # it fits one of them, if there are any
+
+    def matches(self, m: Rec) -> bool:
+        kind = self.kind
+        if m.name != kind.name:
+            return False
+        if kind.to and self.receiver not in (None, m.values[len(kind.payload.fields)]):
+            return False
+        return not self.patterns or fits_any(self.patterns, m)
+
+    def whole(self) -> Rec | None:
+        """The message itself, if all its values are known."""
+        return self.patterns[0].whole() if len(self.patterns) == 1 else None
+
+
+# the identities that a name may stand for; None: no constraint
+Identities = frozenset[Value] | None
+
+
+class AddressedMessage(Rec):
+    """A message with its receivers and sender from the log, where the spec's message does not have
+    them (a broadcast has no receiver).
+    """
+
+    to: Identities = None
+    sender: Value = None
+
+    @staticmethod
+    def of(m: Rec, to: Identities, sender: Value) -> AddressedMessage:
+        addressed = AddressedMessage(m.name, m.values)
+        addressed.to = to
+        addressed.sender = sender
+        return addressed
+
+
+@dataclass(slots=True)
+class ReceivedLine:
+    """What an event says about the message it received.
+
+    `patterns`: one for each kind that it may be.
+    `open`: it may come from outside the log.
+    `sender`: set only where the spec's message has no sender.
+    """
+
+    patterns: list[MessagePattern]
+    id: Any
+    open: bool
+    sender: Identities = None
+
+
+@dataclass(slots=True)
+class SentLine:
+    """What an event says about a message it sent.
+
+    `lost`: the sender knows that it did not arrive.
+    `to`: only where the spec's message has no receiver.
+    """
+
+    patterns: list[MessagePattern]
+    id: Any
+    lost: bool
+    to: Identities = None
+
+    def has_both_ends(self) -> bool:
+        """Does the message of the spec have a receiver and a sender?"""
+        return all([p.message.to and p.message.sender for p in self.patterns])  # noqa: C419  # a list is faster
+
+
+class MessageReader:
+    """Reads messages as the binding describes them."""
+
+    def __init__(
+        self, binding: Binding, instance: Instance, reader: FieldCompiler, decoder: Decoder
+    ) -> None:
+        self.binding = binding
+        self.instance = instance
+        self.reader = reader
+        self.decoder = decoder
+        self.unknown: Counter[str] = Counter()  # kinds of messages that the binding does not cover
+        for name in binding.message:
+            if name not in instance.messages:
+                known = instance.messages
+                what = f"{instance.model.name} has no message `{name}`"
+                raise binding.error(what, f"message.{name}", suggest_name(name, known))
+        self.kinds = {n: self._kind(n, m) for n, m in instance.messages.items()}
+        self.receiver_types = {n: self._receiver_types(n) for n in instance.messages}
+        self.process_types = self._receiver_types(None)
+        s = binding.send
+        r = binding.receive
+        self.each = self.reader.read_value(s.each)
+        self.sent_message = self.reader.read_value(s.message, only_warns=True)
+        self.lost = self.reader.read(s.lost)
+        self.sent_id = self._optional(s.id)
+        self.sent_to = self._optional(s.to)
+        self.when = self.reader.read(r.when)
+        self.message = self.reader.read_value(r.message, only_warns=True)
+        self.id = self._optional(r.id)
+        self.sender = self._optional(r.sender)
+        self._receiver_readers = {
+            name: decoder.field_reader(m.to, str(s.to))
+            for name, m in instance.messages.items()
+            if m.to
+        }
+        self._cached_identities: dict[Any, Identities] = {}
+        # if only the id tells which message is received: the sender → what `_read_origin` returns
+        self._origins: dict[Any, tuple[list[MessagePattern], Identities]] = {}
+        self.sends = s.each != "[]"  # lines report what they send
+        # ids link each receipt to its send
+        self.paired = self.sends and s.id is not None and r.id is not None
+        kinds = instance.messages.values()
+        # The log gives receivers or senders that some messages of the spec do not have.
+        self.with_addresses = self.paired and (
+            (s.to is not None and not all(m.to for m in kinds))
+            or (r.sender is not None and not all(m.sender for m in kinds))
+        )
+
+    def _optional(self, text: str | None) -> Getter | None:
+        return None if text is None else self.reader.read_value(text)
+
+    def _kind(
+        self, name: str, m: MessageType
+    ) -> tuple[Getter, list[tuple[int, Getter, FieldReader]]]:
+        given = dict(self.binding.message.get(name, {}))
+        when = given.pop("when", None)
+        names = [n for n, _ in m.payload.fields]
+        unknown = [k for k in given if k not in names]
+        if unknown:
+            have = f"it has {', '.join(names)}" if names else "it has none"
+            raise self.binding.error(
+                f"the message {name} has no field `{unknown[0]}`",
+                unknown[0],
+                suggest_name(unknown[0], names) or have,
+            )
+        fields = []
+        for i, (field, t) in enumerate(m.payload.fields):
+            getter = (
+                self.reader.read_value(given[field]) if field in given else self.reader.field(field)
+            )
+            text = f"{given.get(field, field)} of {name}"
+            fields.append((i, getter, self.decoder.field_reader(t, text)))
+        if when is None and self.binding.fields.keys().isdisjoint(KIND_FIELDS):
+            return lambda data: name in map(data.get, KIND_FIELDS), fields
+        default = f'"{name}" in [{", ".join(KIND_FIELDS)}]'
+        return self.reader.read(default if when is None else when), fields
+
+    # ── reading ──
+
+    def received(self, e: LogEvent) -> ReceivedLine | None:
+        """What an event says about the message it received; None if that is none of the spec."""
+        if not self.when(e.data):
+            return None
+        raw_sender = self.sender(e.data) if self.sender else MISSING
+        is_by_id = self.binding.receive.message == "missing" and (
+            raw_sender is MISSING or type(raw_sender) is str
+        )
+        origin = self._origins.get(raw_sender) if is_by_id else None
+        if origin is None:
+            origin = self._read_origin(e, raw_sender)
+            if is_by_id:
+                self._origins[raw_sender] = origin
+        patterns, sender = origin
+        if not patterns:
+            return None
+        message_id = key_of(self.id(e.data)) if self.id else MISSING
+        if message_id is MISSING and self.id:
+            self._warn(e, self.id(e.data), str(self.binding.receive.id), "an id")
+        return ReceivedLine(patterns, message_id, self.binding.receive.open, sender)
+
+    def _read_origin(self, e: LogEvent, raw_sender: Any) -> tuple[list[MessagePattern], Identities]:
+        """The patterns of a received message, and its sender if these have none."""
+        patterns = self._patterns(e, self.message(e.data), self.binding.receive.message)
+        if raw_sender is MISSING:
+            return patterns, None
+        has_sender = False
+        for pattern in patterns:
+            if t := pattern.message.sender:
+                text = str(self.binding.receive.sender)
+                last = len(pattern.message.full.fields) - 1
+                pattern.known[last] = self.decoder.field(e, t, raw_sender, text)
+                has_sender = True
+        if has_sender or not patterns:
+            return patterns, None
+        senders = self._identities(None, raw_sender)
+        is_unknown = senders is None and not self._is_single_process(raw_sender)
+        if is_unknown and self.process_types and not self.binding.receive.open:
+            self._warn(e, raw_sender, str(self.binding.receive.sender), "a process of the spec")
+        return patterns, senders
+
+    def sent(self, e: LogEvent) -> list[SentLine] | None:
+        """What an event says about the messages it sent; None if it says nothing."""
+        if not self.sends:
+            return None
+        items = self.each(e.data)
+        if not isinstance(items, (list, tuple)):
+            self._warn(e, items, self.binding.send.each, "a list")
+            return None
+        lines = []
+        for item in items:
+            data = {**e.data, self.binding.send.as_: item}
+            patterns = self._patterns(e, self.sent_message(data), self.binding.send.message)
+            if not patterns:
+                continue
+            to = self._read_receiver(e, patterns, self.sent_to(data)) if self.sent_to else None
+            message_id = key_of(self.sent_id(data)) if self.sent_id else MISSING
+            if message_id is MISSING and self.sent_id:
+                self._warn(e, self.sent_id(data), str(self.binding.send.id), "an id")
+            lines.append(SentLine(patterns, message_id, bool(self.lost(data)), to))
+        return lines
+
+    def _read_receiver(self, e: LogEvent, patterns: list[MessagePattern], raw: Any) -> Identities:
+        """Adds the receiver to the patterns that have one. If none has, it is returned."""
+        if raw is MISSING:
+            return None
+        has_receiver = False
+        for pattern in patterns:
+            if read := self._receiver_readers.get(pattern.message.name):
+                pattern.known[len(pattern.message.payload.fields)] = read(e, raw)
+                has_receiver = True
+        if has_receiver:
+            return None
+        names = tuple([pattern.message.name for pattern in patterns])
+        receivers = self._identities(names, raw)
+        if receivers is None and any(self.receiver_types[name] for name in names):
+            self._warn(e, raw, str(self.binding.send.to), "a receiver of the message")
+        return receivers if self.paired else None
+
+    def _receiver_types(self, message: str | None) -> set[Type]:
+        """The types of the processes that receive a message (None: of all processes)."""
+        actions = [a for a in self.instance.actions if a.params and a.params[0][0] == "self"]
+        return {
+            a.params[0][1]
+            for a in actions
+            if message is None or (a.receive and a.receive.message == message)
+        }
+
+    def _identities(self, messages: tuple[str, ...] | None, raw: Any) -> Identities:
+        """The receivers of these messages (None: the processes) that a field may name, if any."""
+        key = (messages, repr(raw))
+        if key not in self._cached_identities:
+            types = self.process_types
+            if messages is not None:
+                types = set().union(*(self.receiver_types[name] for name in messages))
+            identities = set()
+            for t in types:
+                with suppress(UnreadableValue):
+                    identities.add(self.decoder.read(t, raw))
+            self._cached_identities[key] = frozenset(identities) or None
+        return self._cached_identities[key]
+
+    def _is_single_process(self, raw: Any) -> bool:
+        """Does a field name a `single process`, which has no identity?"""
+        return any(
+            str(raw).lower() == name.lower() or str(raw) in self.decoder.written.get(name, ())
+            for name, process in self.instance.model.processes.items()
+            if process.ident is None
+        )
+
+    def _warn(self, e: LogEvent, raw: Any, text: str, expected: str) -> None:
+        """Warns of a field that is there, but cannot be read. A binding may itself give null."""
+        if raw is not MISSING and not (raw is None and text.endswith("else null")):
+            self.reader.warn(e.data, f"`{text}` is not compared", f"it is not {expected}")
+
+    def _patterns(self, e: LogEvent, data: Any, text: str) -> list[MessagePattern]:
+        if text == "missing":  # only the id identifies the message
+            return [MessagePattern(m, {}) for m in self.instance.messages.values()]
+        if not isinstance(data, dict):
+            self._warn(e, data, text, "an object")
+            return []
+        patterns = []
+        for name, (when, fields) in self.kinds.items():
+            if when(data):
+                known = {}
+                for i, getter, read in fields:
+                    raw = getter(data)
+                    if raw is not MISSING:
+                        known[i] = read(e, raw)
+                patterns.append(MessagePattern(self.instance.messages[name], known))
+        if not patterns:
+            self.unknown[_title(data)] += 1
+        return patterns
+
+
+def _title(data: Fields) -> str:
+    return str(next((data[k] for k in KIND_FIELDS if k in data), "?"))
+
+
+def find_matchings(
+    lines: list[SentLine], sent: dict[Rec, int], complete: bool, shared: bool
+) -> Iterator[MessagesById]:
+    """All assignments of messages to lines, each as id → message.
+
+    `sent`: message → how often it was sent.
+    `complete`: each message must have a line.
+    `shared`: one message to several receivers may have several lines.
+    """
+    seen: set[Any] = set()
+    for assignment, left in _assign(lines, sent, shared):
+        key = tuple(assignment.items())
+        if key not in seen and not (complete and left):
+            seen.add(key)
+            yield assignment
+
+
+def _assign(
+    lines: list[SentLine], sent: dict[Rec, int], shared: bool
+) -> Iterator[tuple[MessagesById, bool]]:
+    """All assignments, and whether a message is left over.
+
+    Depth first without recursion, as an event may send thousands of messages.
+    """
+    if not lines:
+        yield {}, bool(sent)
+        return
+    fits = [[m for m in sent if any(p.fits(m) for p in line.patterns)] for line in lines]
+    named: MessagesById = {}
+    used = dict.fromkeys(sent, 0)
+    free = len(sent) if shared else sum(sent.values())
+    # the message of each line, and whether this line is the first with its id
+    chosen: list[tuple[Rec, bool]] = []
+    ways = [iter(fits[0])]
+    while ways:
+        line = lines[len(ways) - 1]
+        named_at = MISSING if line.lost else line.id
+        if len(chosen) == len(ways):
+            m, first = chosen.pop()
+            used[m] -= 1
+            free += not shared or not used[m]
+            if first:
+                del named[named_at]
+        for m in ways[-1]:
+            if (shared or used[m] < sent[m]) and named.get(named_at, m) == m:
+                break
+        else:
+            ways.pop()
+            continue
+        free -= not shared or not used[m]
+        used[m] += 1
+        chosen.append((m, named_at is not MISSING and named_at not in named))
+        if chosen[-1][1]:
+            named[named_at] = m
+        if len(ways) == len(lines):
+            yield dict(named), free > 0
+        else:
+            ways.append(iter(fits[len(ways)]))

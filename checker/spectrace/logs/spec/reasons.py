@@ -1,0 +1,335 @@
+"""Describes a rejection by a `.spec` file: false guards, messages, and faults that would help."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from functools import cached_property, lru_cache
+from itertools import product
+from typing import Any
+
+from spectrace.core.base.errors import BindError, UsageError
+from spectrace.core.base.fast_dataclass import Same
+from spectrace.core.base.source import line_name
+from spectrace.core.engines.results import Step
+from spectrace.core.models.machine import Action, TooManyOpenValues
+from spectrace.core.report.display import Display
+from spectrace.core.report.explanations.explain import Explainer
+from spectrace.core.report.explanations.stuck import obstacle, run
+from spectrace.core.report.units import truncate
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.semantics.interpreter import (
+    EvaluationError,
+    EvaluationScope,
+    State,
+    consume_message,
+    messages_in_network,
+    sort_elements,
+)
+from spectrace.core.spec.typed import model as m
+from spectrace.core.spec.typed.instance import Instance, Transition
+from spectrace.core.spec.typed.ir import Const, base_name
+from spectrace.core.spec.typed.types import INT, Type, is_member, values
+from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.files.lines import Log
+from spectrace.logs.spec.message_history import MessageHistory, message_history
+from spectrace.logs.spec.messages import WantedMessage, fits_any
+from spectrace.logs.spec.search import SpecSearch
+from spectrace.logs.spec.state_expressions import overlap
+from spectrace.logs.validation.configs import Config, RejectionNote
+from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.reasons import Reasons
+from spectrace.logs.validation.rules import StateComparison
+from spectrace.logs.validation.validate import StopPoint
+
+
+@lru_cache(maxsize=8)
+def _with_other_faults(of: Same[Instance]) -> Instance:
+    """The instance with the faults that it does not declare, instead of its own.
+
+    These are a crash of each kind of process and the loss of a message, each at most once.
+    Raises BindError.
+    """
+    instance = of.value
+    model = instance.model
+    name = instance.name
+    known = {(f.kind, f.target) for f in model.instances[name].faults}
+    new: list[tuple[str, str | None]] = [("crash", p) for p in model.processes]
+    if instance.network != "set":
+        new.append(("loss", None))
+    faults = tuple(m.FaultDecl(k, p, Const(INT, 1)) for k, p in new if (k, p) not in known)
+    declared = replace(model.instances[name], faults=faults)
+    return bind(replace(model, instances={name: declared}), name, dict(instance.sizes))
+
+
+class SpecReasons(Reasons):
+    """Describes the notes of one search."""
+
+    search: SpecSearch
+
+    def __init__(
+        self,
+        search: SpecSearch,
+        stopped: StopPoint,
+        logs: list[Log],
+        machine: CompiledMachine | None = None,
+    ) -> None:
+        super().__init__(search, stopped.event)
+        self.stopped = stopped
+        self.logs = logs
+        self.machine = machine or search.machine
+        self.instance = self.machine.instance
+        self.display = Display(self.instance)
+        self.explainer = Explainer(self.instance)
+        self.source = self.instance.model.source
+
+    @cached_property
+    def history(self) -> MessageHistory:
+        return message_history(self.search, self.logs, self.stopped)
+
+    def list_related(self) -> list[str]:
+        return self.history.lines()
+
+    def is_early(self, notes: list[RejectionNote]) -> bool:
+        return self.history.is_sent_later and any(n.kind == "received" for n in notes)
+
+    def _describe_note(self, n: RejectionNote) -> Iterator[str]:
+        match n.kind:
+            case "blocked" if n.call and n.state:
+                with suppress(EvaluationError):
+                    yield from self._describe_blocked(n.call, n.what[0], n.what[1], n.state)
+            case "received":
+                yield from self._describe_missing_message(n)
+            case "astray":
+                yield self._describe_wrong_endpoints(n)
+            case "sent":
+                yield self._describe_sent(n)
+            case "twice":
+                mid = n.what[0]
+                one, other = map(self.display.sent, n.what[1:])
+                yield (
+                    f"the id {mid} belongs to {one}, which is in flight, "
+                    f"so it cannot also belong to {other}"
+                )
+            case _:
+                yield from super()._describe_note(n)
+
+    # ── one method for each kind of note ──
+
+    def _contrast(self, comparison: StateComparison, n: RejectionNote) -> str:
+        if not isinstance(comparison.expr.origin, Const):
+            return super()._contrast(comparison, n)
+        log, spec = (self.value(x, comparison.expr.type) for x in n.what[1:])
+        return f"`{comparison.field}` is {log}, and has to be {spec}"
+
+    def _record_difference(self, n: RejectionNote) -> dict[str, Any] | None:
+        return None if isinstance(n.what[0].expr.origin, Const) else super()._record_difference(n)
+
+    def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
+        env = self.search.rules.phrase_reader.env(self.event)
+        pairs = self.explainer.values(
+            comparison.expr.origin, env, EvaluationScope(self.instance, n.state or {})
+        )
+        return ": " + ", ".join(f"{a} = {b}" for a, b in pairs) if pairs else ""
+
+    def _describe_blocked(
+        self, call: ActionCall, args: dict[str, Value], message: Rec | None, state: State
+    ) -> Iterator[str]:
+        label = self._label(call, args)
+        seen = False
+        for env in _assign_parameters(call.action.origin, args):
+            world = EvaluationScope(self.instance, state)
+            if message is not None and call.action.origin.receive:
+                env.update(zip(call.action.origin.receive.fields, message.values, strict=False))
+                if call.action.origin.receive.sender:
+                    env[call.action.origin.receive.sender] = message.values[-1]
+                if not self.search.machine.network_outside:
+                    rest = consume_message(world, self.instance.messages[message.name], message)
+                    world = EvaluationScope(self.instance, rest)
+            for stop in run(call.action.origin.body, env, world):
+                if stop.kind == "blocked":
+                    seen = True
+                    yield f"{label}: {obstacle(self.explainer, stop)}"
+        if not seen:
+            outside = [f"{k} = {self.value(v)}" for k, v in args.items()]
+            yield f"{label}: not possible with {', '.join(outside) or 'anything'}"
+
+    def _describe_missing_message(self, n: RejectionNote) -> Iterator[str]:
+        """Why a handler, or the event as a whole, has no message to receive."""
+        line, known, receiver = n.what
+        delivery = self.search.delivery
+        who = f"{self._label(n.call, {})}: " if n.call else ""
+        wanted = delivery.wanted_by(n.call, receiver, line) if n.call else None
+        if line is not None and wanted and n.call and n.state:
+            useless = delivery.discarded_message(n.config, n.state, n.call, {}, line)
+            if useless is not None and wanted.matches(useless):
+                guard = self.machine.discard_guards[id(n.call.action.origin)].span
+                assert guard is not None
+                why = f"`{self.source.line(guard.line).strip()}` (line {line_name(guard.line)})"
+                yield f"{who}{self.display.message(useless)} was discarded by its receiver: {why}"
+                return
+        has_id = line is not None and line.id is not MISSING and self.search.rules.messages.paired
+        is_known = has_id and known is not None
+        sent = self.display.message(known) if is_known else ""
+        queued = (
+            self._find_queued(n, wanted, known) if wanted and (is_known or not has_id) else None
+        )
+        if is_known and not fits_any(line.patterns, known):
+            logged = " or ".join(map(self._pattern, line.patterns))
+            yield f"{who}the id {line.id} belongs to {sent}, but the log says {logged}"
+        elif is_known and wanted and not wanted.matches(known):
+            if known.name == wanted.kind.name:  # otherwise the handler of that message says why
+                yield f"{who}the message {line.id}, {sent}, is not for {self.value(receiver)}"
+        elif queued:
+            shown = self.display.message(queued)
+            yield f"{who}{shown} is in flight, but not the first in its channel"
+        elif has_id and self.history.received_at and self.instance.network != "set":
+            received = f"was already received at {self.history.received_at}"
+            yield f"the message {line.id} {received}, and {self._no_duplicate()}"
+        elif is_known:
+            yield f"the message {line.id}, {sent}, is no longer in flight"
+        elif has_id:
+            kind = f" {self._pattern(line.patterns[0])}" if len(line.patterns) == 1 else ""
+            prefix = who if kind else ""
+            yield f"{prefix}no message{kind} with the id {line.id} is in flight to this receiver"
+        elif wanted:
+            shown = self._pattern(wanted.patterns[0]) if wanted.patterns else wanted.kind.name
+            yield f"{who}no message {shown} is in flight to this receiver"
+
+    def _find_queued(
+        self, n: RejectionNote, wanted: WantedMessage, known: Rec | None
+    ) -> Rec | None:
+        """A message in a fifo channel that a handler could receive if it were the first."""
+        if self.instance.network != "fifo" or n.state is None:
+            return None
+        messages = messages_in_network(EvaluationScope(self.instance, n.state), wanted.kind.name)
+        return next((x for x in messages if known in (None, x) and wanted.matches(x)), None)
+
+    def _no_duplicate(self) -> str:
+        if any(a.kind == "duplication" for a in self.instance.actions):
+            if self.search.delivery.duplicates:
+                return "no step that the binding allows has made another copy"
+            return "the faults of the instance allow no further copy here"
+        return 'the network makes no copies (`faults = ["duplication"]` in the binding allows them)'
+
+    def _describe_wrong_endpoints(self, n: RejectionNote) -> str:
+        r, m, to, sender = n.what
+        mismatches = []
+        if to:
+            receivers = " or ".join(sorted(map(self.value, to)))
+            mismatches.append(f"was sent to {receivers}, but another process receives it")
+        if sender:
+            senders = " or ".join(map(self.value, sender))
+            mismatches.append(f"was sent by {self.value(m.sender)}, but the log says by {senders}")
+        return f"the message {r.id}, {self.display.message(m)}, {', and '.join(mismatches)}"
+
+    def _describe_sent(self, n: RejectionNote) -> str:
+        lines, sent = n.what
+        spec = ", ".join(self.display.sent(m) for m in Counter(sent).elements()) or "nothing"
+        log = ", ".join(" or ".join(map(self._pattern, x.patterns)) for x in lines) or "nothing"
+        ids = [x.id for x in lines if x.id is not MISSING]
+        twice = next((f", where several share the id {i}" for i in ids if ids.count(i) > 1), "")
+        return f"the step sends {spec} in the spec, but {log} in the log{twice}"
+
+    def _pattern(self, p: Any) -> str:
+        fields = p.message.full.fields
+        inside = [
+            f"{n} = {self.value(p.known[i], t)}" for i, (n, t) in enumerate(fields) if i in p.known
+        ]
+        return f"{p.message.name}({', '.join(inside)})"
+
+    # ── values and locations ──
+
+    def value(self, v: Value, t: Type | None = None) -> str:
+        return truncate(self.display.value(v, t), 160)
+
+    def _label(self, call: ActionCall, args: dict[str, Value]) -> str:
+        inside = ", ".join(f"{n} = {self.value(v)}" for n, v in args.items())
+        is_fault = call.action.name.startswith(("crash", "stop"))
+        process = f"{call.action.process}." if call.action.process and not is_fault else ""
+        return process + base_name(call.action.name) + (f"({inside})" if inside else "")
+
+    # ── alternatives ──
+
+    def steps(
+        self, config: Config, e: LogEvent, actions: Iterable[Action]
+    ) -> Iterator[tuple[str, Config]]:
+        env = self.search.rules.phrase_reader.readable_env(e)
+        names = self.search.rules.phrase_reader.names
+        for action in actions:
+            mine = dict(action.origin.params).get("self")
+            is_own = "self" in env and mine and overlap(mine, names["self"].type)
+            own = {"self": env["self"]} if is_own else {}
+            for message in self._messages(action.origin, config, own.get("self")):
+                yield from self._steps(action, config, own, message)
+
+    def faults(self, config: Config, e: LogEvent) -> Iterator[tuple[str, Config]]:
+        """The enabled crashes and losses of the kinds that the binding does not declare."""
+        try:
+            other = _with_other_faults(Same(self.instance))
+            machine = CompiledMachine(other, self.machine.network_outside)
+            with_faults = SpecReasons(self.search, self.stopped, [], machine)
+            _ = machine.compiled  # it may be refused
+        except (BindError, UsageError):
+            return
+        extra = {
+            v.name: v.init.value
+            for v in other.vars.values()
+            if v.name not in config.state and isinstance(v.init, Const)
+        }
+        inside = replace(config, state={**config.state, **extra})
+        for label, d in with_faults.steps(
+            inside, e, [a for a in machine.actions if a.kind in ("crash", "loss")]
+        ):
+            yield label, replace(d, state={k: v for k, v in d.state.items() if k in config.state})
+
+    def _messages(self, action: Transition, config: Config, me: Value) -> list[Rec | None]:
+        if action.receive is None:
+            return [None]
+        wanted = WantedMessage(self.instance.messages[action.receive.message], me, [])
+        there = self.search.delivery.in_flight(config, config.state, wanted)
+        return list(sort_elements(list(set(filter(wanted.matches, there)))))[:4]
+
+    def _steps(
+        self, action: Action, config: Config, own: dict[str, Value], message: Rec | None
+    ) -> Iterator[tuple[str, Config]]:
+        in_flight = config.in_flight
+        if self.machine.network_outside and not self.search.delivery.set_network:
+            received_id = next((k for k, m in in_flight.items() if m == message), None)
+            in_flight = in_flight.changed({}, received_id)
+        with suppress(TooManyOpenValues):
+            for count, out in enumerate(
+                self.machine.steps(config.state, action, own, message=message)
+            ):
+                if out.state is None or (out.state == config.state and not out.sent):
+                    continue
+                step = Step(
+                    action.name,
+                    action.kind,
+                    action.process,
+                    out.arguments,
+                    message,
+                    out.sent,
+                    out.state,
+                )
+                after = replace(config, state=out.state, in_flight=in_flight)
+                yield self.display.label(step, config.state), after
+                if count >= 8:
+                    return
+
+
+def _assign_parameters(action: Transition, given: dict[str, Value]) -> Iterator[dict[str, Value]]:
+    """All values of the parameters of an action, of which some are given."""
+    domains: dict[str, Iterable[Value]] = {}
+    for name, t in action.params:
+        value = given.get(base_name(name), MISSING)
+        if value is not MISSING and not is_member(value, t):
+            return
+        domains[name] = values(t) if value is MISSING else [value]
+    for row in product(*domains.values()):
+        yield dict(zip(domains, row, strict=True))

@@ -1,0 +1,89 @@
+"""What a binding for `.spec` has in addition: messages, and handlers and faults as steps."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.machine import Action
+from spectrace.core.spec.typed.ir import Choose, base_name
+from spectrace.core.spec.typed.traversal import statements
+from spectrace.core.spec.typed.types import Type
+from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import FieldCompiler
+from spectrace.logs.spec.messages import MessageReader
+from spectrace.logs.spec.state_expressions import SpecExpressionReader
+from spectrace.logs.spec.values import Decoder
+from spectrace.logs.validation.plans import PlanParser
+from spectrace.logs.validation.rules import BindingRules, EventRule
+
+
+class SpecPlanParser(PlanParser):
+    """A step is `Action`, `Process.Action`, `on Message`, `crash Process`, `stop Process`, `loss`,
+    `duplication`, or `receive`: any handler of the received message.
+    """
+
+    def _actions(self, name: str, near: Any) -> list[Action]:
+        actions = self.machine.actions
+        if name == "receive":
+            if self.binding.receive.when == "false":
+                raise self.binding.error(
+                    "`receive` needs a [receive] that says when a message is received", near
+                )
+            return [a for a in actions if a.origin.receive]
+        process, dot, rest = name.partition(".")
+        candidates = [
+            a
+            for a in actions
+            if (a.name.split("#")[0] == name and (a.kind != "action" or a.name == name))
+            or (dot and a.process == process.strip() and a.name.split("#")[0] == rest.strip())
+        ]
+        if not candidates:
+            known = sorted({a.name.split("#")[0] for a in actions})
+            hint = suggest_name(name, known) or f"there are {', '.join(known)}"
+            if name.split(" ")[0] in ("crash", "stop", "loss", "duplication"):
+                words = name.split(" ")
+                target = f"({name.split()[1]})" if len(words) > 1 else ""
+                hint = f'declare it: `faults = ["{words[0]}{target}"]`'
+            raise self.binding.error(f"{self.machine.name} has no step `{name}`", near, hint)
+        return candidates
+
+    def _list_parameters(self, action: Action) -> Mapping[str, Type]:
+        """Not the fields of a message, which [receive] gives."""
+        types = {base_name(name): t for name, t in action.origin.params}
+        for s in statements(action.origin.body):
+            if isinstance(s, Choose):
+                types.setdefault(base_name(s.name), s.type)
+        return types
+
+
+class SpecRules(BindingRules):
+    machine: CompiledMachine
+    phrase_reader: SpecExpressionReader
+    decoder: Decoder
+
+    def __init__(self, machine: CompiledMachine, binding: Binding, reader: FieldCompiler) -> None:
+        self.instance = machine.instance
+        decoder = Decoder(self.instance, binding.values)
+        decoder.check_notations(binding)
+        expressions = SpecExpressionReader(machine, binding, reader, decoder)
+        self.messages = MessageReader(binding, self.instance, reader, decoder)
+        super().__init__(SpecPlanParser(binding, machine, reader, expressions))
+        self.has_message_ids = self.messages.paired
+        self.unknown_messages = self.messages.unknown
+        if not self.kinds:
+            raise UsageError(
+                f"{binding.file}: it has no [[event]], so it describes no line",
+                "see `spectrace docs validate`",
+            )
+
+    def _read_messages(self, e: LogEvent, kind: EventRule) -> tuple[Any, Any]:
+        return self.messages.received(e), self.messages.sent(e) if kind.rule.sends else None
+
+    def list_unread(self, fields: Iterable[str]) -> list[str]:
+        read = {name for m in self.instance.messages.values() for name, _ in m.payload.fields}
+        return super().list_unread(path for path in fields if path.split(".")[-1] not in read)

@@ -1,0 +1,212 @@
+"""Adds messages to the search: a run must receive and send those of its event."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Hashable, Iterator
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.models.machine import Step
+from spectrace.core.spec.semantics.interpreter import Env, State
+from spectrace.core.spec.typed.types import card
+from spectrace.core.spec.typed.values import Rec
+from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.spec.delivery import Delivery
+from spectrace.logs.spec.direct import DirectSteps
+from spectrace.logs.spec.footprints import SpecFootprints
+from spectrace.logs.spec.in_flight import MessagesInFlight
+from spectrace.logs.spec.messages import WantedMessage, fits_any
+from spectrace.logs.spec.rules import SpecRules
+from spectrace.logs.spec.unlogged import after_unlogged_send, with_restart
+from spectrace.logs.validation.configs import Attempt, Config, EventProgress, KilledProcess
+from spectrace.logs.validation.footprints import Footprints
+from spectrace.logs.validation.lookahead import Lookahead
+from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.rules import DecodedEvent
+from spectrace.logs.validation.search import LogSearch
+
+
+class SpecSearch(LogSearch):
+    rules: SpecRules
+    machine: CompiledMachine
+
+    def __init__(self, rules: SpecRules, order: Ordering, thorough: bool) -> None:
+        super().__init__(rules, order, thorough)
+        self.instance = rules.instance
+        self.delivery = Delivery(rules, self.statistics, self._note)
+        self.direct = DirectSteps(self.delivery, self.machine.checker, self.statistics)
+        # a receipt may need the last step of a killed process
+        self.expects_unsent_ids = rules.messages.paired
+
+    def make_footprints(self, exact: bool) -> Footprints:
+        return SpecFootprints(self.rules, exact)
+
+    def look_ahead(self, lookahead: Lookahead, growing: bool, unexplained: set[int]) -> None:
+        super().look_ahead(lookahead, growing, unexplained)
+        if self.delivery.set_network:
+            are_all_sent = lookahead.receipts.keys() <= lookahead.sends.keys()
+        else:
+            are_all_sent = lookahead.receipts <= lookahead.sends
+        self.expects_unsent_ids &= growing or not are_all_sent
+
+    def _take_directly(self, config: Config, decoded: DecodedEvent) -> list[Config] | None:
+        if self.thorough or self.start_violates or self.notes is not None or config.waiting:
+            return None
+        after = self.direct.take(config, decoded)
+        if after is None:
+            return None
+        if self.reorders:
+            self.failures.note_success((), self.position)
+        return [after]
+
+    # ── the steps of an event ──
+
+    def _can_receive(self, config: Config, decoded: DecodedEvent) -> bool:
+        return self.delivery.fits(config, decoded)
+
+    def _handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:
+        patterns = decoded.received.patterns if decoded.received else ()
+        return any(p.message.name == call.action.origin.receive.message for p in patterns)
+
+    def _list_in_flight(
+        self, config: Config, decoded: DecodedEvent, progress: EventProgress
+    ) -> Iterator[MessagesInFlight]:
+        for in_flight in self.delivery.after(config, decoded, progress):
+            yield self.delivery.with_traffic(in_flight, progress)
+
+    def _identify(self, attempt: Attempt, run: EventProgress) -> Hashable:
+        has_copies = not self.delivery.set_network
+        counts_matter = has_copies and not attempt.is_hidden and attempt.decoded.sent is not None
+        sent = frozenset(run.sent.items() if counts_matter else run.sent)
+        received = frozenset(Counter(run.received).items()) if run.received and has_copies else None
+        return tuple(run.state.values()), sent, run.taken, frozenset(run.discarded), received
+
+    def _without_unreported(
+        self, attempt: Attempt, runs: list[EventProgress]
+    ) -> list[EventProgress]:
+        lines = attempt.decoded.sent
+        if attempt.is_hidden or lines is None or not self.binding.send.complete:
+            return runs
+        counts = attempt.decoded.line_counts
+        for m in {m for run in runs for m in run.sent} - counts.keys():
+            counts[m] = sum(fits_any(line.patterns, m) for line in lines)
+        if self.delivery.set_network:
+            return [run for run in runs if all(counts[m] for m in run.sent)]
+        return [run for run in runs if all(n <= counts[m] for m, n in run.sent.items())]
+
+    def _run_call(
+        self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: Env
+    ) -> Iterator[EventProgress]:
+        if call.action.origin.receive is None:
+            return super()._run_call(attempt, progress, call, args)
+        wanted = self.delivery.wanted_by(call, args.get("self"), attempt.received)
+        return self._run_handler(attempt, progress, call, args, wanted) if wanted else iter(())
+
+    def _run_handler(
+        self,
+        attempt: Attempt,
+        progress: EventProgress,
+        call: ActionCall,
+        args: Env,
+        wanted: WantedMessage,
+    ) -> Iterator[EventProgress]:
+        """The runs in which a handler receives a message, or has discarded that of the event."""
+        delivery = self.delivery
+        config = attempt.config
+        line = attempt.received
+        is_handled = False
+        if line is None or not progress.taken:
+            for message, state in delivery.receivable(attempt, progress, call, wanted):
+                before = progress if state is progress.state else replace(progress, state=state)
+                given = delivery.with_receiver(args, message)
+                steps = self.machine.steps(state, call.action, given, message=message)
+                for after in self._take(config, before, call, steps, (given, message)):
+                    is_handled = True
+                    yield after
+        may_be_gone = self.lookahead and self.machine.discarding
+        if may_be_gone and delivery.wants_discarded(attempt, progress.state, call, args, wanted):
+            self._note_order_sensitivity()
+        if line is None or progress.taken or (is_handled and line.id is not MISSING):
+            return
+        if delivery.discarded_message(config, progress.state, call, args, line) is not None:
+            yield replace(progress, taken=True)
+
+    def _extend(self, run: EventProgress, step: Step, after: State) -> EventProgress:
+        sent = dict(run.sent) if step.sent else run.sent
+        for m in step.sent:
+            sent[m] = sent.get(m, 0) + 1
+        discarded = run.discarded
+        if self.machine.discarding:
+            discarded += tuple(self.machine.discarded(run.state, after, step.sent))
+        received = run.received if step.received is None else (*run.received, step.received)
+        taken = run.taken or step.received is not None
+        covered = run.covered | step.covered
+        return EventProgress(after, sent, taken, discarded, received, covered)
+
+    # ── steps that left no line ──
+
+    def _after_hidden_step(self, config: Config, progress: EventProgress) -> Config:
+        in_flight = self.delivery.with_traffic(config.in_flight, progress)
+        covered = config.covered | progress.covered
+        return replace(config, state=progress.state, in_flight=in_flight, covered=covered)
+
+    def _after_restart(
+        self, config: Config, decoded: DecodedEvent, after: State
+    ) -> tuple[KilledProcess, ...]:
+        if self._keeps_last_states():
+            return with_restart(config, decoded, after)
+        return super()._after_restart(config, decoded, after)
+
+    def _after_last_step(
+        self, config: Config, restart: DecodedEvent, progress: EventProgress
+    ) -> Config:
+        if self._keeps_last_states():
+            killed = KilledProcess.at(config, restart, stepped=progress.state)
+        else:  # only its messages, as the states would keep more configurations apart
+            sent = self._with_all_ids(progress.sent) if self.expects_unsent_ids else ()
+            killed = KilledProcess(
+                restart.event.node, {}, MessagesInFlight(), (), restart, sent=sent
+            )
+        after = self._after_hidden_step(config, progress)
+        after.killed += (killed,)
+        if self.machine.network_outside and not self.delivery.set_network:
+            after.consumed += progress.received
+        return after
+
+    def _keeps_last_states(self) -> bool:
+        if not self.expects_unsent_ids or self.rules.unlogged is None:
+            return False
+        return self.rules.unlogged.reads_fields or not self.can_start_again
+
+    def _with_all_ids(self, sent: dict[Rec, int]) -> tuple[Rec, ...]:
+        """Each message as often as it can have an id.
+
+        In a set network, a broadcast may have one for each receiver.
+        """
+        copies = Counter(sent)
+        for m in sent if self.delivery.set_network else ():
+            if not self.instance.messages[m.name].to:
+                copies[m] *= sum(map(card, self.rules.messages.receiver_types[m.name])) or 1
+        return tuple(copies.elements())
+
+    def _lacks_message(self, configs: list[Config], decoded: DecodedEvent) -> bool:
+        message_id = decoded.received.id if decoded.received else MISSING
+        may_be_unsent = self.expects_unsent_ids and message_id is not MISSING
+        return may_be_unsent and any(c.in_flight.get(message_id) is None for c in configs)
+
+    def _after_unlogged_sends(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
+        if self.rules.unlogged is None or decoded.received is None or not self.expects_unsent_ids:
+            return []
+        notes = self.notes
+        self.notes = None
+        successors = [
+            d
+            for c in configs
+            for d in after_unlogged_send(
+                self, self._run_hidden, c, decoded, self.machine.network_outside
+            )
+        ]
+        self.notes = notes
+        return successors

@@ -1,0 +1,164 @@
+"""The binding's expressions in the `.spec` language, whose names have types."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.models.machine import Expression
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.semantics.interpreter import Env, State
+from spectrace.core.spec.typed.ir import Apply, Expr, Fit, Read
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.types import (
+    BOOL,
+    INT,
+    Enum,
+    Int,
+    Option,
+    Record,
+    Seq,
+    Set,
+    Sort,
+    Type,
+    is_member,
+    show,
+)
+from spectrace.core.spec.typed.values import Map, Rec, Value
+from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.compiled.valuations import Valuations
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import FieldCompiler
+from spectrace.logs.events.values import FieldReader, ForeignValue
+from spectrace.logs.spec.values import Decoder
+from spectrace.logs.validation.state_expressions import (
+    BoundName,
+    Setter,
+    StateExpressionReader,
+)
+
+
+class SpecExpressionReader(StateExpressionReader):
+    def __init__(
+        self, machine: CompiledMachine, binding: Binding, reader: FieldCompiler, decoder: Decoder
+    ) -> None:
+        self.machine = machine
+        self.instance = machine.instance
+        self.binder = Binder(self.instance.model, self.instance.sizes)
+        self.model_types: dict[str, Type] = {}
+        super().__init__(binding, reader, decoder)
+
+    def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName:
+        kind, equals, want = (part.strip() for part in text.partition("="))
+        if not equals or want.startswith("="):
+            raise self.binding.error(f"`{name}` of [names] is `TYPE = FIELD`, not `{text}`", text)
+        t = self.type(kind, text)
+        self.model_types[name] = t
+        get = reader.read_value(want, text, only_warns=True)
+        return BoundName(self.binder.type(t), get, want, isinstance(t, Option))
+
+    def type(self, text: str, near: str) -> Type:
+        """A type by its name; also `T?`, `set[T]` and `seq[T]`."""
+        if text.endswith("?"):
+            return Option(self.type(text[:-1].strip(), near))
+        for word, make in (("set[", Set), ("seq[", Seq)):
+            if text.startswith(word) and text.endswith("]"):
+                return make(self.type(text[4:-1].strip(), near))
+        types = {**self.instance.model.types, "bool": BOOL, "int": INT}
+        if text not in types:
+            raise self.binding.error(
+                f"{self.instance.model.name} has no type `{text}`", near, suggest_name(text, types)
+            )
+        return types[text]
+
+    def _make_reader(self, name: BoundName) -> FieldReader:
+        read = super()._make_reader(name)
+        t = name.type
+        if not isinstance(t.elem if isinstance(t, Option) else t, Int | Record):
+            return read
+
+        def read_in_range(e: LogEvent, raw: Any) -> Value:
+            value = read(e, raw)
+            if not is_member(value, t):
+                raise ForeignValue(f"{e.place}: `{name.text}`: {value} is not of type {show(t)}")
+            return value
+
+        return read_in_range
+
+    def applies(self, name: str, parameter: Type) -> bool:
+        return name in self.names and overlap(parameter, self.names[name].type)
+
+    def _compile(self, text: str, parameters: Iterable[str]) -> Expression:
+        try:
+            return self.machine.compile(text, self.model_types)
+        except TypeMismatch as why:
+            raise self.binding.error(f"`{text}`: {why}", text) from None
+
+    def condition(self, text: str, parameters: Iterable[str] = ()) -> Expression:
+        e = self.expr(text)
+        if e.type != BOOL:
+            raise self.binding.error(
+                f"`{text}` is a {show(e.type)}, and should be a condition", text
+            )
+        return e
+
+    def setter(self, path: Expression, text: str) -> Setter:
+        return partial(put, self.machine.valuations, self.path(path.origin, text))
+
+    def path(self, e: Expr, text: str) -> StatePath:
+        """A place in the state. Raises UsageError."""
+        steps: list[Expr | str] = []
+        inner = e
+        while not isinstance(inner, Read):
+            match inner:
+                case Apply(op="index"):
+                    steps.append(inner.args[1])
+                    inner = inner.args[0]
+                case Apply(op="field"):
+                    steps.append(str(inner.attr))
+                    inner = inner.args[0]
+                case Fit():
+                    inner = inner.value
+                case _:
+                    raise self.binding.error(f"`{text}` is not a variable or part of one", text)
+        return StatePath(inner.var, tuple(reversed(steps)))
+
+
+@dataclass(frozen=True)
+class StatePath:
+    """A place in the state."""
+
+    var: str
+    steps: tuple[Expr | str, ...]  # an expression for an index, a text for a field
+
+
+def overlap(a: Type, b: Type) -> bool:
+    """Can one value belong to both types?
+
+    If not, a name such as `self = "Node = node"` does not apply to a parameter.
+    """
+    a, b = (t.elem if isinstance(t, Option) else t for t in (a, b))
+    return type(a) is type(b) and (not isinstance(a, Sort | Enum | Record) or a.name == b.name)  # type: ignore[attr-defined]
+
+
+def put(machine: Valuations, path: StatePath, state: State, env: Env, value: Value) -> State:
+    """A copy of the state with `value` at `path`."""
+
+    def inside(old: Value, steps: tuple[Any, ...]) -> Value:
+        if not steps:
+            return value
+        key: Any = steps[0] if isinstance(steps[0], str) else machine.value(steps[0], env, state)
+        if isinstance(old, Rec):
+            fields = list(old.values)
+            at = machine.instance.records[old.name].index(key)
+            fields[at] = inside(fields[at], steps[1:])
+            return Rec(old.name, tuple(fields))
+        if isinstance(old, Map):
+            return old.set(key, inside(old[key], steps[1:]))
+        return (*old[:key], inside(old[key], steps[1:]), *old[key + 1 :])
+
+    return {**state, path.var: inside(state[path.var], path.steps)}

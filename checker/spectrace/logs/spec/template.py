@@ -1,0 +1,460 @@
+"""Writes a first binding for a log, as a commented TOML file.
+
+With a spec, it guesses the meaning of fields from their names. Guesses are comments, or marked
+with `?`.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Collection
+from difflib import get_close_matches
+from typing import Any
+
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.ir import base_name
+from spectrace.core.spec.typed.model import Model
+from spectrace.logs.files.lines import Log, json_text
+from spectrace.logs.guessing.field_statistics import (
+    CLOCKS,
+    KINDS,
+    MESSAGES,
+    RECEIVE_EVENT,
+    SENDERS,
+    FieldStatistics,
+    best_named,
+    is_plain_path,
+    named_step,
+    normalize,
+    similar_field,
+    value_at,
+)
+from spectrace.logs.guessing.sections import quote, write_fields, write_head, write_order
+
+RESTART_EVENT = re.compile(r"restart|recover|reboot", re.I)
+DEFAULT_NUMBER = 100  # a value for parameters that the log does not give
+
+
+def make_template(file: str, model: Model | None, log: Log) -> str:
+    """The text of a binding for a log. Raises UsageError."""
+    actions = [a.name for a in model.actions if not a.receive] if model else []
+
+    stats = FieldStatistics(log, actions)
+    parts = [
+        _head(stats, file, model),
+        write_fields(stats),
+        _sizes(stats, model),
+        [] if log.has_spans() else write_order(stats),  # spans are ordered by their intervals
+        _after_section(stats, model),
+        _messages(stats, model),
+        _events(stats, model),
+    ]
+    return "\n".join(x for part in parts for x in part) + "\n"
+
+
+def _head(stats: FieldStatistics, file: str, model: Model | None) -> list[str]:
+    crashing = [f'"crash({p}) <= 10"' for p in _crashing(stats, model)] if model else []
+    faults = [f"faults = [{', '.join(crashing)}]  # ?"] if crashing else []
+    return write_head(stats, file, model.name if model else None, faults)
+
+
+def _crashing(stats: FieldStatistics, model: Model) -> list[str]:
+    """The processes of nodes that restart in the log."""
+    singles = _single_processes(stats, model)
+    other = [n for n, p in model.processes.items() if p.ident is not None]
+    nodes = {node for node, event in stats.node_events if RESTART_EVENT.match(event)}
+    return sorted({p for n in nodes for p in ([singles[n]] if n in singles else other)})
+
+
+def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
+    out = ["[sizes]"]
+    singles = _single_processes(stats, model)
+    if model:
+        out += [_sort_size(name, stats, model) for name in model.sorts]
+    for name, param in model.params.items() if model else ():
+        bounded = name.removeprefix("max_")
+        close = similar_field(bounded, stats, MESSAGES) or similar_field(bounded, stats)
+        most = f"len({close})" if close and stats.kinds[close]["list"] else close
+        if most and isinstance(param.type, types.Int):
+            out.append(f'{name} = {{ max = "{most}", plus = 1 }}  # ?')
+        else:
+            needed = f"{name} = {_some_value(param.type)}  # ? the log does not say it"
+            out.append(needed if param.default is None else f"# {name} = …")
+    process = _self_process(model)
+    node = stats.node or (similar_field(process, stats) if process else None)
+    which = f"{node} if {node} not in {_format_list(singles)} else null" if singles else node
+    names = []
+    if process and node:
+        guess = "" if stats.node and not singles else "  # ?"
+        names.append(f'self = "{process} = {which}"{guess}')
+    if model:
+        names += _parameters(stats, model)
+    return [*out, *(["", "[names]", *names] if names else []), ""]
+
+
+def _sort_size(sort: str, stats: FieldStatistics, model: Model) -> str:
+    """The line for a sort: its identities are the nodes, or the values of parameters."""
+    singles = _single_processes(stats, model)
+    fields = [f for t, f in _parameter_fields(stats, model).values() if f and _is_sort(t, sort)]
+    if sort in model.processes and stats.node and singles:
+        names = [word for field in (stats.node, *fields) for word in stats.words(field)]
+        return f"{sort} = {json_text([n for n in dict.fromkeys(names) if n not in singles])}  # ?"
+    if sort in model.processes and stats.node:
+        fields.insert(0, stats.node)
+    elif not fields and (similar := similar_field(sort, stats)):
+        fields = [] if stats.kinds[similar]["object"] else [similar]
+    fields = list(dict.fromkeys(fields))
+    if not fields:
+        return f"{sort} = 1  # ? how many; or their names"
+    return f"{sort} = {{ from = {json_text(fields if len(fields) > 1 else fields[0])} }}  # ?"
+
+
+def _is_sort(t: types.Type, sort: str) -> bool:
+    t = t.elem if isinstance(t, types.Option) else t
+    return isinstance(t, types.Sort) and t.name == sort
+
+
+def _parameter_fields(
+    stats: FieldStatistics, model: Model
+) -> dict[str, tuple[types.Type, str | None]]:
+    """The parameters of actions, each with its type and the field that seems to give it."""
+    fields: dict[str, tuple[types.Type, str | None]] = {}
+    for action in model.actions:
+        for unique_name, t in () if action.receive else action.params:
+            name = base_name(unique_name)
+            field = _field_of(name, t, stats)
+            # In a process, a similar name is more often that of a variable.
+            if not action.process or (field == name != "self"):
+                fields.setdefault(name, (t, field))
+    for name, (t, field) in fields.items():
+        if field and isinstance(t, types.Sort):
+            others = [f for u, f in fields.values() if f and f != field and _is_sort(u, t.name)]
+            fields[name] = (t, stats.find_same_spelling(field, others))
+    return fields
+
+
+def _parameters(stats: FieldStatistics, model: Model) -> list[str]:
+    """The lines of [names]. A parameter without a field is tried with all values."""
+    lines = []
+    for name, (t, field) in _parameter_fields(stats, model).items():
+        kind = (t.name or "int") if isinstance(t, types.Int) else types.show(t)
+        lines.append(f'{name} = "{kind} = {field}"  # ?' if field else f'# {name} = "{kind} = …"')
+    return lines
+
+
+def _field_of(name: str, t: types.Type, stats: FieldStatistics) -> str | None:
+    """The field for a parameter: one with its name, else with the name of its type, else with a
+    similar name or, for a name of one letter, with that first letter.
+    """
+    usable = (p for p in stats.count if p not in ("i", "at", "ts", stats.event))
+    like = [p for p in usable if is_plain_path(p) and _fits(stats.kinds[p], t)]
+    kind = types.show(t)
+    spellings = [normalize(kind) + ending for ending in ("", "id", "name", "key")]
+    same = [p for p in like if normalize(p) in spellings]  # `order.id` is spelt `orderid`
+    first = sorted(p for p in like if len(name) == 1 and p[0] == name and "." not in p)
+    if name in like:
+        return name
+    if first and isinstance(t, types.Sort) and name != kind[0].lower():  # `c: Node`, a candidate
+        return first[0]
+    if same or first:
+        return [*same, *first][0]
+    return similar_field(name, stats) if len(name) > 1 else None
+
+
+def _some_value(t: types.Type) -> str:
+    """A value for a parameter without a default."""
+    if isinstance(t, types.Bool):
+        return "false"
+    if isinstance(t, types.Enum):
+        return json_text(t.members[0])
+    return str(DEFAULT_NUMBER)
+
+
+def _self_process(model: Model | None) -> str | None:
+    """The process that `self` stands for."""
+    return next((p for p in model.processes if p in model.sorts), None) if model else None
+
+
+def _single_processes(stats: FieldStatistics, model: Model | None) -> dict[str, str]:
+    """The nodes that are single processes, judging by their names or their actions.
+
+    These have no identity, so `self` does not apply to them.
+    """
+    if model is None or stats.node is None:
+        return {}
+    singles = [name for name, process in model.processes.items() if process.ident is None]
+    takers: dict[str, set[str | None]] = {}  # action → the processes that have one of that name
+    for action in model.actions:
+        takers.setdefault(action.name, set()).add(action.process)
+    nodes = {}
+    for node in stats.words(stats.node):
+        steps = [named_step(event, takers) for who, event in stats.node_events if who == node]
+        by_actions = {process for step in steps if step for process in takers[step]}
+        for process in singles:
+            is_abbreviation = len(node) > 1 and normalize(process).startswith(normalize(node))
+            is_named = normalize(node) == normalize(process)
+            if is_named or by_actions == {process} or (is_abbreviation and not by_actions):
+                nodes[node] = process
+    return nodes
+
+
+def _format_list(words: Collection[str]) -> str:
+    return "[" + ", ".join(f"'{w}'" for w in words) + "]"
+
+
+def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
+    """The variables of the spec, with fields of similar names or the same values."""
+    out = ["[after]"]
+    written = dict[str, dict[str, str]]()
+    singles = _single_processes(stats, model)
+    for name, v in (model.vars if model else {}).items():
+        if v.ghost:
+            continue
+        left = f"{name}[self]" if v.process and v.process in model.sorts else name  # type: ignore[union-attr]
+        if model and not v.process and (key := _key_name(v.type, stats, model)):
+            field = similar_field(name, stats, MESSAGES)
+            if not (field and stats.kinds[field]["object"] and not _holds_objects(v.type)):
+                left = f"{name}[{key}]"
+        close = similar_field(name, stats, MESSAGES)
+        t = v.type.val if isinstance(v.type, types.MapOf) else v.type
+        # `self` does not stand for its process
+        other = v.process and left != name and v.process != _self_process(model)
+        if close and (other or not _fits(stats.kinds[close], t if left != name else v.type)):
+            close = None
+        if isinstance(t, types.Enum):
+            is_cell = left != name or t is v.type
+            if is_cell and not close:
+                close = _field_with_members(stats, t.members)
+            same = {normalize(m): m for m in t.members}
+            others = {
+                w: same[normalize(w)]
+                for w in (stats.words(close) if close else [])
+                if normalize(w) in same and w not in t.members
+            }
+            written.setdefault(t.name, {}).update(others)
+        whose = next((node for node, process in singles.items() if process == v.process), None)
+        if close and whose and _others_have(stats, close, whose):
+            close = f"{close} if {stats.node} == '{whose}' else missing"
+        out.append(f'"{left}" = "{close}"  # ?' if close else f'# "{left}" = "…"')
+    for node, process in singles.items():
+        if node != process:
+            written.setdefault(process, {})[node] = process
+    for t_name, others in written.items():
+        rows = [f'{json_text(w)} = "{m}"' for w, m in others.items()]
+        out += ["", f"[values.{t_name}]", *rows] if rows else []
+    return [*out, ""]
+
+
+def _others_have(stats: FieldStatistics, field: str, node: str) -> bool:
+    """Is the field also in lines of other nodes?"""
+    others = (row for row in stats.rows if value_at(row, stats.node or "") != node)
+    return any(value_at(row, field) is not None for row in others)
+
+
+def _key_name(t: types.Type, stats: FieldStatistics, model: Model) -> str | None:
+    """For a map, the name of [names] that selects the entry which a line is about."""
+    if not (isinstance(t, types.MapOf) and isinstance(t.key, types.Sort)):
+        return None
+    parameters = _parameter_fields(stats, model).items()
+    return next((n for n, (u, field) in parameters if field and _is_sort(u, t.key.name)), None)
+
+
+def _holds_objects(t: types.Type) -> bool:
+    return isinstance(t, types.MapOf) and isinstance(t.val, types.Record | types.MapOf)
+
+
+def _fits(kinds: Counter[str], t: types.Type) -> bool:
+    """Can values of these kinds be of this type?"""
+    match t:
+        case types.Option(inner):
+            return _fits(Counter({k: n for k, n in kinds.items() if k != "null"}), inner)
+        case types.Bool():
+            able = {"bool"}
+        case types.Int():
+            able = {"number", "text"}
+        case types.Enum() | types.Sort():
+            able = {"text", "number"}
+        case types.Set() | types.Seq() | types.BagOf():
+            able = {"list"}
+        case _:
+            able = {"object", "list"}
+    return kinds.keys() <= able
+
+
+def _field_with_members(stats: FieldStatistics, members: tuple[str, ...]) -> str | None:
+    """The field whose values are mostly members of an enumeration."""
+    known = {normalize(m) for m in members}
+    hits = {
+        p: [normalize(w) in known for w in stats.words(p)]
+        for p in stats.count
+        if p not in (stats.node, stats.event)
+    }
+    best = max(hits, key=lambda p: sum(hits[p]), default=None)
+    return best if best and sum(hits[best]) > 1 and 2 * sum(hits[best]) >= len(hits[best]) else None
+
+
+def _messages(stats: FieldStatistics, model: Model | None) -> list[str]:
+    """The sections for sent and received messages."""
+    if not model or not model.messages:
+        return []
+    return _sent_and_received(stats, model) if stats.sent else _receive_section(stats, model)
+
+
+def _sent_and_received(stats: FieldStatistics, model: Model) -> list[str]:
+    """[send] and [receive] for lines that list what they sent, as `EventLog` writes them."""
+    s = stats.sent
+    assert s
+    bodies = (
+        [x[s.message] for x in s.rows if isinstance(x.get(s.message), dict)] if s.message else []
+    )
+    with_message = [
+        p
+        for p in stats.count
+        if stats.kinds[p]["object"] and "." not in p and p not in (stats.clock, *CLOCKS)
+    ]
+
+    def count_kinds(path: str) -> int:
+        objects = [x for row in stats.rows if (x := value_at(row, path))]
+        return len(_message_kinds(objects, model)[1])
+
+    inside = max(with_message, key=count_kinds, default=None)
+    received = [x for r in stats.rows if inside and isinstance(x := r.get(inside), dict)]
+    kind, hits = _message_kinds(bodies + received, model)
+    payload = inside if inside and _message_kinds(received, model)[1] else None
+    out = ["[send]", f'each = "get({s.path}, [])"', 'as = "s"']
+    out += [
+        f'message = "s.{s.message}"'
+        if kind
+        else 'message = "missing"  # ? nothing but the id says which',
+        f'to = "s.{s.to}"',
+    ]
+    out += [f'id = "s.{s.id}"'] if s.id else []
+    when = (
+        f"has({s.id})" if s.id else " or ".join(f"{stats.event} == {ev}" for ev in stats.receiving)
+    )
+    out += ["", "[receive]", f'when = "{when}"'.replace('""', '"')]
+    out += [
+        f'message = "{payload}"'
+        if payload
+        else 'message = "missing"  # nothing but the id says which'
+    ]
+    out += [f'id = "{s.id}"'] if s.id else []
+    source = best_named([p for p in stats.count if "." not in p], SENDERS)
+    out += [f'from = "{source}"'] if source else []
+    return [*out, *_message_sections(bodies + received, kind, hits, model), ""]
+
+
+def _message_kinds(messages: list[Any], model: Model) -> tuple[str | None, dict[str, str]]:
+    """The field that names the kind of a message, and which of its values is which message of the
+    spec.
+    """
+    called = {normalize(n): n for n in model.messages}
+    by_field: dict[str, dict[str, str]] = {}
+    for m in messages:
+        for field, value in m.items():
+            if isinstance(value, str) and normalize(value) in called:
+                by_field.setdefault(field, {})[value] = called[normalize(value)]
+    best = max(by_field, key=lambda field: (len(by_field[field]), field in KINDS), default=None)
+    return best, by_field[best] if best else {}
+
+
+def _message_sections(
+    messages: list[dict[str, Any]], kind: str | None, hits: dict[str, str], model: Model
+) -> list[str]:
+    """A section for each kind of message, with fields of similar names."""
+    out = []
+    for word, name in hits.items():
+        out += ["", f"[message.{name}]", f"when = {quote(f'{kind} == {json_text(word)}')}"]
+        have = dict.fromkeys(k for m in messages if m.get(str(kind)) == word for k in m)
+        for n, _ in model.messages[name].payload.fields:
+            close = next((k for k in have if normalize(k) == normalize(n)), None)
+            if n not in have:
+                out.append(_field_guess(n, close))
+    return out
+
+
+def _field_guess(name: str, field: str | None) -> str:
+    return f'{name} = "{field}"  # ?' if field else f'# {name} = "…"'
+
+
+def _receive_section(stats: FieldStatistics, model: Model) -> list[str]:
+    """[receive] for lines with an object whose field names a message of the spec."""
+    called = {normalize(n): n for n in model.messages}
+    candidates = [
+        (p, hits)
+        for p in stats.count
+        if "." in p and (hits := [w for w in stats.words(p) if normalize(w) in called])
+    ]
+    if not candidates:
+        return []
+    path, hits = max(candidates, key=lambda x: len(x[1]))
+    where, kind = path.rsplit(".", 1)
+    inside = [p.removeprefix(where + ".") for p in stats.count if p.startswith(where + ".")]
+    arrivals = [ev.replace('"', "'") for ev in stats.events() if RECEIVE_EVENT.match(ev.strip('"'))]
+    when = f"{stats.event} in [{', '.join(arrivals)}]" if arrivals else f"has({where})"
+    doubt = "" if arrivals else " if such lines receive it; what they send belongs into [send]"
+    out = [
+        "[receive]",
+        f'when = "{when}"  # ?{doubt}',
+        f'message = "{where}"',
+        *_sender(stats, where, inside),
+    ]
+    for w in hits:
+        out += ["", f"[message.{called[normalize(w)]}]", f"when = \"{kind} == '{w}'\""]
+        for n, _ in model.messages[called[normalize(w)]].payload.fields:
+            close = next(
+                (p for p in inside if normalize(p.rsplit(".", 1)[-1]) == normalize(n)), None
+            )
+            if n not in inside:
+                out.append(_field_guess(n, close))
+    return [*out, ""]
+
+
+def _sender(stats: FieldStatistics, where: str, inside: list[str]) -> list[str]:
+    """The field that may name the sender: in the message, or else in the line."""
+    own = best_named(inside, SENDERS)
+    if own:
+        return [f"# from = '{where}" + "".join(f'["{x}"]' for x in own.split(".")) + "'"]
+    other = best_named(
+        [p for p in stats.count if not p.startswith(where + ".") and not stats.kinds[p]["object"]],
+        SENDERS,
+    )
+    return ["# from = '_" + "".join(f'["{x}"]' for x in other.split(".")) + "'"] if other else []
+
+
+def _events(stats: FieldStatistics, model: Model | None) -> list[str]:
+    """A rule for each kind of event, with actions and handlers of similar names."""
+    out: list[str] = []
+    steps: dict[str, str] = {}
+    arrivals = bool(stats.receiving)
+    received = "receive" if not model or model.messages else ""
+    for a in model.actions if model else []:
+        steps[normalize(a.receive.message if a.receive else a.name)] = (
+            "receive" if a.receive else a.name
+        )
+    for ev, n in stats.events().most_common():
+        when = f"{stats.event} == {ev}".replace('"', "'")
+        # further guesses would multiply the states that explain a log
+        named = named_step(ev, [step for step in steps.values() if step != "receive"])
+        close = [normalize(named)] if named else get_close_matches(normalize(ev), steps, 3, 0.5)
+        do = " | ".join(dict.fromkeys(steps[c] for c in close))
+        if ev in stats.receiving:
+            do = received
+        elif arrivals:
+            do = " | ".join(x for x in do.split(" | ") if x != "receive")
+        if model and normalize(ev) not in steps and RESTART_EVENT.match(ev.strip('"')):
+            do = " | ".join(f"crash {p}" for p in _crashing(stats, model))
+        out += [
+            "[[event]]",
+            f"# {n:,} lines",
+            f'when = "{when}"',
+            f'do = "{do}"  # ?' if do else '# do = "…"',
+            "",
+        ]
+    if not stats.event:
+        out += ["[[event]]", 'when = "true"', '# do = "…"', ""]
+    if steps and model:
+        every = sorted({a.name for a in model.actions})
+        out.append(f"# The steps of {model.name}: {', '.join(every)}")
+    return out

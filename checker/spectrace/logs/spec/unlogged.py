@@ -1,0 +1,135 @@
+"""Explains events by a step that left no line, because its process was killed.
+
+A process writes its line after a step. If it is killed before that, others may still receive what
+the step sent, and the process restarts from what the step stored. `[unlogged]` of a binding says
+which event follows such a step (`when`), and which steps it may have been (`do`). The search takes
+at most one such step between the last line of a process and its restart.
+
+A message of that step gets its id when it is received. If the steps have arguments, these may be
+fields of the line that receives the message. Then the states around the restart are kept. Where an
+id is received that is not in flight, a step must exist that sends this message in the sender's last
+state, and after which the sender restarts as its log says.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+
+from spectrace.core.spec.semantics.interpreter import State
+from spectrace.core.spec.typed.values import Rec
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.spec.messages import fits_any
+from spectrace.logs.validation.configs import (
+    Config,
+    EventProgress,
+    KilledProcess,
+    last_step_before,
+)
+from spectrace.logs.validation.plan_runner import PlanRunner
+from spectrace.logs.validation.plans import PlanItem
+from spectrace.logs.validation.rules import DecodedEvent
+
+RunHidden = Callable[[Config, list[PlanItem], DecodedEvent], Iterator[EventProgress]]
+
+
+def with_restart(config: Config, decoded: DecodedEvent, after: State) -> tuple[KilledProcess, ...]:
+    """The killed processes after an event with which a process restarts.
+
+    Messages of its earlier lives can still arrive, so their records stay.
+    """
+    killed = last_step_before(config, decoded)
+    others = tuple(
+        process
+        for process in config.killed
+        if process is not killed
+        and (process.after is not None or process.node != decoded.event.node)
+    )
+    if killed is None:
+        return (*others, KilledProcess.at(config, decoded, after=after))
+    stepped = None if killed.stepped is config.state else killed.stepped
+    return (*others, replace(killed, after=after, stepped=stepped))
+
+
+def after_unlogged_send(
+    runner: PlanRunner,
+    run_hidden: RunHidden,
+    config: Config,
+    decoded: DecodedEvent,
+    network_outside: bool,
+) -> Iterator[Config]:
+    """The configurations in which the received message was sent by a step that left no line."""
+    line = decoded.received
+    if line is None or line.id is MISSING or config.in_flight.get(line.id) is not None:
+        return
+
+    def send(message: Rec, state: State, i: int, sender: KilledProcess) -> Config:
+        killed = (*config.killed[:i], sender, *config.killed[i + 1 :])
+        in_flight = config.in_flight.changed({line.id: message})
+        return replace(config, state=state, in_flight=in_flight, killed=killed)
+
+    for i, sender in enumerate([*config.killed, *_senders_with_truncated_log(config, decoded)]):
+        if sender.sent is not None:
+            for m in dict.fromkeys(m for m in sender.sent if fits_any(line.patterns, m)):
+                rest = list(sender.sent)
+                rest.remove(m)
+                yield send(m, config.state, i, replace(sender, sent=tuple(rest)))
+        elif line.id not in sender.sent_ids:
+            if sender.key not in decoded.last_messages:
+                found = _find_last_messages(runner, run_hidden, config, sender, decoded)
+                decoded.last_messages[sender.key] = found
+            updated = replace(sender, sent_ids=sender.sent_ids | {line.id})
+            # If the network is part of the state, the step has to put the message there.
+            takes_step = i >= len(config.killed) and not network_outside
+            for m, stepped in decoded.last_messages[sender.key].items():
+                yield send(m, stepped if takes_step else config.state, i, updated)
+
+
+def _find_last_messages(
+    runner: PlanRunner,
+    run_hidden: RunHidden,
+    config: Config,
+    sender: KilledProcess,
+    decoded: DecodedEvent,
+) -> dict[Rec, State]:
+    """The messages for an event that a last step can have sent, each with the state after it.
+
+    After that step, the restart of the process must lead to the same state as it did.
+    """
+    assert decoded.received and runner.rules.unlogged
+    then = Config(sender.state, sender.in_flight, sender.used, config.waiting)
+    # The arguments of the step may be fields of the line that receives the message.
+    restart = sender.restart
+    event = replace(restart.event, data={**decoded.event.data, **restart.event.data})
+    messages: dict[Rec, State] = {}
+    for plan in runner.rules.unlogged.plans:
+        for step in run_hidden(then, plan, replace(restart, event=event, args={})):
+            sent = [m for m in step.sent if fits_any(decoded.received.patterns, m)]
+            if not sent:
+                continue
+            if sender.after is None or sender.stepped is not None:
+                fits = sender.stepped is None or step.state == sender.stepped
+            else:
+                restarted = runner.run_event(replace(then, state=step.state), restart)
+                fits = any(after.state == sender.after for after in restarted)
+            if fits:
+                messages |= dict.fromkeys(sent, step.state)
+    return messages
+
+
+def _senders_with_truncated_log(config: Config, decoded: DecodedEvent) -> Iterator[KilledProcess]:
+    """The sender, if its log is truncated before the step that the event's clock counts."""
+    assert decoded.received
+    senders = {
+        p.known.get(len(p.message.full.fields) - 1)
+        for p in decoded.received.patterns
+        if p.message.sender
+    }
+    for sender in senders - {None} if decoded.event.log_truncated else ():
+        pending = (
+            process for process in config.killed if process.after is None and process.sent is None
+        )
+        if not any(process.restart.env.get("self") == sender for process in pending):
+            event = replace(decoded.event, data={})
+            dead = replace(decoded, event=event, env={"self": sender}, received=None, args={})
+            yield KilledProcess(sender, config.state, config.in_flight, config.used, dead)

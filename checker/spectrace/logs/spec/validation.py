@@ -1,0 +1,152 @@
+"""Validates logs against a `.spec` file."""
+
+from __future__ import annotations
+
+from itertools import islice
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.report.coverage import SpecCoverage
+from spectrace.core.spec.language.load import Phrases
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Require, base_name
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.symmetry import with_free_parameters
+from spectrace.logs.compiled.layered import layer_large_maps
+from spectrace.logs.compiled.properties import reads_network
+from spectrace.logs.compiled.start import start_states
+from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.events.binding import Binding, EventSection, SilentSteps
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.files.lines import Log
+from spectrace.logs.look_alikes import warn_of_look_alikes
+from spectrace.logs.spec import footprints
+from spectrace.logs.spec.duplicates import Duplicates
+from spectrace.logs.spec.in_flight import MessagesInFlight
+from spectrace.logs.spec.instance import instance_for
+from spectrace.logs.spec.reasons import SpecReasons
+from spectrace.logs.spec.rules import SpecRules
+from spectrace.logs.spec.search import SpecSearch
+from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.rules import calls_in
+from spectrace.logs.validation.validate import LogResult, StopPoint, Validation
+
+if TYPE_CHECKING:
+    from spectrace.core.report.diagrams.diagram import Diagram
+
+
+class SpecValidation(Validation):
+    instance: Instance
+    compares_states = False  # the logs hold whole states, including the network's variables
+
+    def __init__(
+        self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
+    ) -> None:
+        super().__init__(binding, logs)
+        rules: list[EventSection | SilentSteps] = [*binding.event, *binding.silent]
+        if binding.definitions or any(rule.where for rule in rules):
+            key = "definitions" if binding.definitions else "where"
+            raise binding.error(f"`{key}` is only for TLA+", key)
+        self.instance = instance_for(
+            model, binding, logs, self.reader, instance, self.compares_states
+        )
+        self.name = self.instance.model.name
+        self.sizes = self.instance.sizes, self.instance.names
+        self.phrases = Phrases(self.instance.model)  # slow to create, so all searches share it
+        self._check_skipped([p.name for p in self.instance.properties])
+
+    def search(self, thorough: bool) -> SpecSearch:
+        search = super().search(thorough)
+        assert isinstance(search, SpecSearch)
+        return search
+
+    def _make_search(self, order: Ordering, thorough: bool) -> SpecSearch:
+        machine = CompiledMachine(self.instance, skip=self.binding.skip)
+        machine.phrases = self.phrases
+        rules = SpecRules(machine, self.binding, self.reader)
+        called = {call.action.kind for call in rules.calls()}
+        duplications = [a for a in machine.actions if a.kind == "duplication"]
+        outside = self.outside and rules.messages.paired and self.instance.network != "fifo"
+        network_is_read = bool(outside or duplications) and (
+            reads_network(self.instance, self.binding.skip) or footprints.reads_network(rules)
+        )
+        infers_duplicates = bool(duplications) and "duplication" not in called
+        if infers_duplicates and network_is_read:  # then it matters when the copy is made
+            rules.add_silent_rule(duplications)
+        machine.network_outside = outside and not (
+            network_is_read or duplications or "loss" in called
+        )
+        search = SpecSearch(rules, order, thorough)
+        if infers_duplicates and not network_is_read:
+            search.delivery.inferred = Duplicates(machine, [a.origin for a in duplications])
+        return search
+
+    def _list_initial(self, search: SpecSearch) -> list[Config]:
+        """An identity parameter may be any identity."""
+        limit = self.binding.states
+        states = list(islice(start_states(with_free_parameters(self.instance)), limit + 1))
+        if len(states) > limit:
+            text = f"{self.instance.model.name} has more than {limit:,} initial states here"
+            states = list(islice(start_states(self.instance), limit + 1))
+            if len(states) > limit:
+                raise UsageError(text)
+            search.statistics.cut = (
+                f"{text}, so its parameters were taken to be the first identities"
+            )
+        return [Config(layer_large_maps(s), MessagesInFlight(), ()) for s in states]
+
+    def make_reasons(self, stopped: StopPoint, logs: list[Log]) -> SpecReasons:
+        assert isinstance(stopped.search, SpecSearch)
+        return SpecReasons(stopped.search, stopped, logs)
+
+    def draw(self, result: LogResult, **fields: Any) -> Diagram:
+        from spectrace.logs.spec.diagrams import RejectionDiagram
+
+        assert isinstance(result.rules, SpecRules)
+        return RejectionDiagram(result, result.rules).draw(**fields)
+
+    def measure_coverage(self, search: SpecSearch, covered: int) -> SpecCoverage:
+        coverage = SpecCoverage(search.instance)
+        for action in search.instance.actions:
+            if covered & search.machine.action_bits[id(action)]:
+                coverage.add(action, covered, search.statistics.actions.get(action.name, 1))
+        return coverage
+
+    def count_guards(self, search: SpecSearch) -> dict[str, tuple[int | None, int]]:
+        machine = search.machine
+        taken = search.statistics.actions
+        out = dict[str, tuple[int | None, int]]()
+        steps = {id(s): taken.get(a.name, 0) for a in self.instance.actions for s in a.body}
+        for i, node in enumerate(machine.compiled.module.sites):
+            if isinstance(node, Require) and node.span:
+                text = machine.text(node)
+                _, refused = out.get(text, (0, 0))
+                out[text] = steps.get(id(node)), refused + machine.refusals[i]
+        return out
+
+    def list_name_warnings(self) -> list[str]:
+        sorts = self.instance.names.items()
+        return [w for sort, names in sorts for w in warn_of_look_alikes(sort, dict.fromkeys(names))]
+
+    def list_warnings(self, search: SpecSearch) -> list[str]:
+        calls = calls_in(plan for kind in search.rules.kinds if kind.seen for plan in kind.plans)
+        named = bool(self.binding.text)  # logs of states need not name the process of a step
+        without_process = sorted(
+            {base_name(c.action.name) for c in calls if named and _lacks_self(c)}
+        )
+        place = self.instance.model.place
+        overflowed = search.machine.checker.overflowed
+        warnings = [
+            f"{name} was not checked in every state: {fault.text} ({place(fault.node)})"
+            for name, fault in overflowed.items()
+        ]
+        if names := ", ".join(without_process):
+            warnings.append(
+                f"which process takes {names} is not read from the log: give `self` in [names]"
+            )
+        return warnings
+
+
+def _lacks_self(call: ActionCall) -> bool:
+    return "self" in dict(call.action.origin.params) and "self" not in (*call.args, *call.named)

@@ -1,0 +1,135 @@
+"""Reads the JSON values of a log as values of the spec, with the notations of `[values.TYPE]`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.models.plain.reader import Converter, PlainReader
+from spectrace.core.models.plain.scalars import ConversionError, find_name, name_of
+from spectrace.core.report.display import Display
+from spectrace.core.report.units import truncate
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.values import Id, Value
+from spectrace.logs.events.toml_file import TomlFile
+from spectrace.logs.events.values import FieldDecoder, FieldReader
+from spectrace.logs.files.lines import json_text
+
+MAX_CACHED = 1000  # values for each field
+
+
+class Decoder(PlainReader, FieldDecoder):
+    """Reads JSON as values of one instance.
+
+    `written`: type → notation in the log → notation in the spec.
+    """
+
+    def __init__(self, instance: Instance, written: dict[str, dict[str, str]]) -> None:
+        PlainReader.__init__(self, Display(instance))
+        self.instance = instance
+        self.written = written
+        FieldDecoder.__init__(self)
+        self.key_sort: str | None = None
+        self.keys_read: set[str] = set()
+
+    def check_notations(self, binding: TomlFile) -> None:
+        """Raises UsageError if `[values.TYPE]` names an unknown type or value."""
+        model = self.instance.model
+        declared = (*model.types.values(), types.BOOL, types.INT)
+        named = {name: t for t in declared if (name := _type_name(t))}
+        known = [*named, *model.sorts, *model.processes]
+        for name, table in self.written.items():
+            if name not in known:
+                hint = suggest_name(name, known) or f"there are {', '.join(dict.fromkeys(known))}"
+                what = f"[values.{name}]: {model.name} has no such enum, sort or range"
+                raise binding.error(what, f"values.{name}", hint)
+            t = named.get(name)
+            t = t.elem if isinstance(t, types.Option) else t
+            if not isinstance(t, types.Enum | types.Bool | types.Int):
+                continue  # which identities there are may depend on the log
+            for text in table.values():
+                try:
+                    self._literal(types.Option(t), text)
+                except ConversionError as error:
+                    what = f"[values.{name}]: {self.show(text)} is not of type {name}"
+                    raise binding.error(what, str(text), super().suggest(t, error)) from None
+
+    def read_as_keys(self, sort: str) -> None:
+        """With one instance for each key, every name of this sort is the only identity."""
+        self.key_sort = sort
+        self._converters.clear()
+
+    def list_names(self, t: types.Type) -> Mapping[str, Value] | None:
+        is_key = isinstance(t, types.Sort) and t.name == self.key_sort
+        return None if is_key else super().list_names(t)
+
+    def read_identity(self, t: types.Sort, given: Any) -> Id:
+        if given is None or isinstance(given, list | dict):
+            raise ConversionError(given, f"of type {t.name}")
+        self.keys_read.add(name_of(given))
+        return Id(t.name, 0)
+
+    def show(self, given: Any) -> str:
+        return truncate(json_text(given), 60)
+
+    def suggest(self, t: types.Type, error: ConversionError) -> str:
+        hint = super().suggest(t, error)
+        if self.list_names(t) is None:
+            return hint
+        return f"{hint}; `[values.{_type_name(t)}]` maps other spellings"
+
+    def of(self, t: types.Type) -> Converter:
+        convert = super().of(t)
+        written = self.written.get(_type_name(t) or "")
+        if not written:
+            return convert
+
+        def translate(given: Any) -> Value:
+            spelling = find_name("null" if given is None else given, written)
+            return convert(given) if spelling is None else self._literal(t, written[spelling])
+
+        return translate
+
+    def _literal(self, t: types.Type, text: str) -> Value:
+        if isinstance(t, types.Option):
+            return None if text == "none" else self._literal(t.elem, text)
+        if isinstance(t, types.Bool) and text in ("true", "false"):
+            return text == "true"
+        return super().of(t)(text)
+
+    def _name_type(self, t: types.Type) -> str | None:
+        return _type_name(t)
+
+    def field_reader(self, t: types.Type, text: str) -> FieldReader:
+        """`field` for one field, as a faster function of the event and the JSON value."""
+        cache: dict[Any, Value] = {}
+        is_number = isinstance(t, types.Int) and _type_name(t) not in self.written
+        key = (text, _type_name(t))
+
+        def read_field(event: Any, encoded: Any) -> Value:
+            kind = type(encoded)
+            if kind is str or kind is bool or encoded is None:  # numbers would collide: True == 1
+                if encoded in cache:
+                    return cache[encoded]
+                value = self.field(event, t, encoded, text)
+                if len(cache) < MAX_CACHED and not self.keys_read:
+                    cache[encoded] = value
+                return value
+            if kind is int and is_number and key in self.readable_fields:
+                return encoded
+            return self.field(event, t, encoded, text)
+
+        return read_field
+
+
+def _type_name(t: types.Type) -> str | None:
+    match t:
+        case types.Option(element):
+            return _type_name(element)
+        case types.Bool():
+            return "bool"
+        case types.Int(name=None):
+            return "int"
+    return getattr(t, "name", None)

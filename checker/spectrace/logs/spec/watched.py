@@ -1,0 +1,257 @@
+"""A `.spec` file for `watch`: typed values, identities that the code names, and keys."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from copy import copy
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from spectrace.core.models.loading.api import bind
+from spectrace.core.models.machine import State
+from spectrace.core.models.plain.reader import PlainReader, UnreadableValue
+from spectrace.core.models.plain.scalars import is_bool, name_of
+from spectrace.core.models.presenter import Presenter
+from spectrace.core.models.spec.presenter import SpecPresenter
+from spectrace.core.report.display import Display
+from spectrace.core.spec.instantiate.sizes import find_declaration
+from spectrace.core.spec.language.settings import validate_instance_name
+from spectrace.core.spec.semantics.interpreter import EvaluationError
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.operators.table import TRUE
+from spectrace.core.spec.typed.symmetry import with_free_parameters
+from spectrace.core.spec.typed.types import Type
+from spectrace.core.spec.typed.values import Id, Value
+from spectrace.logs.compiled.start import start_states
+from spectrace.logs.compiled.steps import CompiledMachine
+from spectrace.logs.spec.instance import without_capacity
+from spectrace.logs.spec.keys import independence
+from spectrace.logs.spec.keys.dependence import SharedStateError
+from spectrace.logs.spec.keys.key_types import is_key
+from spectrace.logs.spec.keys.stuttering import StutterCheck
+from spectrace.logs.watching.model import (
+    Given,
+    LimitReached,
+    Names,
+    ReportedStep,
+    WatchedModel,
+)
+from spectrace.logs.watching.options import WatchOptions
+
+
+def bind_for_watching(
+    model: Model,
+    name: str | None,
+    sizes: dict[str, int | bool | str],
+    settings: WatchOptions,
+) -> Instance:
+    """The instance without capacities and bounds, and with one key."""
+    settings.check_skip(model.name, [prop.name for prop in model.properties])
+    declared = find_declaration(model, validate_instance_name(model, name))
+    model = model.carried(declared)
+    faults = declared.faults if name else ()
+    declared = replace(declared, faults=faults, bound=None, steps=None, view=(), hidden=())
+    if sort := settings.per:
+        independence.check_independence(model, sort, settings.skip, faults)
+        independence.check_sizes(model, sort, declared, sizes)
+        model = independence.without_assumed_size(model, sort)
+        sizes[sort] = 1
+    model = replace(without_capacity(model), temporal=(), refinements=())
+    return bind(replace(model, instances={declared.name: declared}), declared.name, sizes)
+
+
+class WatchedSpec(WatchedModel):
+    machine: CompiledMachine
+    errors_hide_steps = False
+
+    def __init__(self, instance: Instance, options: WatchOptions) -> None:
+        self.instance = instance
+        self.machine = machine = CompiledMachine(instance, skip=options.skip)
+        machine.compiled  # noqa: B018  its errors must not wait for the first report
+        self.variables = {name: var.type for name, var in instance.vars.items() if not var.hidden}
+        self.sorts = instance.model.sorts
+        self.overflowed = machine.checker.overflowed
+        self._sort = sort = options.per
+        self._stuttering = StutterCheck(machine, sort, options.skip) if sort else None
+        self._idle_readers: list[ValueReader] = []  # a method of a value may report a step, too
+
+    def read(
+        self, name: str, arguments: Given, variables: Given, key: str, names: Names
+    ) -> tuple[ReportedStep, Names, bool]:
+        idle = self._idle_readers
+        reader = idle.pop() if idle else ValueReader(self.instance, self._sort)
+        reader.begin(key, names)
+        named = {}
+        typed = []
+        observed = []
+        what = ""
+        try:
+            for what, t, plain in arguments:
+                named[what] = reader.read(t, plain)
+                typed.append((t, named[what]))
+            for what, t, plain in variables:
+                observed += reader.observe(what, (), t, plain, typed)
+        except UnreadableValue as error:
+            raise UnreadableValue(f"`{what}`: {error}", error.hint) from None
+        finally:
+            idle.append(reader)
+        step = ReportedStep(name, tuple(named.items()), tuple(observed))
+        return step, reader.names, not reader.has_read_key
+
+    def present(self, key: str, names: Names) -> Presenter:
+        by_sort: dict[str, tuple[str, ...]] = {self._sort: (key,)} if self._sort else {}
+        for sort, name in names:
+            by_sort[sort] = (*by_sort.get(sort, ()), name)
+        machine = copy(self.machine)
+        machine.instance = replace(self.instance, names=by_sort)
+        return SpecPresenter(machine)
+
+    def initial_states(self) -> Iterator[State]:
+        return start_states(with_free_parameters(self.instance))
+
+    def allows_none(self, t: Type) -> bool:
+        return (
+            self.allows_none(t.val) if isinstance(t, types.MapOf) else isinstance(t, types.Option)
+        )
+
+    def is_key(self, t: Type) -> bool:
+        return self._sort is not None and is_key(t, self._sort)
+
+    def is_terminal(self, state: State) -> bool:
+        terminal = self.instance.terminal
+        try:
+            return terminal != TRUE and bool(self.machine.valuations.value(terminal, {}, state))
+        except EvaluationError:
+            return False
+
+    def check_start(self, initial: Iterable[State]) -> None:
+        if self._stuttering:
+            self._stuttering.check_first_states(initial)
+
+    def check_state(self, state: State) -> None:
+        try:
+            if self._stuttering:
+                self._stuttering.check(state)
+        except SharedStateError as error:
+            raise LimitReached(error.text) from None
+
+
+class ObservedPart(NamedTuple):
+    """An `Observation` of a part of the state."""
+
+    variable: str
+    path: tuple[Value, ...]  # indices of maps; for a set, the last may be an element
+    value: Value
+
+    def fits(self, state: State) -> bool:
+        return bool(self._look_up(state) == self.value)
+
+    def describe(self, presenter: Presenter) -> str:
+        return " = ".join(self._format(presenter, self.value))
+
+    def contrast(self, presenter: Presenter, state: State) -> tuple[str, str, str]:
+        place, expected, actual = self._format(presenter, self._look_up(state), self.value)
+        return place, expected, actual
+
+    def _look_up(self, state: State) -> Value:
+        value = state[self.variable]
+        for index in self.path:
+            value = index in value if isinstance(value, frozenset) else value[index]
+        return value
+
+    def _format(self, presenter: Presenter, *values: Value) -> list[str]:
+        """The place, and some values for it."""
+        place = self.variable
+        t = presenter.machine.variables[place]
+        for index in self.path:
+            place += f"[{presenter.format_value(index)}]"
+            t = t.val if isinstance(t, types.MapOf) else types.BOOL
+        return [place, *(presenter.format_value(value, t) for value in values)]
+
+
+class ValueReader(PlainReader):
+    """Reads the Python values of one report at a time.
+
+    Identities are interchangeable, so a name that is new for a key gets the next unused one.
+    """
+
+    def __init__(self, instance: Instance, sort: str | None) -> None:
+        super().__init__(Display(instance))
+        self.instance = instance
+        self.sort = sort
+        self.begin("", {})
+
+    def begin(self, key: str, names: Names) -> None:
+        self.key = key
+        self.names: Mapping[tuple[str, str], Id] = names
+        self.has_read_key = False  # then the values mean something else for another key
+
+    def observe(
+        self,
+        variable: str,
+        path: tuple[Value, ...],
+        t: Type,
+        value: Any,
+        arguments: list[tuple[Type, Value]],
+    ) -> list[ObservedPart]:
+        """A dict gives some entries of a map. Another value is the entry that the step is about."""
+        if value is ...:
+            return []
+        if isinstance(t, types.Set) and is_bool(value):
+            return [ObservedPart(variable, (*path, self._subject(t.elem, arguments)), bool(value))]
+        if not isinstance(t, types.MapOf):
+            return [ObservedPart(variable, path, self.read(t, value))]
+        if isinstance(value, Mapping) and self._lists_entries(t, value):
+            entries = [(self.read(t.key, index), entry) for index, entry in value.items()]
+        else:
+            entries = [(self._subject(t.key, arguments), value)]
+        observed = []
+        for index, entry in entries:
+            if not types.is_member(index, t.key):
+                raise UnreadableValue(f"{index} is not of type {types.show(t.key)}")
+            observed += self.observe(variable, (*path, index), t.val, entry, arguments)
+        return observed
+
+    def _lists_entries(self, t: types.MapOf, value: Mapping[Any, Any]) -> bool:
+        if self.sort and is_key(t.key, self.sort):
+            return [name_of(index) for index in value] == [self.key]
+        entry = t.val.elem if isinstance(t.val, types.Option) else t.val
+        return not (isinstance(entry, types.Record) and value.keys() == dict(entry.fields).keys())
+
+    def _subject(self, t: Type, arguments: list[tuple[Type, Value]]) -> Value:
+        """The key, or the only argument of a type."""
+        if self.sort and is_key(t, self.sort):
+            return Id(self.sort, 0)
+        matching = {value for given, value in arguments if given == t}
+        if len(matching) != 1:
+            raise UnreadableValue(
+                f"the step does not say for which {types.show(t)} this value is",
+                "pass a dict for a map, and a set for a set",
+            )
+        return matching.pop()
+
+    def list_names(self, t: Type) -> Mapping[str, Value] | None:
+        return None if isinstance(t, types.Sort) else super().list_names(t)
+
+    def read_identity(self, t: types.Sort, given: Any) -> Id:
+        sort = t.name
+        name = name_of(given)
+        if sort == self.sort:
+            self.has_read_key = True
+            if name != self.key:
+                raise UnreadableValue(f"{name} is another {sort} than {self.key}")
+            return Id(sort, 0)
+        if (sort, name) not in self.names:
+            used = sum(identity.sort == sort for identity in self.names.values())
+            if used >= self.instance.sorts[sort]:
+                hint = f'raise it with `sizes={{"{sort}": {2 * used}}}`'
+                if self.sort is None:
+                    hint += f', or check each by itself with `per="{sort}"`'
+                raise UnreadableValue(
+                    f"{name} would be {sort} number {used + 1}, but the size of {sort} is {used}",
+                    hint,
+                )
+            self.names = {**self.names, (sort, name): Id(sort, used)}
+        return self.names[sort, name]

@@ -1,0 +1,69 @@
+"""A shortcut for the ordinary event: one action, with one step that matches the line.
+
+It returns what `PlanRunner` would, and remembers it for the same line in the same state. It never
+rejects: whatever is unusual or does not match is left to the general search.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable
+
+from spectrace.core.models.machine import ModelError, State, Step, TooManyOpenValues
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.models.tla.named import Expected, NamedTlaMachine
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.events.values import ForeignValue
+from spectrace.logs.validation.rules import BindingRules, DecodedEvent
+
+MAX_MISSES = 3_000  # in a row; then the states of the log are taken not to repeat
+
+
+class DirectSteps:
+    def __init__(self, rules: BindingRules, machine: NamedTlaMachine) -> None:
+        self._rules = rules
+        self._machine = machine
+        self._known: dict[Hashable, Step] = machine.evaluator.expressions.make_memo()
+        self._misses = 0
+
+    def take(self, state: State, decoded: DecodedEvent, expected: Expected) -> Step | None:
+        """The step of an event; None if the shortcut does not apply."""
+        match decoded.kind.plans:
+            case [[item]] if len(item.calls) == 1 and not (item.kind or item.calls[0].where):
+                call = item.calls[0]
+            case _:
+                return None
+        machine = self._machine
+        key = None
+        try:
+            arguments = self._rules.arguments(decoded, call, 0)
+            if self._misses < MAX_MISSES:
+                logged = [(id(comparison), value) for comparison, value in decoded.after]
+                key = call, *state.values(), *arguments.items(), None, *decoded.env.items(), *logged
+                if step := self._known.get(key):
+                    self._misses = 0
+                    return step
+                self._misses += 1
+            found = machine.steps(state, call.action, arguments, expected=expected)
+            steps = [x for x in found if x.state is None or _agrees(decoded, state, x.state)]
+        except (ModelError, ForeignValue, TooManyOpenValues, UnreadableValue):
+            return None
+        after = steps[0].state if len(steps) == 1 else None
+        if after is None or machine.find_violation(state, after):
+            return None
+        if key:
+            self._known[key] = steps[0]
+        return steps[0]
+
+
+def _agrees(decoded: DecodedEvent, before: State, after: State) -> bool:
+    env = decoded.env
+    for comparison, want in decoded.after:
+        evaluate = comparison.expr.evaluate
+        got = evaluate(before if comparison.reads_next else after, after, env)
+        if (evaluate(before, before, env) if want is MISSING else want) == got:
+            continue
+        entry = comparison.otherwise
+        if entry is None or want != entry.expr.evaluate(after, None, env):
+            return False
+        decoded.kind.has_read_entry = True
+    return True

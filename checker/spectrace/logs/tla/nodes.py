@@ -1,0 +1,89 @@
+r"""Finds the argument of an action for which the field `node` of the default format stands.
+
+That is the first parameter, as in `Vote(n)`, but not a record, as in `Receive(m)`. An action
+without parameters may bind the node itself: `Timeout == \E n \in Node : ...`.
+"""
+
+from __future__ import annotations
+
+from itertools import chain
+
+from spectrace.core.models.machine import Action
+from spectrace.core.models.tla.named import NamedTlaMachine
+from spectrace.core.tla.semantics.routes import Route, list_subactions
+from spectrace.core.tla.semantics.terms import Kind, Term, walk
+
+
+def find_node_argument(machine: NamedTlaMachine, action: Action, node: str | int) -> str | None:
+    actions = list(chain.from_iterable(machine.named_actions.values()))
+    if action.parameters:
+        first = action.parameters[0]
+        # `Drop(m)` reads no field, but `Receive(m)` takes its argument from the same set.
+        own = _find_ranges(action, first)
+        alike = [action, *(x for x in actions if own and _find_ranges(x, first) == own)]
+        return None if any(is_record(x, first) for x in alike) else first
+    for name in action.types:
+        if not all(_always_binds(route.formula, name) for route in action.origin):
+            continue
+        # A number is in many sets that are not those of nodes.
+        is_subject = is_key(action, name) or any(x.parameters[:1] == (name,) for x in actions)
+        # If its set depends on the state, other actions tell what the name is used for.
+        sets = _list_sets(machine, [action], name) or _list_sets(machine, actions, name)
+        found = [x for each in sets for x in machine.reader.select(node, each)]
+        if any(is_subject or type(x) is not int for x in found):
+            return name
+    return None
+
+
+def is_key(action: Action, name: str) -> bool:
+    """Does the action read or change the entry of a variable for this argument?"""
+    return any(
+        term.operands[0].kind is Kind.VARIABLE and _is_named(route, term.operands[1], name)
+        for route in action.origin
+        for term in walk([route.formula])
+        if term.kind in (Kind.APPLY, Kind.EXCEPT)
+    )
+
+
+def is_record(action: Action, name: str) -> bool:
+    """Does the action read a field of this argument, wherever it is used?"""
+    return all(
+        any(
+            x.kind is Kind.APPLY and _is_named(route, x.operands[0], name)
+            for x in walk([route.formula])
+        )
+        for route in action.origin
+    )
+
+
+def _find_ranges(action: Action, parameter: str) -> set[str]:
+    ranges = (route.binders.get(route.arguments.get(parameter)) for route in action.origin)
+    return {repr(term) for term in ranges if term}
+
+
+def _is_named(route: Route, term: Term, name: str) -> bool:
+    return term is route.arguments.get(name) or (term in route.binders and term.data.text == name)
+
+
+def _always_binds(term: Term, name: str) -> bool:
+    if term.kind is Kind.EXISTS and term.data.data.text == name:
+        return True
+    parts = [_always_binds(part, name) for _, part in list_subactions(term)]
+    return term.kind is not Kind.IMPLIES and (all if term.kind in (Kind.OR, Kind.IF) else any)(
+        parts
+    )
+
+
+def _list_sets(
+    machine: NamedTlaMachine, actions: list[Action], name: str
+) -> list[frozenset[object]]:
+    """The finite constant sets over which the actions bind a name."""
+    terms = {
+        collection
+        for action in actions
+        for route in action.origin
+        for binder, collection in route.binders.items()
+        if binder.data.text == name
+    }
+    values = (machine.evaluator.read_argument(term, {}) for term in terms)
+    return [value for value in values if type(value) is frozenset]

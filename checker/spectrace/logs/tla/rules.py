@@ -1,0 +1,285 @@
+"""Compiles a binding for TLA+, or reads lines in the default format if it has no [[event]].
+
+In that format, `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a step `Pay(a, 3)` of
+`Pay(n, amount)`, after which `balance`, or else `balance[a]`, is 7.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Hashable, Iterable, Iterator
+from functools import lru_cache
+from itertools import accumulate, chain
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.models.machine import Action, Expression, Type, Value
+from spectrace.core.models.tla.named import NamedTlaMachine
+from spectrace.core.report.units import truncate
+from spectrace.core.tla.semantics.values import TRUE
+from spectrace.logs.events.binding import Binding, EventSection
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import MISSING, FieldCompiler
+from spectrace.logs.events.values import FieldDecoder
+from spectrace.logs.tla.nodes import find_node_argument, is_key, is_record
+from spectrace.logs.validation.plans import ActionCall, PlanItem, PlanParser
+from spectrace.logs.validation.rules import (
+    BindingRules,
+    DecodedEvent,
+    EventRule,
+    InitialSetting,
+    StateComparison,
+)
+from spectrace.logs.validation.state_expressions import (
+    BoundName,
+    Setter,
+    StateExpressionReader,
+)
+
+NODE = "node"
+INITIAL = "Init"  # the `ev` of a line that describes the initial state
+WITHOUT_FIELDS = ("definitions", "where", "require", "require_before", "spec")  # keys
+TYPED_NAME = re.compile(r"([^'\"]+?)(?<![=!<>])=(?!=)(.+)", re.S)  # `SET = FIELD`
+
+
+class TlaDecoder(FieldDecoder):
+    def __init__(self, machine: NamedTlaMachine) -> None:
+        super().__init__()
+        self.machine = machine
+
+    def read(self, t: Type, given: Any) -> Value:
+        return self.machine.read(t, _omit_missing(given))
+
+    def field(self, event: Any, t: Type, encoded: Any, text: str) -> Value:
+        if t is None and type(encoded) in (str, int):  # the usual case, which cannot fail
+            return self.machine.read_scalar(encoded)
+        return super().field(event, t, encoded, text)
+
+
+def _omit_missing(given: Any) -> Any:
+    """A binding may build an object or a list from fields that a line lacks."""
+    if type(given) is dict:
+        return {key: _omit_missing(x) for key, x in given.items() if x is not MISSING}
+    if type(given) in (list, tuple):
+        return [... if x is MISSING else _omit_missing(x) for x in given]
+    return given
+
+
+class TlaExpressionReader(StateExpressionReader):
+    true = TRUE
+
+    def __init__(self, machine: NamedTlaMachine, binding: Binding, reader: FieldCompiler) -> None:
+        self.machine = machine
+        self._compiled: dict[tuple[str, ...], Expression] = {}
+        try:
+            machine.compile("TRUE", dict.fromkeys(binding.names), binding.definitions)
+        except SpecErrors as errors:
+            first = errors.diagnostics[0]
+            what = f"in `definitions`: {first.message}"
+            near = first.source.line(first.span.line).strip()
+            raise binding.error(what, near, first.hint) from None
+        super().__init__(binding, reader, TlaDecoder(machine))
+
+    def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName:
+        if name in self.machine.variables:
+            raise self.binding.error(
+                f"`{name}` of [names] would hide the variable", name, "rename it"
+            )
+        typed = TYPED_NAME.fullmatch(text)
+        domain = self.expr(typed[1].strip()) if typed else None
+        if domain and domain.origin.term.free:
+            raise self.binding.error(f"the set of `{name}` in [names] must be constant", text)
+        field = typed[2].strip() if typed else text
+        is_optional = bool(self.machine.reader.list_meanings(None))
+        return BoundName(
+            domain, reader.read_value(field, text, only_warns=True), field, is_optional
+        )
+
+    def _compile(self, text: str, parameters: Iterable[str]) -> Expression:
+        key = text, *parameters
+        if key not in self._compiled:
+            names = dict.fromkeys([*self.binding.names, *parameters])
+            self._compiled[key] = self.machine.compile(text, names, self.binding.definitions)
+        return self._compiled[key]
+
+    def reads_next(self, expression: Expression) -> bool:
+        return self.machine.reads_next(expression)
+
+    def setter(self, path: Expression, text: str) -> Setter:
+        return lambda state, env, value: self.machine.assign(state, path, env, value)
+
+
+class TlaRules(BindingRules):
+    machine: NamedTlaMachine
+
+    def _list_read_paths(self) -> set[str]:
+        order = self.binding.order
+        texts = [*_list_strings(self.binding.data())]
+        texts += [order.clock] * (order.by == "clock") + [order.time] * (
+            order.by == "time" or order.merge
+        )
+        code = re.sub(r"""\[["'](\w+)["']\]""", r".\1", " ".join(texts))
+        return set(re.findall(r"\w+(?:\.\w+)*", code))
+
+    def list_inner_objects(self) -> set[str]:
+        return {x for path in self._list_read_paths() for x in _list_prefixes(path)[1:-1]}
+
+    def list_unread(self, fields: Iterable[str]) -> list[str]:
+        """An object that is read as a whole, as a record, has no unread parts."""
+        paths = self._list_read_paths()
+        return sorted(
+            field
+            for field in fields
+            if paths.isdisjoint(_list_prefixes(field))
+            and not any(f".{field}." in f".{path}." for path in paths)
+        )
+
+    def _kind(self, r: EventSection) -> EventRule:
+        if r.set and (r.do or r.before or r.require_before):
+            raise self.binding.error(
+                "an event with `set` has no steps, and no state before it", r.at
+            )
+        rule = super()._kind(r)
+        rule.acts = any(rule.plans)
+        return rule
+
+    def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
+        setting = super()._setting(lhs, rhs)
+        if isinstance(rhs, dict):
+            if list(rhs) != ["spec"] or not isinstance(rhs["spec"], str):
+                raise self.binding.error(f'`{lhs}` is a field, or {{ spec = "EXPR" }}', lhs)
+            setting.value = self.phrase_reader.expr(rhs["spec"])
+        return setting
+
+
+def _list_prefixes(path: str) -> list[str]:
+    return list(accumulate(path.split("."), "{}.{}".format))
+
+
+def _list_strings(toml: Any) -> Iterator[str]:
+    """The values in a binding that may be expressions over fields."""
+    if isinstance(toml, dict):
+        toml = [value for key, value in toml.items() if key not in WITHOUT_FIELDS]
+    if isinstance(toml, list):
+        yield from chain.from_iterable(map(_list_strings, toml))
+    elif isinstance(toml, str):
+        yield toml
+
+
+class DefaultRules(TlaRules):
+    """Makes a rule for each action and set of fields that occurs."""
+
+    def __init__(self, planner: PlanParser) -> None:
+        super().__init__(planner)
+        self._get_name = self.reader.field("ev")
+        self._get_node = self.reader.field(NODE)
+        actions = chain.from_iterable(self.machine.named_actions.values())
+        self._meaningful = frozenset(self.machine.variables).union(*(a.types for a in actions))
+        self._rules: dict[Hashable, tuple[EventRule, set[str], set[str]]] = {}
+        self._variables: dict[tuple[str, bool], StateComparison] = {}
+        self._find_argument = lru_cache(4096)(self._find_node_argument)
+        self._keys: dict[str, str] = {}  # by action, the parameter that replaces a missing `node`
+        self.unlogged_only = set()
+
+    def _find_other_rule(self, e: LogEvent) -> EventRule:
+        name = self._get_name(e.data)
+        if not isinstance(name, str):
+            raise UsageError(
+                f"{e.place}: this line has no `ev` with the name of an action",
+                "other lines need a binding; `spectrace new --binding LOG --spec SPEC` drafts one",
+            )
+        has_node = (
+            (node := self._get_node(e.data)) is not None
+            and node is not MISSING
+            and NODE not in self.machine.variables
+        )
+        fields = self._meaningful.intersection(e.data)
+        argument = has_node and self._find_argument(
+            name, node if type(node) in (str, int) else None
+        )
+        key = name, has_node, argument, fields
+        if key not in self._rules:
+            self._rules[key] = *self._make_rule(e, name, has_node, argument or None), set()
+        rule, _, seen = self._rules[key]
+        seen.update(e.data)
+        return rule
+
+    def _find_node_argument(self, name: str, node: str | int | None) -> str | None:
+        """`node` is None if it is compound."""
+        for action in self.machine.named_actions.get(name, ()):
+            if node is None:
+                return next(iter(action.parameters), None)
+            return find_node_argument(self.machine, action, node)
+        return None
+
+    def _make_rule(
+        self, e: LogEvent, name: str, has_node: bool, argument: str | None
+    ) -> tuple[EventRule, set[str]]:
+        """The rule for lines like this one, and the fields that it reads."""
+        known = self.machine.named_actions
+        if name not in known and name != INITIAL:
+            hint = suggest_name(name, known) or truncate(f"it has {', '.join(known)}", 400)
+            raise UsageError(
+                f"{e.place}: {self.machine.name} has no action `{truncate(name, 60)}`", hint
+            )
+        fields = {*e.data, *self.binding.fields} - {"ev"}
+        calls = tuple(self._make_call(action, fields, argument) for action in known.get(name, ()))
+        if calls and not has_node and NODE not in self.machine.variables:
+            action = calls[0].action
+            first = next(iter(action.types), "")
+            has_node = first in e.data and is_key(action, first) and not is_record(action, first)
+            if has_node:
+                self._keys[name] = first
+        variables = [variable for variable in self.machine.variables if variable in fields]
+        rule = self._kind(EventSection(name))
+        rule.after += [self._compare_variable(variable, has_node) for variable in variables]
+        rule.plans = [[PlanItem(calls)] if calls else []]
+        rule.is_initial = not calls
+        rule.acts = bool(calls)
+        self.kinds.append(rule)
+        read = {"ev", *variables, *(text for call in calls for _, _, text in call.args.values())}
+        return rule, read
+
+    def _make_call(self, action: Action, fields: set[str], node: str | None) -> ActionCall:
+        given = {name: name for name in action.types if name in fields}
+        if node and NODE not in given:
+            given.setdefault(node, NODE)
+        args = {name: (None, self.reader.field(field), field) for name, field in given.items()}
+        return ActionCall(
+            action, args, tuple(name for name in action.types if name in self.binding.names)
+        )
+
+    def _compare_variable(self, name: str, has_node: bool) -> StateComparison:
+        def compare(text: str) -> StateComparison:
+            expression = self.phrase_reader.expr(text, [NODE])
+            read = self.decoder.field_reader(None, name)
+            return StateComparison(text, expression, name, self.reader.field(name), read=read)
+
+        if (name, has_node) not in self._variables:
+            whole = self._variables[name, has_node] = compare(name)
+            whole.expr = whole.expr._replace(evaluate=lambda state, *_: state[name])  # faster
+            whole.otherwise = compare(f"{name}[{NODE}]") if has_node else None
+        return self._variables[name, has_node]
+
+    def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
+        decoded = super().decode(e, kind)
+        if kind.after and (node := self._get_node(e.data)) is not None and node is not MISSING:
+            decoded.env.setdefault(NODE, self.decoder.field(e, None, node, NODE))
+        elif self._keys and (key := self._keys.get(kind.title, "")) in e.data:
+            decoded.env.setdefault(NODE, self.decoder.field(e, None, e.data[key], key))
+        return decoded
+
+    def list_unread(self, fields: Iterable[str]) -> list[str]:
+        """A field that only some actions read is named with the others."""
+        unread: dict[str, dict[str, None]] = {}
+        for rule, read, seen in self._rules.values():
+            if rule.has_read_entry:
+                read.add(NODE)
+            for field in [*super().list_unread(seen - read), *(seen - read) & {NODE}]:
+                unread.setdefault(field, {})[rule.title] = None
+        read = set().union(*(read for _, read, _ in self._rules.values()))
+        return [
+            f"{field} of {'/'.join(unread[field])}" if field in read else field
+            for field in sorted(unread)
+        ]

@@ -1,0 +1,241 @@
+"""The search in a TLA+ module, and its reasons for a rejection."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from functools import cached_property, partial
+from itertools import islice
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.machine import (
+    Action,
+    Expression,
+    ModelError,
+    State,
+    TooManyOpenValues,
+    Type,
+    Value,
+    Violation,
+)
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.models.tla.named import NamedTlaMachine
+from spectrace.core.models.tla.plain import Pattern
+from spectrace.core.models.tla.presenter import TlaPresenter
+from spectrace.core.report.units import truncate
+from spectrace.core.tla.semantics.operands import as_mapping
+from spectrace.core.tla.semantics.values import Function
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import MISSING, Fields
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.tla.direct import DirectSteps
+from spectrace.logs.tla.rules import NODE
+from spectrace.logs.validation.configs import Attempt, Config, EventProgress, RejectionNote
+from spectrace.logs.validation.plan_runner import TooManyInstances
+from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.reasons import Reasons
+from spectrace.logs.validation.rules import (
+    BindingRules,
+    DecodedEvent,
+    EventRule,
+    StateComparison,
+)
+from spectrace.logs.validation.search import LogSearch
+
+MAX_ENABLED = 3  # steps of each action that a diagnosis tries
+
+Expected = list[tuple[Expression, dict[str, Value], Value]]
+
+
+class TlaSearch(LogSearch):
+    machine: NamedTlaMachine
+
+    def __init__(self, rules: BindingRules, order: Ordering, thorough: bool) -> None:
+        super().__init__(rules, order, thorough)
+        self._direct = DirectSteps(rules, self.machine)
+        # the lines, by place, whose `set` is already part of the initial states
+        self.applied: dict[str, Fields] = {}
+        self.error = ""  # the first evaluation error
+
+    def _take_directly(self, config: Config, decoded: DecodedEvent) -> list[Config] | None:
+        if self.thorough or self.start_violates or self.notes is not None or config.waiting:
+            return None
+        if decoded.before or decoded.kind.is_initial or self.rules.unlogged:
+            return None
+        expected = partial(self.list_expected, config.state, decoded, decoded.after)
+        step = self._direct.take(config.state, decoded, expected)
+        if step is None or step.state is None:
+            return None
+        for comparison, _ in decoded.after:
+            comparison.seen += 1
+        counts = self.statistics.actions
+        counts[step.action.name] = counts.get(step.action.name, 0) + 1
+        if self.reorders:
+            self.failures.note_success((), self.position)
+        return [Config(step.state, None, config.used, covered=config.covered | step.covered)]
+
+    def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
+        try:
+            return super().happen(configs, decoded)
+        except UnreadableValue as error:  # a name is converted only where it is needed
+            raise UsageError(f"{decoded.event.place}: {error}") from None
+
+    def assign(self, state: State, decoded: DecodedEvent) -> State:
+        event = decoded.event
+        try:
+            return (
+                state
+                if self.applied.get(event.place) == event.data
+                else super().assign(state, decoded)
+            )
+        except ModelError as error:
+            raise UsageError(f"{event.place}: `set` fails: {error.message}") from None
+        except UnreadableValue as error:
+            raise UsageError(f"{event.place}: `set` fails: {error}") from None
+
+    def _run_call(
+        self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: dict[str, Value]
+    ) -> Iterator[EventProgress]:
+        decoded = attempt.decoded
+        selection: dict[str, Any] = {}
+        if call.where:
+            names = call.where.names.difference(call.action.parameters)
+            self.rules.require_names(decoded.event, names, decoded.env)
+            selection["where"] = call.where, {name: decoded.env[name] for name in names}
+        if decoded.after and call in decoded.kind.last_calls:
+            selection["expected"] = self.list_expected(progress.state, decoded, decoded.after)
+        try:
+            steps = self.machine.steps(progress.state, call.action, args, **selection)
+        except TooManyOpenValues as error:
+            hint = f"log it as `{error.name}`, or give it in the binding"
+            raise TooManyInstances(f"{decoded.event.place}: {error}", hint) from None
+        return self._take(attempt.config, progress, call, steps, (args, selection))
+
+    def list_expected(
+        self, state: State, decoded: DecodedEvent, wanted: list[tuple[StateComparison, Value]]
+    ) -> Expected:
+        """Logged values that can resolve a wide choice, such as `x' \\in Nat`."""
+        expected = []
+        for comparison, want in wanted:
+            if comparison.want and want is not MISSING and not comparison.reads_next:
+                if comparison.otherwise and state:
+                    function = state[comparison.text]
+                    want = self.machine.as_whole_or_entry(function, decoded.env[NODE], want)
+                expected.append((comparison.expr, decoded.env, want))
+        return expected
+
+    def _note_error(self, error: ModelError) -> None:
+        """An error may have hidden further steps of the action, so no rejection is certain."""
+        if not error.is_violation:
+            self.statistics.cut = error.describe()
+            self.error = self.error or self.statistics.cut
+
+    def _note_order_sensitivity(self) -> None:
+        """All orders are tried anyway."""
+
+
+def find_meant(comparison: StateComparison, want: Pattern, value: Value) -> StateComparison | None:
+    """Is a field of the default format the variable with this value, or the node's entry of it?
+
+    None if the shapes of the values do not tell.
+    """
+    if comparison.otherwise is None or not isinstance(value, Function | tuple):
+        return comparison
+    return None if isinstance(want.plain, list | dict) else comparison.otherwise
+
+
+class TlaReasons(Reasons):
+    max_states = 200
+
+    def __init__(self, search: LogSearch, event: LogEvent, presenter: TlaPresenter) -> None:
+        super().__init__(search, event)
+        self.presenter = presenter
+
+    @cached_property
+    def _env(self) -> dict[str, Value]:
+        rules = self.search.rules
+        kind = rules.kind(self.event)
+        assert kind
+        return rules.decode(self.event, kind).env
+
+    def value(self, v: Value, t: Type = None) -> str:
+        return truncate(self.presenter.format_value(v), 160)
+
+    def _label(self, call: ActionCall, args: dict[str, Value]) -> str:
+        inside = ", ".join(f"{name} = {self.value(value)}" for name, value in args.items())
+        return call.action.name + (f"({inside})" if inside else "")
+
+    def reads_as(self, e: LogEvent, kind: EventRule) -> str:
+        if self.search.binding.event:
+            return super().reads_as(e, kind)
+        args = [
+            f"{name} = {field}"
+            for call in kind.last_calls
+            for name, (_, _, field) in call.args.items()
+        ]
+        return f"{kind.title}({', '.join(args)})".removesuffix("()")
+
+    def _describe_note(self, n: RejectionNote) -> Iterator[str]:
+        if lines := [*super()._describe_note(n), *self._explain(n)]:
+            yield "\n".join(lines)
+
+    def _explain(self, n: RejectionNote) -> Iterator[str]:
+        explain_false = self.presenter.explain_false
+        match n.kind, n.what:
+            case "blocked", (args, selection) if n.call and n.state:
+                yield from self.presenter.explain_disabled(
+                    n.state, n.call.action, args, **selection
+                )
+            case "property", (Violation(prop, None), before) if n.state:
+                is_step = prop.kind == "step"
+                yield from explain_false(prop, before if is_step else n.state, n.state)
+            case "before" | "after", (StateComparison(want=None) as condition, _, _) if n.state:
+                state = n.config.state if condition.reads_next else n.state
+                yield from explain_false(condition.expr, state, n.state, self._env)
+
+    def _resolve(self, n: RejectionNote) -> RejectionNote:
+        """The note about the node's entry of a variable, if the field seems to be that."""
+        comparison, want, got = n.what
+        entry = comparison.otherwise
+        if entry and n.state:
+            with suppress(ModelError):
+                value = entry.expr.evaluate(n.state, None, self._env)
+                function = as_mapping(got)
+                parts = want.reader.align(want.plain, function) or {}
+                is_whole = any(
+                    type(want.plain) is dict or want.reader.matches(part, function[key])
+                    for key, part in parts.items()
+                )
+                has_parts = isinstance(value, Function | tuple | frozenset)
+                if find_meant(comparison, want, got) is entry or (has_parts and not is_whole):
+                    return replace(n, what=(entry, want, value))
+        return n
+
+    def _record_difference(self, n: RejectionNote) -> dict[str, Any] | None:
+        return super()._record_difference(self._resolve(n))
+
+    def _contrast(self, comparison: StateComparison, n: RejectionNote) -> str:
+        comparison, want, got = self._resolve(n).what
+        difference = self.presenter.explain_difference(comparison.text, want, got)
+        return f"{n.kind} the step {difference} (`{comparison.field}`)"
+
+    def steps(
+        self, config: Config, e: LogEvent, actions: Iterable[Action]
+    ) -> Iterator[tuple[str, Config]]:
+        """Those whose first argument is the event's node come first."""
+        machine = self.search.machine
+        if len(machine.actions) == 1:  # as in `Next == (A \/ B) /\ history' = ...`
+            actions = [action for (action,) in machine.named_actions.values()]
+        own = [a for a in actions if a.parameters and e.node is not None]
+        tries = [(action, {action.parameters[0]: machine.read(None, e.node)}) for action in own]
+        labels = set()
+        for action, arguments in [*tries, *((action, {}) for action in actions)]:
+            with suppress(TooManyOpenValues):
+                for step in islice(machine.steps(config.state, action, arguments), MAX_ENABLED):
+                    label = self.presenter.label(config.state, step)
+                    if step.state and step.state != config.state and label not in labels:
+                        labels.add(label)
+                        if not machine.find_violation(config.state, step.state):
+                            yield label, replace(config, state=step.state)

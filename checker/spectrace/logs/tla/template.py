@@ -1,0 +1,82 @@
+"""Writes a first binding for a log and a TLA+ module. Guesses are marked with `?`."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from contextlib import suppress
+from difflib import get_close_matches
+from itertools import chain
+
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.models.machine import ModelError, TooManyOpenValues
+from spectrace.core.models.tla.named import NamedTlaMachine
+from spectrace.core.models.tla.presenter import present_module
+from spectrace.logs.files.lines import Log, json_text
+from spectrace.logs.guessing.field_statistics import (
+    MESSAGES,
+    FieldStatistics,
+    named_step,
+    normalize,
+    similar_field,
+    value_at,
+)
+from spectrace.logs.guessing.sections import quote, write_fields, write_head, write_order
+
+
+def make_tla_template(file: str, options: TlaOptions, log: Log) -> str:
+    presenter = present_module(options)
+    machine = presenter.machine
+    stats = FieldStatistics(log, machine.named_actions)
+    lines = [*write_head(stats, file, machine.name, []), *write_fields(stats), "[sizes]"]
+    lines += [f"# The configuration has {presenter.format_sizes() or 'no constants'}"]
+    lines += [f'# NAME = {{ from = "{stats.node or "FIELD"}" }} takes a set from the log', ""]
+    if stats.node:
+        lines += ["[names]", f'self = "{stats.node}"', ""]
+    lines += [*([] if log.has_spans() else write_order(stats, has_pairs=False)), "[after]"]
+    lines += [*_compare_variables(stats, machine), ""]
+    for event, count in stats.events().most_common():
+        lines += ["[[event]]", f"# {count:,} lines", f"when = {quote(f'{stats.event} == {event}')}"]
+        lines += [*_guess_step(stats, machine, event), ""]
+    if not stats.event:
+        lines += ["[[event]]", 'when = "true"', '# do = "…"', ""]
+    actions = chain.from_iterable(machine.named_actions.values())
+    steps = [f"#   {a.name}({', '.join(a.parameters)})".removesuffix("()") for a in actions]
+    return "\n".join([*lines, f"# The steps of {machine.name}:", *dict.fromkeys(steps)]) + "\n"
+
+
+def _compare_variables(stats: FieldStatistics, machine: NamedTlaMachine) -> Iterator[str]:
+    state = None
+    with suppress(ModelError, TooManyOpenValues):
+        state = next(machine.initial_states(), None)
+    nodes = [json.loads(text) for text in stats.values.get(stats.node or "", ())]
+    for name in machine.variables:
+        field = similar_field(name, stats, MESSAGES)
+        left = name
+        has_entries = state and any(
+            machine.has_entry(state, name, machine.read(None, node)) for node in nodes
+        )
+        if has_entries and not any(f"{field}.{node}" in stats.count for node in nodes):
+            left += "[self]"
+        yield f'"{left}" = "{field}"  # ?' if field else f'# "{left}" = "…"'
+
+
+def _guess_step(stats: FieldStatistics, machine: NamedTlaMachine, event: str) -> Iterator[str]:
+    steps = {normalize(name): name for name in machine.named_actions}
+    close = [steps[name] for name in get_close_matches(normalize(event), steps, 1, 0.7)]
+    ending = named_step(event, machine.named_actions)
+    # `recv_vote` is rather `ReceiveVote` than `Vote`.
+    name = close[0] if close and close[0].endswith(ending or "") else ending
+    if name is None:
+        yield '# do = "…"'
+        return
+    yield f'do = "{name}"  # ?'
+    action = machine.named_actions[name][0]
+    fields = {x: x if x in stats.count else similar_field(x, stats) for x in action.types}
+    if action.parameters and stats.node not in fields.values():
+        first = action.parameters[0]
+        rows = (row for row in stats.rows if json_text(value_at(row, str(stats.event))) == event)
+        if value_at(next(rows), fields[first] or "") is None:
+            fields[first] = stats.node
+    if args := [f'{x} = "{field}"' for x, field in fields.items() if field]:
+        yield f"args = {{ {', '.join(args)} }}  # ?"

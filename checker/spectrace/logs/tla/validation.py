@@ -1,0 +1,209 @@
+"""Opens a TLA+ module for some logs: its constants and initial states may come from them."""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from dataclasses import replace
+from itertools import islice
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.models.machine import ModelError, State, TooManyOpenValues
+from spectrace.core.models.presenter import Coverage
+from spectrace.core.models.tla.named import NamedTlaMachine
+from spectrace.core.models.tla.plain import format_constant
+from spectrace.core.models.tla.presenter import TlaPresenter
+from spectrace.core.tla.replay import is_level
+from spectrace.core.tla.semantics.terms import walk
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.files.lines import Log
+from spectrace.logs.tla.rules import DefaultRules, TlaExpressionReader, TlaRules
+from spectrace.logs.tla.search import Expected, TlaReasons, TlaSearch
+from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.plans import PlanParser
+from spectrace.logs.validation.rules import DecodedEvent
+from spectrace.logs.validation.sizes import find_sizes
+from spectrace.logs.validation.validate import LogResult, StopPoint, Validation
+
+IDENTIFIER = re.compile(r'(?<!\\)"([A-Za-z]\w*)"', re.ASCII)  # in quotes
+MESSAGES = "messages are values of variables; select them with `args`, `where` or `require`"
+FAULTS = "write the faults as actions of the module"
+NOT_FOR_TLA = {  # a key of bindings, and what to do instead
+    "per": "the keys of a module are not known to be independent; split the log instead",
+    **dict.fromkeys(["send", "receive", "message"], MESSAGES),
+    **dict.fromkeys(["faults", "volatile", "durable"], FAULTS),
+}
+
+
+class TlaValidation(Validation):
+    def __init__(self, options: TlaOptions, binding: Binding, logs: list[Log]) -> None:
+        _check_keys(binding)
+        super().__init__(binding, logs)
+        if binding.instance and not options.config:
+            options = replace(options, config=Path(binding.instance))
+        self.sizes = binding.sizes | find_sizes(binding, logs, self.reader)
+        opened = self._open(options)
+        opened.check_assumptions()
+        self.instance = model = opened.model
+        self.name = model.name
+        if model.next is None:
+            raise UsageError(
+                f"the configuration of {self.name} names no behaviour", "add `SPECIFICATION Spec`"
+            )
+        self.machine = machine = NamedTlaMachine(opened)
+        self._check_skipped(
+            [x.name for x in machine.properties] + [x.name for x in model.temporal_properties]
+        )
+        machine.properties = [x for x in machine.properties if x.name not in binding.skip]
+        terms = walk([model.next, *(prop.origin.term for prop in machine.properties)])
+        if any(map(is_level, terms)):
+            what = f'{self.name} reads TLCGet("level"), which a log does not determine'
+            raise UsageError(what, "`spectrace check` runs a trace spec")
+        machine.translate(binding.values.get("all", {}))
+        self.presenter = TlaPresenter(machine)
+        self._expressions = TlaExpressionReader(machine, binding, self.reader)
+
+    def _open(self, options: TlaOptions) -> OpenModel:
+        """Names are strings, unless the configuration has model values in their place."""
+        sizes = {name: size for name, size in self.sizes.items() if name not in options.constants}
+        texts = {}
+        for name, size in sizes.items():
+            if not _is_constant(size):
+                what = f"`{name}` of [sizes] should consist of whole numbers, names and lists"
+                raise self.binding.error(what, name)
+            texts[name] = size if isinstance(size, str) else format_constant(size)
+        opened = OpenModel(replace(options, constants={**texts, **options.constants}))
+        model = opened.model
+        config = model.sources[:2][-1].text
+        known = set(model.model_values)
+
+        def unquote(name: re.Match[str]) -> str:
+            may_be_keyword = re.fullmatch("[A-Z_]{4,}", name[1]) and name[1] not in known
+            return name[0] if may_be_keyword else name[1]
+
+        constants = dict(opened.options.constants)
+        for name, text in texts.items():
+            words = re.findall(rf"\b{name}\s*=[\s{{]*(\w+)", config) + IDENTIFIER.findall(text)
+            if isinstance(sizes[name], list) and known.intersection(words):
+                constants[name] = IDENTIFIER.sub(unquote, text)
+        if constants == opened.options.constants:
+            return opened
+        return OpenModel(replace(options, constants=constants))
+
+    def run(self, follow: bool = False) -> LogResult:
+        with self.machine.session():
+            return super().run(follow)
+
+    def _make_search(self, order: Ordering, thorough: bool) -> TlaSearch:
+        planner = PlanParser(self.binding, self.machine, self.reader, self._expressions)
+        rules = TlaRules(planner) if self.binding.event else DefaultRules(planner)
+        return TlaSearch(rules, order, thorough)
+
+    def _list_initial(self, search: TlaSearch) -> list[Config]:
+        """All `set` lines apply from the start, as an invariant may relate the nodes."""
+        has_settings = any(rule.set for rule in self.binding.event)
+        events = self._read_initial_events() if has_settings else []
+        states = self._solve_init(search)
+        for decoded in events:
+            states = [search.assign(state, decoded) for state in states]
+            search.applied[decoded.event.place] = decoded.event.data
+        return search.tracker.distinct([Config(state, None, ()) for state in states])
+
+    def _solve_init(self, search: TlaSearch) -> list[State]:
+        """All initial states, or if these are too many, those that fit the first lines."""
+        limit = self.binding.states
+        problem = f"there are more than {limit:,}"
+        try:
+            states = list(islice(self.machine.initial_states(), limit + 1))
+            if 0 < len(states) <= limit:
+                return states
+            problem = problem if states else "there is none"
+        except ModelError as error:
+            problem = error.describe()
+        with suppress(TooManyOpenValues):
+            if logged := self._list_logged(search):
+                states = list(self.machine.initial_states(expected=logged))
+                if 0 < len(states) <= limit:
+                    return states
+                problem = problem if states else "none has the values of the log"
+        hint = 'a first line can give the variables: with `"ev": "Init"`, or `set` in a binding'
+        raise UsageError(f"the initial states of {self.name}: {problem}", hint)
+
+    def _list_logged(self, search: TlaSearch) -> Expected:
+        """What the logs say about the initial state."""
+        expected = []
+        for decoded in self._read_initial_events():
+            expected += search.list_expected({}, decoded, decoded.after)
+            expected += [(x.path, decoded.env, value) for x, value in decoded.sets if not x.value]
+        return expected
+
+    def _read_initial_events(self) -> list[DecodedEvent]:
+        """Those that come before the steps of their node. The search reports any error."""
+        following = [log.follow for log in self.logs]
+        self.follow(False)
+        search = self.search(thorough=False)
+        events = []
+        with suppress(UsageError):
+            for e in search.order.events(self.logs):
+                kind = search.rules.kind(e)
+                if kind and kind.acts:
+                    search.acted.setdefault(e.node, e.seq)
+                elif kind and kind.is_initial and not search.is_late(e):
+                    events.append(search.rules.decode(e, kind))
+        self.follow(any(following))
+        self.initial_places = {decoded.event.place for decoded in events}
+        return events
+
+    def make_reasons(self, stopped: StopPoint, logs: list[Log]) -> TlaReasons:
+        return TlaReasons(stopped.search, stopped.event, self.presenter)
+
+    def measure_coverage(self, search: TlaSearch, covered: int) -> Coverage:
+        taken = search.statistics.actions
+        counts = {1 << n: taken.get(a.name, 0) for n, a in enumerate(self.machine.actions)}
+        return self.presenter.make_coverage({bit: n for bit, n in counts.items() if bit & covered})
+
+    def list_warnings(self, search: TlaSearch) -> list[str]:
+        return [f"a candidate was dropped, as {search.error}"] if search.error else []
+
+    def list_scope(self, result: LogResult) -> list[str]:
+        model = self.instance
+        bounds = [
+            formula.name for formula in (*model.bounds, model.view, model.symmetry) if formula
+        ]
+        temporal = [formula.name for formula in model.temporal_properties]
+        rows = {
+            "binding": [self.binding.file] if self.binding.text else [],
+            "properties checked": [prop.name for prop in self.machine.properties] or ["none"],
+            "not checked": [*self.binding.skip, *(f"{name} (liveness)" for name in temporal)],
+            "bounds of the configuration are ignored": bounds,
+            "fields that nothing reads": result.rules.list_unread(result.fields),
+        }
+        lines = [
+            f"{title}: {', '.join(dict.fromkeys(names))}" for title, names in rows.items() if names
+        ]
+        return [*lines, *filter(None, [self.presenter.caveat])]
+
+
+def _is_constant(size: Any) -> bool:
+    return all(map(_is_constant, size)) if isinstance(size, list) else isinstance(size, int | str)
+
+
+def _check_keys(binding: Binding) -> None:
+    empty = Binding("", "")
+    for key, hint in NOT_FOR_TLA.items():
+        if getattr(binding, key) != getattr(empty, key):
+            raise binding.error(f"`{key}` does not work for TLA+", key, hint)
+    if binding.order.by == "pairs":
+        raise binding.error(
+            "an order by `pairs` does not work for TLA+", "pairs", "log vector clocks"
+        )
+    for name, table in binding.values.items():
+        if name != "all":
+            raise binding.error("TLA+ has no types", f"values.{name}", "write [values.all]")
+        if not all(isinstance(text, str) for text in table.values()):
+            raise binding.error("[values.all] should map to strings", "values.all")

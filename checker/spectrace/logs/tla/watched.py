@@ -1,0 +1,177 @@
+"""A TLA+ model for `watch`.
+
+Without types, only a state can tell what a reported value is about. In
+`did("Prepare", "r1", rmState="prepared")` it is the entry `rmState[r1]`, because "prepared" is no
+function and the argument is a key.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, KeysView, Mapping, Sequence, ValuesView
+from copy import deepcopy
+from functools import cache
+from typing import Any, NamedTuple
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.models.machine import Action, State, Step, Value
+from spectrace.core.models.plain.reader import is_collection
+from spectrace.core.models.plain.scalars import is_bool
+from spectrace.core.models.presenter import Presenter
+from spectrace.core.models.tla.named import Expectations, NamedTlaMachine
+from spectrace.core.models.tla.plain import JSON_SCALARS, SCALARS, Entries, Pattern
+from spectrace.core.models.tla.presenter import present_module
+from spectrace.core.tla.replay import is_level, reads_history
+from spectrace.core.tla.semantics.operands import as_mapping
+from spectrace.core.tla.semantics.terms import Kind, walk
+from spectrace.core.tla.semantics.values import Function, boolean
+from spectrace.logs.watching.model import Given, Names, ReportedStep, WatchedModel
+from spectrace.logs.watching.options import WatchOptions
+
+
+class Comparison(NamedTuple):
+    """A part of a variable, with its values in the code and in the spec."""
+
+    path: tuple[Value, ...]
+    plain: Any
+    value: Value
+
+
+class WatchedTla(WatchedModel):
+    machine: NamedTlaMachine
+
+    def __init__(self, module: TlaOptions, options: WatchOptions) -> None:
+        self._presenter = present_module(module)
+        self.machine = machine = self._presenter.machine
+        self.variables = machine.variables
+        temporal = [formula.name for formula in machine.model.temporal_properties]
+        options.check_skip(machine.name, [prop.name for prop in machine.properties] + temporal)
+        machine.properties = [prop for prop in machine.properties if prop.name not in options.skip]
+        _refuse_history(machine)
+        self.first = next(machine.initial_states(), {})
+        self._compile = cache(machine.compile)
+
+    def read(
+        self, name: str, arguments: Given, variables: Given, key: str, names: Names
+    ) -> tuple[ReportedStep, Names, bool]:
+        given = {argument: self._copy(plain) for argument, _, plain in arguments}
+        (action,) = self.machine.named_actions[name]
+        keys = tuple(given[argument] for argument in action.types if argument in given)
+        observed = tuple(ObservedVariable(self, n, self._copy(x), keys) for n, _, x in variables)
+        # A pattern is compared by its text, which for an object may omit what has changed.
+        is_text = all(type(plain) in JSON_SCALARS for _, _, plain in (*arguments, *variables))
+        step = ReportedStep(name, tuple(given.items()), observed, None if is_text else object())
+        return step, names, True
+
+    def _copy(self, plain: Any) -> Pattern:
+        """The code may change a value before a span is judged or a history is shown."""
+        copied = deepcopy(list(plain) if isinstance(plain, KeysView | ValuesView) else plain)
+        return Pattern(copied, self.machine.reader)
+
+    def present(self, key: str, names: Names) -> Presenter:
+        return self._presenter
+
+    def steps(self, state: State, action: Action, reported: ReportedStep) -> Iterator[Step]:
+        expected = list(self._expect(state, reported))
+        return self.machine.steps(state, action, dict(reported.arguments), expected=expected)
+
+    def explain_disabled(
+        self, presenter: Presenter, state: State, action: Action, reported: ReportedStep
+    ) -> list[str]:
+        expected = list(self._expect(state, reported))
+        arguments = dict(reported.arguments)
+        return self._presenter.explain_disabled(state, action, arguments, expected=expected)
+
+    def allows_none(self, t: None) -> bool:
+        return bool(self.machine.reader.list_meanings(None))
+
+    def _expect(self, before: State, reported: ReportedStep) -> Expectations:
+        """The observations that can resolve a choice such as `x' \\in Nat`.
+
+        Before the step, their meaning is known only where they replace a scalar or a set.
+        """
+        for observed in reported.observed:
+            assert isinstance(observed, ObservedVariable)
+            for path, plain, value in observed.compare(before):
+                if type(value) not in (tuple, Function) and not is_bool(plain):
+                    for key in reversed(path):
+                        plain = Entries({key: plain})
+                    yield self._compile(observed.name), {}, self.machine.read(None, plain)
+
+
+class ObservedVariable(NamedTuple):
+    """An `Observation` of a variable, or of the entries that the step is about."""
+
+    model: WatchedTla
+    name: str
+    pattern: Pattern
+    arguments: tuple[Pattern, ...]
+
+    def fits(self, state: State) -> bool:
+        return self._find_difference(state) is None
+
+    def describe(self, presenter: Presenter) -> str:
+        return f"{self.name} = {presenter.format_value(self.pattern)}"
+
+    def contrast(self, presenter: Presenter, state: State) -> tuple[str, str, str]:
+        difference = self._find_difference(state)
+        assert difference
+        show = presenter.format_value
+        place = self.name + "".join(f"[{show(key)}]" for key in difference.path)
+        return place, show(difference.value), show(presenter.machine.read(None, difference.plain))
+
+    def _find_difference(self, state: State) -> Comparison | None:
+        matches = self.pattern.reader.matches
+        return next((x for x in self.compare(state) if not matches(x.plain, x.value)), None)
+
+    def compare(self, state: State) -> Iterator[Comparison]:
+        whole = Comparison((), self.pattern.plain, state[self.name])
+        return self._descend(whole, self.model.first[self.name], self.arguments)
+
+    def _descend(
+        self, part: Comparison, initial: Value, arguments: Sequence[Pattern]
+    ) -> Iterator[Comparison]:
+        """The innermost parts that a value is about. `initial`: that part of an initial state."""
+        path, plain, value = part
+        reader = self.pattern.reader
+        if type(value) is frozenset and is_bool(plain) and len(arguments) == 1:
+            is_member = reader.find_key(arguments[0].plain, value) is not None
+            yield Comparison((*path, arguments[0]), plain, boolean(is_member))
+            return
+        entries = _list_entries(value)
+        first = _list_entries(initial)
+        # Where keys come and go, a dict that lacks one is wrong, and a tuple is a sequence.
+        has_fixed_keys = entries.keys() == first.keys()
+        some = (
+            reader.align(plain, entries) if has_fixed_keys and isinstance(plain, Mapping) else None
+        )
+        is_compound = isinstance(plain, Mapping) or is_collection(plain)
+        is_indexed = has_fixed_keys or type(value) is Function
+        if not some and entries and is_indexed and not reader.matches(plain, value):
+            for n, argument in enumerate(arguments):
+                key = reader.find_key(argument.plain, entries)
+                if key is not None and not (is_compound and type(entries[key]) in SCALARS):
+                    some = {key: plain}
+                    arguments = [*arguments[:n], *arguments[n + 1 :]]
+                    break
+        if not some:
+            yield part
+        for key, entry in (some or {}).items():
+            inner = Comparison((*path, key), entry, entries[key])
+            yield from self._descend(inner, first.get(key), arguments)
+
+
+def _list_entries(value: Value) -> Mapping[Value, Value]:
+    return as_mapping(value) if type(value) in (tuple, Function) else {}
+
+
+def _refuse_history(machine: NamedTlaMachine) -> None:
+    """A watcher remembers the steps from each state, so they must depend on nothing else."""
+    formulas = [prop.origin.term for prop in machine.properties]
+    for term in walk(filter(None, [machine.model.init, machine.model.next, *formulas])):
+        if term.kind is Kind.EFFECT and (is_level(term) or reads_history(term)):
+            place = f"{term.location.place}: " if term.location else ""
+            raise UsageError(
+                f"{place}`watch` does not work with `{term.data.partition('!')[2]}`",
+                "write a random choice with `\\E`, and keep a count in a variable",
+            )

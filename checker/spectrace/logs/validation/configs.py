@@ -1,0 +1,129 @@
+"""The data of a search: configurations, progress within an event, notes and statistics."""
+
+from __future__ import annotations
+
+from dataclasses import field
+from functools import cached_property
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.models.machine import State, Value
+from spectrace.logs.validation.footprints import Footprint
+from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.rules import DecodedEvent
+
+
+@dataclass(eq=False, slots=True)
+class PendingEvent:
+    """An event that was read and may happen later. Other pending events are named by `number`."""
+
+    decoded: DecodedEvent
+    number: int
+    horizon: float = 0  # the position of the last event for which it is worth waiting
+    footprint: Footprint | None = None  # None: it may depend on any event
+    predecessors: set[int] = field(default_factory=set)  # must happen before it
+    dependents: set[int] = field(default_factory=set)  # may have to wait for it
+
+
+Waiting = tuple[PendingEvent, ...]  # in the order in which they were read
+
+
+@dataclass(frozen=True, eq=False)
+class KilledProcess:
+    """A process that was killed, with the configuration before its restart."""
+
+    node: Any
+    state: State
+    in_flight: Any
+    used: tuple[int, ...]
+    restart: DecodedEvent  # the event with which it restarts
+    after: State | None = None  # the state after that event; None if it has not restarted
+    # ids of messages that its last step is known to have sent
+    sent_ids: frozenset[Any] = frozenset()
+    # the state after its last step, unless the restart came directly after that
+    stepped: State | None = None
+    # in place of the states: the messages of its last step that have no id yet
+    sent: tuple[Value, ...] | None = None
+
+    @staticmethod
+    def at(config: Config, restart: DecodedEvent, **fields: Any) -> KilledProcess:
+        """The process of a restart, killed in a configuration."""
+        node = restart.event.node
+        return KilledProcess(node, config.state, config.in_flight, config.used, restart, **fields)
+
+    @cached_property
+    def key(self) -> Any:
+        """Equal for two records that explain the same later messages."""
+        states = (self.state, self.after, self.stepped)
+        values = (None if state is None else tuple(state.values()) for state in states)
+        return self.restart.event.seq, self.sent_ids, self.sent, *values
+
+
+@dataclass(slots=True)
+class Config:
+    """A state of the spec that the log so far can lead to, with its messages and budgets."""
+
+    state: State
+    in_flight: Any  # `MessagesInFlight`; None in a language without messages
+    used: tuple[int, ...]  # for each [[silent]] rule, how many steps were taken by it
+    waiting: Waiting = ()  # events that were postponed
+    killed: tuple[KilledProcess, ...] = ()  # processes whose last step may have left no line
+    consumed: tuple[Value, ...] = ()  # messages that such steps took from a bag, under whichever id
+    covered: int = 0  # the actions and branches on the way here; see `Step.covered`
+
+
+@dataclass(slots=True)
+class Attempt:
+    """An attempt to run the steps of an event, or hidden ones before it, in a configuration."""
+
+    config: Config
+    decoded: DecodedEvent
+    is_hidden: bool = False  # the steps left no line, so they need not match the event's messages
+
+    @property
+    def received(self) -> Any:
+        """The message that one of the steps has to receive."""
+        return None if self.is_hidden else self.decoded.received
+
+
+@dataclass(slots=True)
+class EventProgress:
+    """The result of some steps of an event."""
+
+    state: State
+    sent: dict[Value, int] = field(default_factory=dict)  # message → how often it was sent
+    taken: bool = False  # one of the steps has received a message
+    discarded: tuple[Value, ...] = ()
+    received: tuple[Value, ...] = ()
+    covered: int = 0  # as in `Config`
+
+
+@dataclass
+class RejectionNote:
+    """Why a step does not explain an event. Only kept for a diagnosis."""
+
+    # before, blocked, fault, after, sent, twice, property, received, astray, early, late, foreign
+    kind: str
+    config: Config
+    what: Any = None  # details, which depend on the kind: see `Reasons`
+    state: State | None = None  # after the step, or where it was tried
+    call: ActionCall | None = None
+
+
+@dataclass
+class SearchStatistics:
+    """Statistics of a search, for the report."""
+
+    actions: dict[str, int] = field(default_factory=dict)
+    # The search has made an assumption that turned out false, and another one must replace it.
+    is_void: bool = False
+    # the limit that left out configurations, if any; a rejection is then inconclusive
+    cut: str = ""
+
+
+def last_step_before(config: Config, restart: DecodedEvent) -> KilledProcess | None:
+    """The record of the last step before a restart that is still to come, if it was taken."""
+    for process in config.killed:
+        if process.after is None and process.restart.event.seq == restart.event.seq:
+            return process
+    return None

@@ -1,0 +1,106 @@
+"""Coverage of a validation: how often each action, rule, guard and comparison was used."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import Any
+
+from spectrace.logs.validation.rules import StateComparison
+from spectrace.logs.validation.validate import LogResult
+
+
+class Coverage:
+    """The counts of one validation."""
+
+    def __init__(self, result: LogResult) -> None:
+        self.result = result
+        self.rules = result.rules
+        comparisons: dict[str, StateComparison] = {}
+        for k in self.rules.kinds:
+            for x in (*k.before, *k.after):
+                comparisons.setdefault(f"{x.text} = {x.field}" if x.field else x.text, x)
+        self.comparisons = comparisons
+
+    @cached_property
+    def of_spec(self) -> Any:
+        """The actions and branches in the runs of the spec that match the log."""
+        search = self.result.search
+        covered = 0
+        for config in search.frontier:
+            covered |= config.covered
+        return self.result.validation.measure_coverage(search, covered)
+
+    def actions(self) -> dict[str, int]:
+        """How often each action was taken. The handlers of one message count together."""
+        taken = self.result.search.statistics.actions
+        out = dict[str, int]()
+        for name in dict.fromkeys(a.name for a in self.rules.machine.actions):
+            written = name.partition("#")[0]
+            out[written] = out.get(written, 0) + taken.get(name, 0)
+        return out
+
+    def guards(self) -> dict[str, tuple[int | None, int]]:
+        return self.result.validation.count_guards(self.result.search)
+
+    def data(self) -> dict[str, Any]:
+        properties = [p.name for p in self.rules.machine.properties if p.kind != "reachable"]
+        return {
+            "actions": self.actions(),
+            "spec": self.of_spec.data(),
+            "rules": self._events_by_rule(),
+            "compared": {text: x.seen for text, x in self.comparisons.items()},
+            "guards": {
+                text: {"held": held, "refused": n} for text, (held, n) in self.guards().items()
+            },
+            "unread": self.rules.list_unread(self.result.fields),
+            "properties": dict.fromkeys(properties, True)
+            | dict.fromkeys(self.result.binding.skip, False),
+        }
+
+    def _events_by_rule(self) -> dict[str, int]:
+        """The number of events for each rule, summed over rules of one name."""
+        out: dict[str, int] = {}
+        for k in self.rules.kinds:
+            out[k.title] = out.get(k.title, 0) + k.seen
+        return out
+
+    def warnings(self) -> list[str]:
+        """Warnings about checks that never ran, such as comparisons whose field never occurred.
+
+        Only for an accepted log.
+        """
+        if self.result.verdict != "accept":
+            return []
+        used = [k for k in self.rules.kinds if k.seen]
+        if not any(k.before or k.after or k.sets or any(k.plans) for k in used):
+            return [
+                "nothing was checked against the spec: no event of the binding has steps to `do`, "
+                "and nothing is compared"
+            ]
+        warnings = self.result.validation.list_warnings(self.result.search)
+        unseen = [text for text, comparison in self.comparisons.items() if not comparison.seen]
+        return warnings + [
+            f"`{text}` was never compared: the field was never there" for text in unseen
+        ]
+
+    def lines(self) -> list[str]:
+        d = self.data()
+        out = ["", *self.of_spec.lines()]
+        for title, rows in (
+            ("actions taken", d["actions"]),
+            ("rules used", d["rules"]),
+            ("compared", d["compared"]),
+        ):
+            out += [f"{title}:", *(f"  {n:>9,}  {text}" for text, n in rows.items())]
+        out += _guards(self.guards())
+        out += [f"fields that nothing reads: {', '.join(d['unread'])}"] if d["unread"] else []
+        skipped = [n for n, on in d["properties"].items() if not on]
+        return out + ([f"properties not checked: {', '.join(skipped)}"] if skipped else [])
+
+
+def _guards(guards: dict[str, tuple[int | None, int]]) -> list[str]:
+    rows = [
+        f"  {'in a branch' if held is None else f'{held:,}':>11}  {n:>9,}  {text}"
+        for text, (held, n) in guards.items()
+    ]
+    return ["guards (steps in which it held, tries that it refused):", *rows] if rows else []

@@ -1,0 +1,160 @@
+"""What the complete search knows of events that it has not reached, from one more pass.
+
+An event has to wait only for a later event that may overtake it and on which it may depend.
+Otherwise it can happen first in every order that explains the log, and the other orders need not be
+tried: a partial-order reduction.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left, bisect_right
+from collections import Counter, defaultdict
+from collections.abc import Hashable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.events.values import ForeignValue
+from spectrace.logs.files.lines import Log
+from spectrace.logs.validation.footprints import (
+    ANY,
+    CONFLICTS,
+    Access,
+    Footprint,
+    Footprints,
+    Mode,
+    depends_on,
+)
+from spectrace.logs.validation.rules import BindingRules, DecodedEvent
+
+Chains = dict[Any, list[LogEvent]]  # the events of each node, which cannot overtake one another
+EVERYTHING = Access(("everything",), ANY, Mode.WRITE)
+VISIBLE = Access(("properties",), ANY, Mode.WRITE)  # the event changes what a property reads
+
+
+@dataclass(frozen=True)
+class RestartEvent:
+    """An event with which a killed process restarts.
+
+    `previous`: the position of its last event.
+    """
+
+    decoded: DecodedEvent
+    previous: int
+    footprint: Footprint  # of its last step
+
+
+class Lookahead:
+    """An index of all events of the logs, by what they access.
+
+    `checked_from`: None if the reduction ignores properties; a rejection then only counts if no
+    property has refused a step. Otherwise orders are kept apart for the properties, from the
+    first event at or after this position that changes what they read."""
+
+    def __init__(
+        self, rules: BindingRules, order: Ordering, footprints: Footprints, checked_from: int | None
+    ) -> None:
+        self.rules = rules
+        self.order = order
+        self.checked_from = checked_from
+        self.footprints = footprints
+        self.conflicts = CONFLICTS
+        self.index: dict[tuple[Hashable, Mode], dict[Any, Chains]] = defaultdict(dict)
+        self.restarts: dict[Any, list[RestartEvent]] = defaultdict(list)
+        self.last: LogEvent | None = None
+        self.sends: Counter[Any] = Counter()  # by id, only with [unlogged]
+        self.receipts: Counter[Any] = Counter()
+
+    def read(self, logs: list[Log]) -> None:
+        """Reads the logs up to their end or their first error, which the search reports if it
+        gets there."""
+        previous: dict[Any, int] = {}
+        with suppress(UsageError):
+            for e in self.order.events(logs):
+                kind = self.rules.kind(e)
+                if kind is None:
+                    continue
+                self.last = e
+                with suppress(ForeignValue):  # the search ends at such an event
+                    if self.rules.is_restart(e):
+                        decoded = self.rules.decode(e, kind)
+                        footprint = self.footprints.of_last_step(decoded)
+                        restart = RestartEvent(decoded, previous.get(e.node, -1), footprint)
+                        self.restarts[e.node].append(restart)
+                    if self.rules.unlogged and self.rules.has_message_ids:
+                        self._count_ids(e)
+                    if self.order.reorders:
+                        self._add(e, self.footprint(self.rules.decode(e, kind)))
+                previous[e.node] = e.seq
+        self.conflicts = self.footprints.find_conflicts(self.index)
+
+    def _count_ids(self, e: LogEvent) -> None:
+        sent_ids, received_id = self.order.message_ids
+        self.sends.update(sent_ids(e.data))
+        if (message_id := received_id(e.data)) is not MISSING:
+            self.receipts[message_id] += 1
+
+    def _add(self, e: LogEvent, footprint: Footprint) -> None:
+        light = replace(e, lines=[], data={})
+        chain = (e.source,) if e.node is None else e.node
+        for access in (*footprint, EVERYTHING):
+            by_key = self.index[access.target, access.mode]
+            by_key.setdefault(access.key, {}).setdefault(chain, []).append(light)
+            if access.key is not ANY:  # for those that access the whole variable
+                by_key.setdefault(EVERYTHING, {}).setdefault(chain, []).append(light)
+
+    def footprint(self, decoded: DecodedEvent) -> Footprint:
+        footprint = self.footprints.of_event(decoded)
+        if self.checked_from is not None and self.footprints.is_visible(footprint):
+            return footprint | {VISIBLE}
+        return footprint
+
+    def horizon(self, e: LogEvent, footprint: Footprint) -> int:
+        """The position of the last event that may overtake e and on which e may depend, or -1."""
+        if self.restarts:  # a last step can happen at any time, so no two events are independent
+            return self._last_overtaker(e, EVERYTHING)
+        horizon = max(
+            (self._last_overtaker(e, access) for access in footprint - {VISIBLE}), default=-1
+        )
+        if VISIBLE in footprint and self.is_checked(last := self._last_overtaker(e, VISIBLE)):
+            return max(horizon, last)
+        return horizon
+
+    def is_checked(self, position: int) -> bool:
+        return self.checked_from is not None and position >= self.checked_from
+
+    def depends(self, later: Footprint, earlier: Footprint) -> bool:
+        """Could it matter, properties aside, that one event comes after the other?"""
+        return bool(self.restarts) or depends_on(later - {VISIBLE}, earlier, self.conflicts)
+
+    def _last_overtaker(self, e: LogEvent, access: Access) -> int:
+        last = -1
+        for mode in self.conflicts[access.mode]:
+            by_key = self.index.get((access.target, mode), {})
+            for key in (ANY, EVERYTHING if access.key is ANY else access.key):
+                for chain in by_key.get(key, {}).values():
+                    # If one event of a chain cannot overtake e, the later ones cannot either.
+                    start = bisect_right(chain, e.seq, key=lambda f: f.seq)
+                    end = bisect_left(
+                        chain, True, start, key=lambda f: not self.order.may_wait(e, f)
+                    )
+                    if end > start:
+                        last = max(last, chain[end - 1].seq)
+        return last
+
+    def coming_restarts(self, position: int, waiting: set[int]) -> Iterator[RestartEvent]:
+        """The restarts that are the next event of their process, when all events up to a position
+        have happened except the waiting ones."""
+        first_open = min(waiting, default=position + 1)
+        for restarts in self.restarts.values():
+            start = bisect_left(restarts, first_open, key=lambda r: r.decoded.event.seq)
+            for restart in restarts[start : start + len(waiting) + 1]:
+                own = restart.decoded.event.seq
+                is_next = restart.previous <= position and restart.previous not in waiting
+                if is_next and (own > position or own in waiting):
+                    yield restart

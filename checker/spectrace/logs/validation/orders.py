@@ -1,0 +1,309 @@
+"""Tries the orders of events that a log leaves open.
+
+Events are read in one order. Each happens at once or waits, and waiting events happen after later
+ones. `GreedyOrder` follows a single order, in which an event waits only if it cannot happen now.
+`AllOrders` is complete: it keeps a configuration for every set of waiting events that a later event
+could make necessary.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from itertools import count
+from math import inf
+from typing import Protocol
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.models.tracker import Tracker
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.validation.configs import Config, PendingEvent, SearchStatistics, Waiting
+from spectrace.logs.validation.failures import EventFailures
+from spectrace.logs.validation.footprints import ENABLING, Footprints, depends_on
+from spectrace.logs.validation.lookahead import VISIBLE, Lookahead
+from spectrace.logs.validation.rules import BindingRules, DecodedEvent
+
+MAX_WAITING = 256  # events that wait at the same time
+MAX_GREEDY_WAIT = 4096  # events that may overtake one event in the greedy order
+STATES_PER_ORDER = 10  # `states` divided by this is the limit on the sets of waiting events
+ORDERS_AFTER_LIMIT = 16  # an incomplete search can only accept, so it keeps few
+
+NUMBERS = count()  # of pending events; positions can repeat in the mutants of a log
+
+Groups = dict[Waiting, list[Config]]
+
+
+class EventStepper(Protocol):
+    """What the orders need of the search."""
+
+    rules: BindingRules
+    order: Ordering
+    statistics: SearchStatistics
+    failures: EventFailures
+    tracker: Tracker[Config]
+    position: int
+    checks_properties: bool
+
+    def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]: ...
+
+    def make_footprints(self, exact: bool) -> Footprints: ...
+
+
+class Orders:
+    """What both strategies share."""
+
+    def __init__(self, steps: EventStepper) -> None:
+        self.steps = steps
+        self.order = steps.order
+
+    def _pending(self, decoded: DecodedEvent, waiting: Iterable[PendingEvent]) -> PendingEvent:
+        earlier = {
+            w.number for w in waiting if not self.order.may_wait(w.decoded.event, decoded.event)
+        }
+        return PendingEvent(decoded, next(NUMBERS), predecessors=earlier)
+
+    def _happen(
+        self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool
+    ) -> list[Config]:
+        """The configurations after an event, in which the `rest` waits."""
+        before = [c if c.waiting is rest else replace(c, waiting=rest) for c in configs]
+        after = self.steps.happen(before, event.decoded)
+        if after:
+            self.steps.failures.note_success(rest, self.steps.position)
+        else:
+            self.steps.failures.note_failure(event.decoded, before, self.steps.position, due)
+        return after
+
+
+class GreedyOrder(Orders):
+    """All configurations have the same waiting events."""
+
+    def __init__(self, steps: EventStepper) -> None:
+        super().__init__(steps)
+        self.footprints: Footprints | None = None
+
+    def advance(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
+        waiting = frontier[0].waiting
+        if frontier[-1].waiting != waiting:  # the complete search has left several orders
+            frontier = [c for c in frontier if c.waiting == waiting]
+        if waiting:
+            first = waiting[0].decoded.event
+            if (
+                decoded.event.time > first.deadline
+                or len(waiting) >= MAX_WAITING
+                or decoded.event.seq - first.seq > MAX_GREEDY_WAIT
+            ):
+                self.steps.failures.note_due(waiting[0].decoded)
+                return []
+        event = self._pending(decoded, waiting)
+        if not event.predecessors:
+            if after := self._happen(frontier, event, waiting, False):
+                return self._resume(after)
+            if not self.may_be_helped(decoded):
+                self.steps.failures.note_due(decoded)
+                return []
+        longer = (*waiting, event)
+        return [replace(c, waiting=longer) for c in frontier]
+
+    def may_be_helped(self, decoded: DecodedEvent) -> bool:
+        """Could an event that has not been read yet explain this one by happening first?"""
+        if decoded.event.deadline != inf:
+            return decoded.event.deadline != -inf
+        if self.footprints is None:
+            self.footprints = self.steps.make_footprints(exact=False)
+        own = self.footprints.of_event(decoded)
+        return depends_on(own, self.footprints.of_other_processes(), ENABLING)
+
+    def _resume(self, configs: list[Config]) -> list[Config]:
+        """Lets waiting events happen for as long as one can."""
+        while waiting := configs[0].waiting:
+            for i in _ready(waiting):
+                if after := self._happen(configs, waiting[i], _without(waiting, i), False):
+                    configs = after
+                    break
+            else:
+                break
+        return configs
+
+
+class AllOrders(Orders):
+    """Invariant: between two events, the frontier also has every configuration that one of its own
+    reaches by waiting events, or one that can explain the same logs.
+
+    Without a `lookahead`, every event depends on all others, and times are taken to increase.
+    `stays_open(o)`: the event may have to wait for lines that are not written yet."""
+
+    def __init__(
+        self,
+        steps: EventStepper,
+        lookahead: Lookahead | None,
+        stays_open: Callable[[DecodedEvent], bool],
+    ) -> None:
+        super().__init__(steps)
+        self.lookahead = lookahead
+        self.stays_open = stays_open
+        self.current: LogEvent | None = None  # the event that was read last
+        self.checked_events = 0  # events read from which on the properties are checked
+
+    def advance(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
+        self.current = decoded.event
+        groups = _by_waiting(frontier)
+        event = self._link(decoded, {w for waiting in groups for w in waiting})
+        self.checked_events += self._starts_checks(event)
+        kept: Groups = {}
+        reached: Groups = {}
+        for waiting, configs in groups.items():
+            longer = (*waiting, event)
+            due = self._due(longer)
+            if not due:
+                kept[longer] = [replace(c, waiting=longer) for c in configs]
+            # By the invariant, only the new event has to be tried here.
+            is_ready = not any(w.number in event.predecessors for w in waiting)
+            may_be_next = is_ready and (not due or event.number in due)
+            if may_be_next and (after := self._happen(configs, event, waiting, bool(due))):
+                reached[waiting] = after
+            if due and waiting and waiting[0].number in due:
+                self.steps.failures.note_due(waiting[0].decoded)
+        return self._limit(self._drop_overdue(kept | self._close(reached), decoded.event.seq))
+
+    def _drop_overdue(self, groups: Groups, position: int) -> Groups:
+        """Drops the groups with a waiting event that no unread event may overtake.
+
+        By the invariant, other groups stand for them. If all events conflict, `_due` would keep
+        them for as long as each event is concurrent with a later one.
+        """
+        if self.lookahead is None or type(self.lookahead.footprints) is not Footprints:
+            return groups
+        overdue = {waiting: {w for w in waiting if w.horizon <= position} for waiting in groups}
+        kept = {
+            waiting: configs
+            for waiting, configs in groups.items()
+            if not overdue[waiting] or any(w.horizon == inf for w in waiting)
+        }
+        if groups and not kept:
+            for w in min(overdue.values(), key=len):
+                self.steps.failures.note_due(w.decoded)
+        return kept
+
+    def _link(self, decoded: DecodedEvent, waiting: set[PendingEvent]) -> PendingEvent:
+        """The new event, related to all that wait in some configuration."""
+        event = self._pending(decoded, waiting)
+        if self.lookahead:
+            event.footprint = self.lookahead.footprint(decoded)
+            event.horizon = inf
+            if not self.stays_open(decoded):
+                event.horizon = self.lookahead.horizon(decoded.event, event.footprint)
+        for w in waiting:
+            if w.number in event.predecessors:
+                w.dependents.add(event.number)
+                continue
+            if self._depends(event, w):
+                w.dependents.add(event.number)
+            if self._depends(w, event):
+                event.dependents.add(w.number)
+        return event
+
+    def _depends(self, later: PendingEvent, earlier: PendingEvent) -> bool:
+        if self.lookahead is None or later.footprint is None or earlier.footprint is None:
+            return True
+        return self.lookahead.depends(later.footprint, earlier.footprint)
+
+    def _due(self, waiting: Waiting) -> set[int]:
+        """The waiting events that no later event can help, directly or through other waiting ones.
+
+        They can happen before all later events.
+        """
+        assert self.current
+        if self.lookahead is None:
+            held = [w for w in waiting if self.current.time <= w.decoded.event.deadline]
+        else:
+            held = [w for w in waiting if w.horizon > self.current.seq]
+        due = {w.number: w for w in waiting}
+        for w in held:
+            del due[w.number]
+        orders_properties = self.lookahead and self.lookahead.is_checked(self.current.seq)
+        for w in held:  # `held` grows during the loop
+            if not due:
+                break
+            numbers = due.keys() & w.dependents
+            if orders_properties and _is_visible(w):
+                numbers |= {
+                    n for n, other in due.items() if _is_visible(other) and n not in w.predecessors
+                }
+            held += [due.pop(number) for number in numbers]
+        return set(due)
+
+    def _close(self, reached: Groups) -> Groups:
+        """The configurations that may keep waiting, after any number of the waiting events."""
+        kept: Groups = {}
+        while reached:
+            longest = max(map(len, reached))
+            level = {w: reached.pop(w) for w in list(reached) if len(w) == longest}
+            for waiting, configs in self._fewest(level).items():
+                configs = self.steps.tracker.distinct(configs)
+                due = self._due(waiting)
+                if not due:
+                    kept[waiting] = configs
+                for i in _ready(waiting):
+                    if not due or waiting[i].number in due:
+                        rest = _without(waiting, i)
+                        if after := self._happen(configs, waiting[i], rest, bool(due)):
+                            reached.setdefault(rest, []).extend(after)
+        return kept
+
+    def _happen(
+        self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool
+    ) -> list[Config]:
+        if self.lookahead and self.lookahead.checked_from:
+            self.steps.checks_properties = self.checked_events > sum(map(self._starts_checks, rest))
+        return super()._happen(configs, event, rest, due)
+
+    def _starts_checks(self, event: PendingEvent) -> bool:
+        return (
+            self.lookahead is not None
+            and self.lookahead.is_checked(event.decoded.event.seq)
+            and _is_visible(event)
+        )
+
+    def _limit(self, groups: Groups) -> list[Config]:
+        """The configurations, those with the fewest waiting events first."""
+        if any(len(waiting) > MAX_WAITING for waiting in groups):
+            self.steps.statistics.cut = f"more than {MAX_WAITING} events would have to wait"
+            groups = {w: configs for w, configs in groups.items() if len(w) <= MAX_WAITING}
+        groups = self._fewest(groups)
+        return self.steps.tracker.truncate(
+            [c for waiting in sorted(groups, key=len) for c in groups[waiting]]
+        )
+
+    def _fewest(self, groups: Groups) -> Groups:
+        statistics = self.steps.statistics
+        limit = max(ORDERS_AFTER_LIMIT, self.steps.rules.binding.states // STATES_PER_ORDER)
+        if len(groups) > limit and not statistics.cut:
+            statistics.cut = (
+                f"more than {limit:,} orders of the events would have to be kept (a tenth of "
+                "`states` in the binding)"
+            )
+        if not statistics.cut or len(groups) <= ORDERS_AFTER_LIMIT:
+            return groups
+        return {w: groups[w] for w in sorted(groups, key=len)[:ORDERS_AFTER_LIMIT]}
+
+
+def _by_waiting(frontier: list[Config]) -> Groups:
+    groups: Groups = {}
+    for c in frontier:
+        groups.setdefault(c.waiting, []).append(c)
+    return groups
+
+
+def _ready(waiting: Waiting) -> list[int]:
+    """The indices of the waiting events that may happen next."""
+    numbers = {w.number for w in waiting}
+    return [i for i, w in enumerate(waiting) if numbers.isdisjoint(w.predecessors)]
+
+
+def _without(waiting: Waiting, i: int) -> Waiting:
+    return (*waiting[:i], *waiting[i + 1 :])
+
+
+def _is_visible(event: PendingEvent) -> bool:
+    return event.footprint is not None and VISIBLE in event.footprint

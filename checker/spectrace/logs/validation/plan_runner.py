@@ -1,0 +1,301 @@
+"""Runs the steps that an event stands for in one configuration, and keeps the runs that match it.
+
+A run matches if it agrees with the logged state before and after it, and violates no property.
+During a diagnosis, each mismatch leaves a note.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterable, Iterator
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.models.machine import ModelError, State, Step, TooManyOpenValues, Value
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.events.values import ForeignValue
+from spectrace.logs.validation.configs import (
+    Attempt,
+    Config,
+    EventProgress,
+    RejectionNote,
+    SearchStatistics,
+)
+from spectrace.logs.validation.lookahead import Lookahead
+from spectrace.logs.validation.plans import ActionCall, PlanItem
+from spectrace.logs.validation.rules import (
+    BindingRules,
+    DecodedEvent,
+    StateComparison,
+    calls_in,
+)
+
+MAX_KEPT = 16  # candidates kept for a diagnosis when none explains the event
+
+
+class TooManyInstances(UsageError):
+    """A step has more values of its open parameters than can be tried."""
+
+
+class PlanRunner:
+    """Runs the plans of a binding. `LogSearch` adds hidden steps and the order of events."""
+
+    def __init__(self, rules: BindingRules) -> None:
+        self.rules = rules
+        self.machine = rules.machine
+        self.binding = rules.binding
+        self.statistics = SearchStatistics()
+        self.notes: list[RejectionNote] | None = None
+        self.position = -1  # of the event that was read last
+        self.checks_properties = True
+        # All initial states violate a property, and no line has set another one yet.
+        self.start_violates = False
+        self.lookahead: Lookahead | None = None
+        # where something that footprints leave out first refused a step
+        self.first_order_sensitive: int | None = None
+
+    def run_event(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
+        """The configurations that the steps of an event lead to."""
+        if decoded.kind.is_initial:
+            yield from self._set_initial(config, decoded)
+            return
+        if not self._agrees(config, decoded, config.state, "before"):
+            return
+        if decoded.received and not self._can_receive(config, decoded):
+            return
+        attempt = Attempt(config, decoded)
+        for plan in decoded.kind.plans:
+            for progress in self.run_plan(attempt, EventProgress(config.state), plan):
+                if not self._agrees(config, decoded, progress.state, "after"):
+                    continue
+                for in_flight in self._list_in_flight(config, decoded, progress):
+                    yield Config(
+                        progress.state,
+                        in_flight,
+                        config.used,
+                        config.waiting,
+                        config.killed,
+                        config.consumed,
+                        config.covered | progress.covered,
+                    )
+
+    def _set_initial(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
+        if decoded.late:
+            self._note("late", config)
+            return
+        state = self.assign(config.state, decoded)
+        if self._agrees(config, decoded, state, "after") and not self._violates(
+            config, None, state
+        ):
+            self.start_violates = False
+            yield replace(config, state=state)
+
+    def assign(self, state: State, decoded: DecodedEvent) -> State:
+        """The state with the initial values that an event sets."""
+        env = decoded.env
+        for setting, value in decoded.sets:
+            if setting.value:
+                value = setting.value.evaluate(state, None, env)
+            state = setting.assign(state, env, value)
+        return state
+
+    def _agrees(self, config: Config, decoded: DecodedEvent, state: State, when: str) -> bool:
+        """Has the state the values that the event gives for "before" or "after" it?"""
+        env = decoded.env
+        for comparison, want in decoded.before if when == "before" else decoded.after:
+            evaluate = comparison.expr.evaluate
+            try:
+                if comparison.reads_next:
+                    got = evaluate(config.state, state, env)
+                else:
+                    got = evaluate(state, None, env)
+                expected = evaluate(config.state, config.state, env) if want is MISSING else want
+            except ModelError as error:
+                self._note(when, config, (comparison, want, error), state)
+                if error.is_limit:
+                    self._note_error(error)
+                return False
+            if not (expected == got or self._agrees_otherwise(comparison, want, state, decoded)):
+                self._note(when, config, (comparison, want, got), state)
+                return False
+            comparison.seen += 1
+        return True
+
+    def _agrees_otherwise(
+        self, comparison: StateComparison, want: Value, state: State, decoded: DecodedEvent
+    ) -> bool:
+        other = comparison.otherwise
+        try:
+            if other is None or want != other.expr.evaluate(state, None, decoded.env):
+                return False
+        except ModelError:
+            return False
+        decoded.kind.has_read_entry = True
+        return True
+
+    # ── plans ──
+
+    def run_plan(
+        self, attempt: Attempt, progress: EventProgress, plan: list[PlanItem], at: int = 0
+    ) -> Iterator[EventProgress]:
+        """All runs of a plan from its item `at` on."""
+        if at == len(plan):
+            is_left = attempt.received is not None and not progress.taken
+            if not (is_left and any(call.action.kind == "handler" for call in calls_in([plan]))):
+                yield progress
+            return
+        item = plan[at]
+        if item.kind in ("?", "*"):
+            yield from self.run_plan(attempt, progress, plan, at + 1)
+        run_item = self._repeat if item.kind == "*" else self._run_rounds
+        for run in run_item(attempt, progress, item):
+            yield from self.run_plan(attempt, run, plan, at + 1)
+
+    def _run_rounds(
+        self, attempt: Attempt, progress: EventProgress, item: PlanItem
+    ) -> list[EventProgress]:
+        """The runs of `A` or `A{n}`."""
+        event = attempt.decoded.event
+        rounds = item.count(event.data) if item.count else 1
+        if not isinstance(rounds, int):
+            raise UsageError(f"{event.place}: the number of steps is missing, or not a number")
+        runs = [progress]
+        for i in range(rounds):
+            runs = [after for run in runs for after in self._run_round(attempt, run, item, i)]
+            if len(runs) > 1:
+                runs = list({self._identify(attempt, run): run for run in runs}.values())
+                runs = self._without_unreported(attempt, runs) or runs[:MAX_KEPT]
+            if not runs:
+                break
+        return runs
+
+    def _repeat(
+        self, attempt: Attempt, progress: EventProgress, item: PlanItem
+    ) -> Iterator[EventProgress]:
+        """The runs of one or more rounds of `A*`, until a round brings nothing new."""
+        rounds_differ = any(call.indexed for call in item.calls)
+        seen = {self._identify(attempt, progress)}
+        runs = [progress]
+        limit = self.binding.repeat
+        for i in range(limit + 1):
+            longer = (after for run in runs for after in self._run_round(attempt, run, item, i))
+            by_key = {self._identify(attempt, run): run for run in longer}
+            new = [run for key, run in by_key.items() if rounds_differ or key not in seen]
+            seen.update(by_key)
+            runs = self._without_unreported(attempt, new)
+            if not runs:
+                yield from new[:MAX_KEPT]  # for the diagnosis
+                return
+            if i < limit:
+                yield from runs
+        self.statistics.cut = f"more than {limit} rounds of `*` (`repeat` in the binding)"
+
+    def _identify(self, attempt: Attempt, run: EventProgress) -> Hashable:
+        """A key that is equal for partial runs of an event that continue alike."""
+        return self.machine.key(run.state)
+
+    # ── single steps ──
+
+    def _run_round(
+        self, attempt: Attempt, progress: EventProgress, item: PlanItem, i: int
+    ) -> Iterator[EventProgress]:
+        """The runs with one more step, which is any call of an item, in its round i."""
+        decoded = attempt.decoded
+        for call in item.calls:
+            if call.only_received and not self._handles(call, decoded):
+                continue
+            try:
+                args = self._read_arguments(decoded, call, i)
+            except ForeignValue as error:  # another step may not need this field
+                self._note("foreign", attempt.config, error)
+                continue
+            yield from self._run_call(attempt, progress, call, args)
+
+    def _read_arguments(self, decoded: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
+        known = decoded.args.setdefault(call, [])
+        if not call.indexed:
+            i = 0
+        while len(known) <= i:
+            known.append(self.rules.arguments(decoded, call, len(known)))
+        return known[i]
+
+    def _run_call(
+        self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: dict[str, Value]
+    ) -> Iterator[EventProgress]:
+        steps = self.machine.steps(progress.state, call.action, args)
+        return self._take(attempt.config, progress, call, steps, (args, None))
+
+    def _take(
+        self,
+        config: Config,
+        run: EventProgress,
+        call: ActionCall,
+        steps: Iterator[Step],
+        given: tuple[Any, Any],
+    ) -> Iterator[EventProgress]:
+        """The runs with one of the steps. `given`: its arguments, and what else selected them."""
+        is_blocked = True
+        try:
+            for step in steps:
+                is_blocked = False
+                if step.state is None:
+                    assert step.error
+                    self._note("fault", config, (given[0], step.error), run.state, call)
+                    self._note_order_sensitivity()
+                    self._note_error(step.error)
+                elif not self._violates(config, run.state, step.state, call):
+                    name = step.action.name
+                    self.statistics.actions[name] = self.statistics.actions.get(name, 0) + 1
+                    yield self._extend(run, step, step.state)
+        except TooManyOpenValues as error:
+            hint = f"give it: `args = {{ {error.name} = … }}`"
+            raise TooManyInstances(f"{self.binding.file}: {error}", hint) from None
+        if is_blocked:
+            self._note("blocked", config, given, run.state, call)
+
+    def _extend(self, run: EventProgress, step: Step, after: State) -> EventProgress:
+        return EventProgress(after, covered=run.covered | step.covered)
+
+    def _violates(
+        self, config: Config, before: State | None, after: State, call: ActionCall | None = None
+    ) -> bool:
+        violation = self.machine.find_violation(before, after) if self.checks_properties else None
+        if violation:
+            self._note_order_sensitivity()
+            self._note("property", config, (violation, before), after, call)
+            if violation.error:
+                self._note_error(violation.error)
+        return violation is not None
+
+    def _note_error(self, error: ModelError) -> None:
+        if error.is_limit:
+            self.statistics.cut = error.describe()
+
+    def _note_order_sensitivity(self) -> None:
+        if self.first_order_sensitive is None:
+            self.first_order_sensitive = self.position
+
+    def _note(self, kind: str, config: Config, *details: Any) -> None:
+        if self.notes is not None:
+            self.notes.append(RejectionNote(kind, config, *details))
+
+    # ── messages, in a language that has them ──
+
+    def _can_receive(self, config: Config, decoded: DecodedEvent) -> bool:
+        return True
+
+    def _handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:
+        """Is this a handler of the message that the event received?"""
+        return True
+
+    def _list_in_flight(
+        self, config: Config, decoded: DecodedEvent, progress: EventProgress
+    ) -> Iterable[Any]:
+        """The messages in flight after an event, for each way to match those that it sent."""
+        return (None,)
+
+    def _without_unreported(
+        self, attempt: Attempt, runs: list[EventProgress]
+    ) -> list[EventProgress]:
+        """Drops the runs that sent more messages than the log reports."""
+        return runs

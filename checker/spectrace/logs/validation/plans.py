@@ -1,0 +1,192 @@
+"""Parses the steps that a line may stand for, such as `Propose(v = value)` or `receive; Apply*`.
+
+`;` is a sequence, `|` a choice, `?` optional, `*` any number of times, `{n}` as often as the field
+n says (`i` then counts from 0 in the arguments).
+"""
+
+from __future__ import annotations
+
+import ast
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.models.machine import Action, Expression, StateMachine, Type
+from spectrace.logs.events.binding import Binding, Texts
+from spectrace.logs.events.compiler import parse_expression
+from spectrace.logs.events.expressions import FieldCompiler, Getter
+from spectrace.logs.validation.state_expressions import StateExpressionReader
+
+
+@dataclass(frozen=True, eq=False)
+class ActionCall:
+    """One action with its arguments: name → (type, field, the field's text).
+
+    `named`: parameters that take their value from [names].
+    `indexed`: an argument uses the number of the round, `i`.
+    `only_received`: only for the message that the event received.
+    `repeats`: it may have several rounds.
+    `where`: a condition on its arguments and the state before it.
+    """
+
+    action: Action
+    args: dict[str, tuple[Type, Getter, str]]
+    named: tuple[str, ...]
+    indexed: bool = False
+    only_received: bool = False
+    repeats: bool = False
+    where: Expression | None = None
+
+
+@dataclass(frozen=True, eq=False)
+class PlanItem:
+    """One place in a plan.
+
+    kind: "" once, "?" optional, "*" any number of times, "n" as often as `count` says.
+    """
+
+    calls: tuple[ActionCall, ...]
+    kind: str = ""
+    count: Getter | None = None
+
+
+class PlanParser:
+    """Parses plans."""
+
+    def __init__(
+        self,
+        binding: Binding,
+        machine: StateMachine,
+        reader: FieldCompiler,
+        phrase_reader: StateExpressionReader,
+    ) -> None:
+        self.binding = binding
+        self.machine = machine
+        self.reader = reader
+        self.phrase_reader = phrase_reader
+
+    def plan(self, text: str, args: Texts, near: Any, where: str = "") -> list[PlanItem]:
+        """The items of a plan. Raises UsageError."""
+        used: set[str] = set()
+        items = [
+            self._item(part.strip(), args, used, near) for part in _split(text, ";") if part.strip()
+        ]
+        unknown = [a for a in args if a not in used]
+        if unknown:
+            have = sorted(
+                {n for i in items for c in i.calls for n in self._list_parameters(c.action)}
+            )
+            hint = suggest_name(unknown[0], have) or (
+                f"there are {', '.join(have)}" if have else None
+            )
+            raise self.binding.error(
+                f"no step of `{text}` has a parameter or choice `{unknown[0]}`", near, hint
+            )
+        return [self._with_condition(item, where) for item in items] if where else items
+
+    def _with_condition(self, item: PlanItem, where: str) -> PlanItem:
+        read = self.phrase_reader.condition
+        calls = [replace(call, where=read(where, call.action.parameters)) for call in item.calls]
+        if any(call.where and self.phrase_reader.reads_next(call.where) for call in calls):
+            raise self.binding.error("`where` cannot have primes", where, "`require` can")
+        return replace(item, calls=tuple(calls))
+
+    def _item(self, text: str, args: Texts, used: set[str], near: Any) -> PlanItem:
+        kind = ""
+        count = None
+        times = re.fullmatch(r"(\([^{]*\)|[^({]+)\{([^{}]*)\}(.*)", text)
+        if times:
+            kind = "n"
+            count = self.reader.read_value(times[2], near)
+            text = times[1].strip() + times[3]
+        elif text[-1] in "?*":
+            kind = text[-1]
+            text = text[:-1].strip()
+        if text.startswith("(") and text.endswith(")"):
+            text = text[1:-1]
+        calls = [
+            replace(c, repeats=kind in ("n", "*"))
+            for part in _split(text, "|")
+            for c in self._calls(part.strip(), args, used, near)
+        ]
+        return PlanItem(tuple(calls), kind, count)
+
+    def _calls(self, text: str, args: Texts, used: set[str], near: Any) -> list[ActionCall]:
+        name, bracket, inside = text.partition("(")
+        own: Texts = {}
+        if bracket:
+            own = self._arguments(inside, text, near)
+        only_received = name.strip() == "receive"
+        return [
+            self._call(a, {**args, **own}, set(own), used, near, only_received)
+            for a in self._actions(name.strip(), near)
+        ]
+
+    def _arguments(self, inside: str, text: str, near: Any) -> Texts:
+        try:
+            call: ast.expr | None = parse_expression("f(" + inside)
+        except UsageError:
+            call = None
+        if not isinstance(call, ast.Call) or call.args or any(k.arg is None for k in call.keywords):
+            raise self.binding.error(f"`{text}`: arguments are written `name = field`", near)
+        return {str(k.arg): ast.unparse(k.value) for k in call.keywords}
+
+    def _actions(self, name: str, near: Any) -> Sequence[Action]:
+        known = self.machine.named_actions
+        if name not in known:
+            hint = suggest_name(name, known) or f"there are {', '.join(known)}"
+            raise self.binding.error(f"{self.machine.name} has no step `{name}`", near, hint)
+        return known[name]
+
+    def _list_parameters(self, action: Action) -> Mapping[str, Type]:
+        """What an event may specify of a step: its parameters and choices."""
+        return action.types
+
+    def _call(
+        self,
+        action: Action,
+        args: Texts,
+        own: set[str],
+        used: set[str],
+        near: Any,
+        only_received: bool,
+    ) -> ActionCall:
+        parameters = self._list_parameters(action)
+        given = {n: x for n, x in args.items() if n in parameters}
+        unknown = own - set(given)
+        if unknown:
+            hint = f"it has {', '.join(parameters)}" if parameters else "it has none"
+            raise self.binding.error(
+                f"`{action.name}` has no parameter or choice `{min(unknown)}`", near, hint
+            )
+        used.update(given)
+        read = {
+            n: (parameters[n], self.reader.read_value(x, near), str(x)) for n, x in given.items()
+        }
+        indexed = any(isinstance(x, str) and re.search(r"\bi\b", x) for x in given.values())
+        named = tuple(
+            n for n, t in parameters.items() if n not in given and self.phrase_reader.applies(n, t)
+        )
+        return ActionCall(action, read, named, indexed, only_received)
+
+
+def _split(text: str, at: str) -> list[str]:
+    """Splits at separators outside of brackets and quotes."""
+    parts = [""]
+    depth = 0
+    quote = ""
+    for c in text:
+        if quote:
+            quote = "" if c == quote else quote
+        elif c in "\"'":
+            quote = c
+        depth += (c in "([{") - (c in ")]}")
+        if c == at and not depth and not quote:
+            parts.append("")
+        else:
+            parts[-1] += c
+    return parts

@@ -1,0 +1,155 @@
+"""Describes a rejection: values that differ, violated properties, and the enabled steps."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.models.machine import Action, ModelError, TooManyOpenValues, Type, Value
+from spectrace.core.report.units import truncate
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.validation.configs import Config, RejectionNote
+from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.rules import EventRule, StateComparison
+from spectrace.logs.validation.search import LogSearch
+
+# The kinds of notes, in the order in which their reasons are shown.
+RANK: tuple[str, ...] = ("foreign", "property", "after", "sent", "twice", "fault", "blocked")
+RANK += ("astray", "received", "before", "late", "early")
+MAX_LINES = 14
+
+
+class Reasons(ABC):
+    """Describes the notes of one search on the rejected `event`."""
+
+    max_states = 4  # the number of configurations in which reasons are looked for
+
+    def __init__(self, search: LogSearch, event: LogEvent) -> None:
+        self.search = search
+        self.event = event
+
+    @abstractmethod
+    def value(self, v: Value, t: Type = None) -> str: ...
+
+    @abstractmethod
+    def _label(self, call: ActionCall, args: dict[str, Value]) -> str: ...
+
+    def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
+        """What follows "is false" for a condition."""
+        return ""
+
+    @abstractmethod
+    def steps(
+        self, config: Config, e: LogEvent, actions: Iterable[Action]
+    ) -> Iterator[tuple[str, Config]]:
+        """Some enabled steps of the event's process, as (label, configuration after it)."""
+
+    def faults(self, config: Config, e: LogEvent) -> Iterator[tuple[str, Config]]:
+        """Likewise the faults that the binding could declare."""
+        return iter(())
+
+    def list_related(self) -> list[str]:
+        """What other lines say about the received message."""
+        return []
+
+    def is_early(self, notes: list[RejectionNote]) -> bool:
+        """Is the received message sent only later?"""
+        return False
+
+    def describe(self, notes: list[RejectionNote], limit: int) -> list[str]:
+        """At most `limit` distinct reasons, best first. Some have several lines."""
+        reasons: dict[str, None] = {}
+        for n in sorted(notes, key=lambda n: RANK.index(n.kind)):
+            with suppress(UsageError, TooManyOpenValues):
+                reasons |= dict.fromkeys(self._describe_note(n))
+            if len(reasons) >= limit:
+                break
+        return [line for reason in list(reasons)[:limit] for line in reason.split("\n")][:MAX_LINES]
+
+    def list_differences(self, notes: list[RejectionNote], limit: int) -> list[dict[str, Any]]:
+        """The values in which spec and log differ, as data."""
+        found = (self._record_difference(n) for n in notes if n.kind in ("before", "after"))
+        unique = {(d["expression"], d["when"], d["spec"]): d for d in found if d}
+        return list(unique.values())[:limit]
+
+    def _record_difference(self, n: RejectionNote) -> dict[str, Any] | None:
+        comparison, want, got = n.what
+        if isinstance(got, ModelError) or comparison.want is None or want is MISSING:
+            return None
+        spec, log = (self.value(x, comparison.expr.type) for x in (got, want))
+        difference = {"expression": comparison.text, "when": n.kind, "spec": spec, "log": log}
+        return {**difference, "field": comparison.field}
+
+    def _describe_note(self, n: RejectionNote) -> Iterator[str]:
+        match n.kind:
+            case "after" | "before":
+                yield self._describe_difference(n)
+            case "fault" if n.call:
+                yield f"{self._label(n.call, n.what[0])}: {n.what[1].describe()}"
+            case "property":
+                yield self._describe_violation(n)
+            case "early":
+                yield self.event.clock_error or self.event.conflict
+            case "foreign":
+                what = n.what.text.removeprefix(f"{self.event.place}: ")
+                hint = f" ({n.what.hint})" if n.what.hint else ""
+                yield f"{what}, though other lines have valid values{hint}"
+            case "late":
+                yield "it gives the initial state, but steps have been taken already"
+                if self.event.node is None:
+                    yield "if it is that of one node, name the field as `node` in [order]"
+
+    def _describe_difference(self, n: RejectionNote) -> str:
+        comparison, want, got = n.what
+        subject = f"{n.kind} the step `{truncate(' '.join(comparison.text.split()), 120)}`"
+        if isinstance(got, ModelError):
+            return f"{subject} has no value: {got.message}"
+        if comparison.want is None:
+            return f"{subject} is false{self._operands(comparison, n)}"
+        if want is MISSING:
+            spec = self.value(got, comparison.expr.type)
+            return f"{subject} is {spec}, but the log says that it did not change"
+        return self._contrast(comparison, n)
+
+    def _contrast(self, comparison: StateComparison, n: RejectionNote) -> str:
+        log, spec = (self.value(x, comparison.expr.type) for x in n.what[1:])
+        return (
+            f"{n.kind} the step `{comparison.text}` is {spec} in the spec, "
+            f"but {log} in the log (`{comparison.field}`)"
+        )
+
+    def _describe_violation(self, n: RejectionNote) -> str:
+        (p, error, bindings), before = n.what
+        assignment = ", ".join(f"{k} = {self.value(v)}" for k, v in bindings)
+        who = f"{self._label(n.call, {})}: " if n.call else ""
+        case = f" for {assignment}" if assignment else ""
+        if error:
+            return f"{who}{p.name}{case}: {error.describe()}"
+        when = "initially" if before is None else "after it"
+        return f"{who}the {p.kind} {p.name} ({p.place}) is false {when}{case}"
+
+    def reads_as(self, e: LogEvent, kind: EventRule) -> str:
+        """How the binding reads a line."""
+        names = self.search.rules.phrase_reader.readable_env(e)
+        assignment = ", ".join(f"{n} = {self.value(v)}" for n, v in names.items())
+        at = f", {self.search.binding.file}:{kind.rule.at}" if kind.rule.at else ""
+        return f"{kind.short_title}{at}" + (f", with {assignment}" if assignment else "")
+
+    def enabled(self, config: Config, e: LogEvent) -> list[str]:
+        """The steps that the process of the event (or any, if unknown) could take.
+
+        At most two for each action, and one for steps that differ only in a choice.
+        """
+        by_action: dict[str, dict[str, str]] = {}
+        logged_actions = [
+            a for a in self.search.machine.actions if a.name not in self.search.rules.unlogged_only
+        ]
+        for label, _ in self.steps(config, e, logged_actions):
+            name = label.split(", choosing")[0]
+            by_action.setdefault(name.split("(")[0], {}).setdefault(name, label)
+        shown = [label for labels in by_action.values() for label in list(labels.values())[:2]]
+        return sorted(shown, key=lambda x: " receives " not in x)[:8]

@@ -1,0 +1,372 @@
+"""Compiles a binding for an instance: the steps that an event may stand for, and what to compare.
+
+An event is decoded once, for all states that the search tries. All expressions of the binding are
+checked here, before the first line is read.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import field, replace
+from functools import cached_property
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.models.machine import Action, Expression, State, Type, Value
+from spectrace.core.report.units import truncate
+from spectrace.logs.events.binding import (
+    EventSection,
+    SilentSteps,
+    Texts,
+    UnloggedSteps,
+)
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import MISSING, Getter, Round
+from spectrace.logs.events.values import FieldReader
+from spectrace.logs.files.lines import json_text
+from spectrace.logs.validation.plans import ActionCall, PlanItem, PlanParser
+from spectrace.logs.validation.state_expressions import Setter
+
+
+@dataclass
+class StateComparison:
+    """Compares an expression over the state with a field of the event; without a field, the
+    expression is a condition that must hold.
+    """
+
+    text: str
+    expr: Expression
+    field: str = ""
+    want: Getter | None = None  # reads the field from an event
+    as_before: bool = False  # a missing field means that the value did not change
+    read: FieldReader | None = None  # converts the field to a value of the spec
+    reads_next: bool = False  # it has primes, which stand for the state after the event
+    otherwise: StateComparison | None = None  # what the field may stand for instead
+    seen: int = 0  # how often it was compared
+
+
+@dataclass
+class InitialSetting:
+    """A part of the initial state, and the field that gives it."""
+
+    path: Expression
+    assign: Setter
+    field: str
+    want: Getter
+    value: Expression | None = None  # gives the value in place of a field
+
+
+@dataclass
+class EventRule:
+    """An [[event]] of the binding, compiled."""
+
+    rule: EventSection
+    when: Getter
+    plans: list[list[PlanItem]]
+    before: list[StateComparison]
+    after: list[StateComparison]
+    sets: list[InitialSetting]
+    is_initial: bool = False  # it describes the initial state
+    acts: bool = True  # after it, the initial state of its node can no longer be given
+    seen: int = 0  # how many events it has explained
+    has_read_entry: bool = False  # a field has matched the `otherwise` of its comparison
+
+    @cached_property
+    def last_calls(self) -> set[ActionCall]:
+        """Those after which no further step of the event can come."""
+        return {call for call in calls_in(plan[-1:] for plan in self.plans) if not call.repeats}
+
+    @property
+    def title(self) -> str:
+        return self.rule.name or " or ".join(_as_list(self.rule.do)) or self.rule.when
+
+    @property
+    def short_title(self) -> str:
+        is_condition = self.title == self.rule.when
+        return truncate(" ".join(self.title.split()), 80) if is_condition else self.title
+
+
+@dataclass
+class SilentRule:
+    """A [[silent]] of the binding, compiled.
+
+    Any process may take the steps of `plan`; in `own_plan` it is the process of the next event.
+    """
+
+    silent: SilentSteps
+    when: Getter
+    plan: list[PlanItem]
+    own_plan: list[PlanItem]
+
+
+@dataclass(frozen=True)
+class UnloggedRule:
+    """An [unlogged] of the binding, compiled."""
+
+    when: Getter
+    plans: list[list[PlanItem]]
+
+    @cached_property
+    def reads_fields(self) -> bool:
+        """Do the steps depend on more of a line than its process?"""
+        has_counts = any(item.count for plan in self.plans for item in plan)
+        return has_counts or any(call.args.keys() - {"self"} for call in calls_in(self.plans))
+
+
+@dataclass(slots=True)
+class DecodedEvent:
+    """A decoded event: the values of its [names] (`env`), the values to compare before and after
+    it, its messages, and the parts of the initial state that it sets.
+    """
+
+    event: LogEvent
+    kind: EventRule
+    env: dict[str, Value]
+    before: list[tuple[StateComparison, Value]]
+    after: list[tuple[StateComparison, Value]]
+    received: Any  # `ReceivedLine`, or None
+    sent: Any  # a list of `SentLine`, or None if the event does not say
+    sets: list[tuple[InitialSetting, Value]]
+    # a cache: call → its arguments in each round
+    args: dict[Any, list[dict[str, Value]]] = field(default_factory=dict)
+    # message → how many lines may report it
+    line_counts: dict[Value, int] = field(default_factory=dict)
+    # a cache: what killed processes can have sent
+    last_messages: dict[Any, dict[Value, State]] = field(default_factory=dict)
+    late: bool = False  # it sets the initial state of a node that has already taken a step
+
+
+def calls_in(plans: Iterable[list[PlanItem]]) -> Iterator[ActionCall]:
+    return (call for plan in plans for item in plan for call in item.calls)
+
+
+def without_names(plan: list[PlanItem], names: Iterable[str]) -> list[PlanItem]:
+    """The plan in which these parameters do not take their values from [names]."""
+    freed = set(names)
+    if not any(freed.intersection(call.named) for call in calls_in([plan])):
+        return plan
+
+    def free(call: ActionCall) -> ActionCall:
+        return replace(call, named=tuple(name for name in call.named if name not in freed))
+
+    return [replace(item, calls=tuple(map(free, item.calls))) for item in plan]
+
+
+class BindingRules:
+    """All rules of a binding, for one instance."""
+
+    has_message_ids = False  # they link each receipt to its send
+
+    def __init__(self, planner: PlanParser) -> None:
+        self.planner = planner
+        self.binding = binding = planner.binding
+        self.machine = planner.machine
+        self.reader = planner.reader
+        self.phrase_reader = planner.phrase_reader
+        self.decoder = self.phrase_reader.decoder
+        self.unknown_messages: Counter[str] = Counter()
+        self.ignored: Counter[str] = Counter()
+        self.ignore = [(text, self.reader.read(text)) for text in binding.ignore]
+        self.general = self._comparisons(binding.before), self._comparisons(binding.after)
+        self.kinds = [self._kind(r) for r in binding.event]
+        if binding.receive.when != "false":
+            self.kinds.append(self._kind(EventSection("receive", binding.receive.when, "receive")))
+        self._declared = tuple(self.kinds)
+        self.silent_rules = [self._silent_rule(s) for s in binding.silent]
+        self.unlogged = self._compile_unlogged(binding.unlogged) if binding.unlogged.do else None
+        logged = [p for k in self.kinds for p in k.plans] + [q.plan for q in self.silent_rules]
+        self.unlogged_only = {call.action.name for call in self.calls()}
+        self.unlogged_only -= {call.action.name for call in calls_in(logged)}
+
+    # ── compile the binding ──
+
+    def _kind(self, r: EventSection) -> EventRule:
+        before, after = self.general if r.observe else ([], [])
+        if r.observe == "before":
+            before, after = before + after, []
+        before = [*before, *self._comparisons(r.before), *self._conditions(r.require_before)]
+        after = [*after, *self._comparisons(r.after), *self._conditions(r.require)]
+        for comparison in before:
+            if comparison.reads_next:
+                what = f"`{comparison.text}` has primes, but is compared before the step"
+                raise self.binding.error(what, comparison.text)
+        if r.where and not r.do:
+            raise self.binding.error("`where` needs steps to `do`", r.where, "or write `require`")
+        plans = [self.planner.plan(text, r.args, r.at, r.where) for text in _as_list(r.do)]
+        sets = [self._setting(lhs, rhs) for lhs, rhs in r.set.items()]
+        return EventRule(
+            r, self.reader.read(r.when), plans, before, after, sets, bool(sets), not sets
+        )
+
+    def _setting(self, lhs: str, rhs: Any) -> InitialSetting:
+        path = self.phrase_reader.expr(lhs)
+        assign = self.phrase_reader.setter(path, lhs)
+        return InitialSetting(path, assign, str(rhs), self.reader.read(rhs))
+
+    def _silent_rule(self, s: SilentSteps) -> SilentRule:
+        if not s.do:
+            raise self.binding.error("[[silent]] needs `do`: the steps that leave no line", s.at)
+        own_plan = self.planner.plan(s.do, s.args, s.at, s.where)
+        return SilentRule(s, self.reader.read(s.when), without_names(own_plan, ["self"]), own_plan)
+
+    def add_silent_rule(self, actions: list[Action]) -> None:
+        """Lets one of these actions happen silently before each event."""
+        plan = [PlanItem(tuple(ActionCall(action, {}, ()) for action in actions))]
+        steps = SilentSteps(" | ".join(dict.fromkeys(action.name for action in actions)))
+        self.silent_rules.append(SilentRule(steps, self.reader.read(steps.when), plan, plan))
+
+    def calls(self) -> Iterator[ActionCall]:
+        """All calls of all rules."""
+        yield from calls_in(plan for kind in self.kinds for plan in kind.plans)
+        yield from calls_in(rule.plan for rule in self.silent_rules)
+        yield from calls_in(self.unlogged.plans if self.unlogged else ())
+
+    def list_inner_objects(self) -> set[str]:
+        """Objects within objects, such as `event.msg`, whose fields `list_unread` gets too."""
+        return set()
+
+    def list_unread(self, fields: Iterable[str]) -> list[str]:
+        """Fields of the log that the binding never mentions."""
+        b = self.binding
+        code = re.sub(r"(?m)#.*$", "", b.text)
+        words = set(re.findall(r"[A-Za-z_]\w*", f"{b.receive.message} {b.send.message} {code}"))
+        words.add(b.order.node)
+        if b.order.by == "clock":
+            words.add(b.order.clock)
+        elif b.order.by == "time":
+            words.add(b.order.time)
+        return sorted(
+            p for p in fields if p.split(".")[-1] not in words and p.split(".")[0] != b.order.clock
+        )
+
+    def is_restart(self, e: LogEvent) -> bool:
+        """May a last step that left no line have come before this event?"""
+        return self.unlogged is not None and bool(self.unlogged.when(e.data))
+
+    def _compile_unlogged(self, section: UnloggedSteps) -> UnloggedRule:
+        plans = [self.planner.plan(text, section.args, text) for text in _as_list(section.do)]
+        return UnloggedRule(self.reader.read(section.when), plans)
+
+    def _comparisons(self, table: Texts) -> list[StateComparison]:
+        out = []
+        for lhs, rhs in table.items():
+            as_before = isinstance(rhs, dict)
+            if as_before and set(rhs) != {"update"}:
+                raise self.binding.error(f"`{lhs}` is a field, or {{ update = FIELD }}", lhs)
+            text = rhs["update"] if as_before else rhs
+            e = self.phrase_reader.expr(lhs)
+            want = self.reader.read_value(text)
+            read = self.decoder.field_reader(e.type, str(text))
+            reads_next = self.phrase_reader.reads_next(e)
+            out.append(StateComparison(lhs, e, str(text), want, as_before, read, reads_next))
+        return out
+
+    def _conditions(self, texts: Iterable[str]) -> list[StateComparison]:
+        out = []
+        for text in texts:
+            e = self.phrase_reader.condition(text)
+            out.append(StateComparison(text, e, reads_next=self.phrase_reader.reads_next(e)))
+        return out
+
+    # ── decode an event ──
+
+    def kind(self, e: LogEvent) -> EventRule | None:
+        """The rule for an event, None if it is ignored. Raises UsageError if there is none."""
+        for text, when in self.ignore:
+            if when(e.data):
+                self.ignored[text] += len(e.lines)
+                return None
+        for k in self._declared:
+            if k.when(e.data):
+                return k
+        return self._find_other_rule(e)
+
+    def _find_other_rule(self, e: LogEvent) -> EventRule:
+        fields = {k: v for k, v in e.data.items() if k not in ("lines", "first", "last")}
+        raise UsageError(
+            f"{e.place}: no [[event]] of {self.binding.file} matches this line, "
+            f"and it is not ignored: {truncate(json_text(fields), 100)}",
+            "add a rule for it, or a condition to `ignore`",
+        )
+
+    def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
+        """Decodes an event. Raises UsageError if a field is not of the expected type."""
+        env = self.phrase_reader.env(e)
+        received, sent = self._read_messages(e, kind)
+        sets = []
+        for setting in kind.sets:
+            self.require_names(e, setting.path.names, env)
+            if setting.value:
+                self.require_names(e, setting.value.names, env)
+                sets.append((setting, None))
+            else:
+                raw = setting.want(e.data)
+                sets.append((setting, self.read(e, setting.path.type, raw, setting.field)))
+        before = self._wanted_values(e, kind.before, env) if kind.before else []
+        after = self._wanted_values(e, kind.after, env)
+        return DecodedEvent(e, kind, env, before, after, received, sent, sets)
+
+    def _read_messages(self, e: LogEvent, kind: EventRule) -> tuple[Any, Any]:
+        """What the event has received and sent."""
+        return None, None
+
+    def require_names(self, e: LogEvent, names: frozenset[str], env: dict[str, Value]) -> None:
+        """Raises UsageError if the field of one of the names is missing."""
+        for name in sorted(names - env.keys()):
+            self.read(e, None, MISSING, self.phrase_reader.names[name].text)
+
+    def _wanted_values(
+        self, e: LogEvent, comparisons: list[StateComparison], env: dict[str, Value]
+    ) -> list[tuple[StateComparison, Value]]:
+        out: list[tuple[StateComparison, Value]] = []
+        for comparison in comparisons:
+            names = comparison.expr.names
+            if names and not names <= env.keys():
+                self._warn_of_null(e, names, comparison.text)
+                continue
+            if comparison.want is None or comparison.read is None:
+                out.append((comparison, self.phrase_reader.true))
+                continue
+            raw = comparison.want(e.data)
+            if raw is not MISSING:
+                out.append((comparison, comparison.read(e, raw)))
+            elif comparison.as_before:
+                out.append((comparison, MISSING))
+        return out
+
+    def _warn_of_null(self, e: LogEvent, names: Iterable[str], skipped: str) -> None:
+        """A name whose field is null is missing. For `self`, that stands for a single process."""
+        for name in names:
+            bound = self.phrase_reader.names[name]
+            is_intended = name == "self" or "null" in bound.text
+            if not (is_intended or bound.is_optional) and bound.want(e.data) is None:
+                self.reader.warn(e.data, f"`{skipped}` is not compared", f"`{bound.text}` is null")
+
+    def arguments(self, o: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
+        """The arguments of one step, without those that the event does not give."""
+        out: dict[str, Value] = {}
+        data = o.event.data
+        if call.indexed and (call.repeats or "i" not in data):
+            data = Round(data, i)
+        for name, (t, getter, text) in call.args.items():
+            raw = getter(data)
+            if raw is not MISSING:
+                out[name] = self.read(o.event, t, raw, text)
+        for name in call.named:
+            if name in o.env and name not in out:
+                out[name] = o.env[name]
+            elif name not in out:
+                self._warn_of_null(o.event, [name], name)
+        return out
+
+    def read(self, e: LogEvent, t: Type, raw: Any, text: str) -> Value:
+        if raw is MISSING:
+            raise UsageError(f"{e.place}: this line has no `{text}`", "the binding needs it")
+        return self.decoder.field(e, t, raw, text)
+
+
+def _as_list(texts: str | list[str]) -> list[str]:
+    return [texts] if isinstance(texts, str) else texts

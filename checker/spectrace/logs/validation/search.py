@@ -1,0 +1,326 @@
+"""Searches for the configurations of a spec that explain a log, event by event.
+
+A configuration is a state of the spec, the messages in flight by their ids, the silent steps used,
+and the events that wait because they may happen later. `happen` lets one event happen, after any
+hidden steps, which left no line; `orders.py` decides which event is next. A first, cheap search
+tries such steps and other orders only where nothing else explains an event. If it accepts, the log
+is accepted. Only a thorough search with a `Lookahead` is complete.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Hashable, Iterator
+from functools import partial
+from operator import le
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.models.machine import State
+from spectrace.core.models.tracker import Tracker
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.events.values import ForeignValue
+from spectrace.logs.validation.configs import (
+    Attempt,
+    Config,
+    EventProgress,
+    KilledProcess,
+    last_step_before,
+)
+from spectrace.logs.validation.failures import EventFailures
+from spectrace.logs.validation.footprints import Footprints, depends_on
+from spectrace.logs.validation.lookahead import Lookahead
+from spectrace.logs.validation.orders import MAX_WAITING, AllOrders, GreedyOrder
+from spectrace.logs.validation.plan_runner import PlanRunner, TooManyInstances
+from spectrace.logs.validation.plans import PlanItem
+from spectrace.logs.validation.rules import (
+    BindingRules,
+    DecodedEvent,
+    EventRule,
+)
+
+SilentPlans = list[tuple[int, list[PlanItem]]]  # the number of a [[silent]] rule, and its steps
+Counts = tuple[int, ...]
+
+
+class LogSearch(PlanRunner):
+    """Explains events by the steps of one instance."""
+
+    def __init__(self, rules: BindingRules, order: Ordering, thorough: bool) -> None:
+        super().__init__(rules)
+        self.order = order
+        self.thorough = thorough
+        # node → position of its first step; its initial state must be set before
+        self.acted: dict[Any, int] = {}
+        self.frontier: list[Config] = []  # the configurations where the search ended
+        limit = self.binding.states
+        cut = partial(self._cut, f"more than {limit:,} states explain a prefix")
+        self.tracker = Tracker(self._key, limit, cut, _uses_at_most)
+        # Its candidates also count the steps of each [[silent]] since the last event.
+        cut = partial(self._cut, f"silent steps lead to more than {limit:,} states")
+        self._hidden_tracker = Tracker(lambda pair: self._key(pair[0]), limit, cut, _runs_at_most)
+        self.reorders = order.reorders
+        self.replay_end = -1  # a diagnosis replays the events up to here, in other orders
+        self.replay_left: set[int] = set()  # the positions of those that it has not read yet
+        self.failures = EventFailures()
+        self.refuted = False  # the event that was read last is wrong in every order and state
+        self.checks_hidden_steps = False  # their properties, even without `checks_properties`
+        self.can_start_again = False  # if this search fails, a complete one follows
+        self.greedy_order = GreedyOrder(self)
+        self.all_orders: AllOrders | None = None
+        if thorough and order.kind == "time" and not rules.binding.order.lazy:
+            self.all_orders = AllOrders(self, None, lambda _: False)
+
+    def look_ahead(self, lookahead: Lookahead, growing: bool, unexplained: set[int]) -> None:
+        """Makes a thorough search complete.
+
+        If `growing`, more lines may be written. Only the events at the positions in `unexplained`
+        wait for them.
+        """
+        self.lookahead = lookahead
+        last = lookahead.last
+
+        def stays_open(decoded: DecodedEvent) -> bool:
+            event = decoded.event
+            if not growing or last is None:
+                return False
+            if last.seq - event.seq >= MAX_WAITING or last.time > event.deadline:
+                return False
+            return event.seq in unexplained and self.greedy_order.may_be_helped(decoded)
+
+        if self.reorders:
+            self.all_orders = AllOrders(self, lookahead, stays_open)
+
+    def make_footprints(self, exact: bool) -> Footprints:
+        """Unless `exact`, they may leave out what only properties and faults notice."""
+        return Footprints()
+
+    def is_past_lookahead(self) -> bool:
+        """Was the last event written after the search had looked ahead?"""
+        return self.lookahead is not None and (
+            self.lookahead.last is None or self.position > self.lookahead.last.seq
+        )
+
+    # ── one event ──
+
+    def advance(self, frontier: list[Config], e: LogEvent, kind: EventRule) -> list[Config]:
+        """The configurations after one more event was read. In some of them events may wait."""
+        decoded = self.decode(frontier, e, kind)
+        self.refuted = decoded is None
+        if decoded is None:
+            return []
+        if len(frontier) == 1 and (after := self._take_directly(frontier[0], decoded)):
+            return after
+        if not self.reorders:
+            return self.happen(frontier, decoded)
+        if self.all_orders is None or self.is_past_lookahead():
+            return self.greedy_order.advance(frontier, decoded)
+        return self.all_orders.advance(frontier, decoded)
+
+    def _take_directly(self, config: Config, decoded: DecodedEvent) -> list[Config] | None:
+        """The configuration after an ordinary event; None if the general search has to decide."""
+        return None
+
+    def decode(self, frontier: list[Config], e: LogEvent, kind: EventRule) -> DecodedEvent | None:
+        """Reads the next event. None if it contradicts other lines or the types of the spec."""
+        self.position = e.seq
+        self.replay_left.discard(e.seq)
+        try:
+            decoded = self.rules.decode(e, kind)
+        except ForeignValue as error:
+            self._note("foreign", frontier[0], error)
+            return None
+        if e.clock_error or e.conflict:
+            self._note("early", frontier[0])
+            return None
+        decoded.late = kind.is_initial and self.is_late(e)
+        return decoded
+
+    def is_late(self, e: LogEvent) -> bool:
+        """Has the node of the event, or any if it names none, taken a step before it?"""
+        first_steps = self.acted.values() if e.node is None else [self.acted.get(e.node, e.seq)]
+        return any(position < e.seq for position in first_steps)
+
+    def finish(self, frontier: list[Config]) -> list[Config]:
+        """The configurations in which all events have happened."""
+        if frontier[0].waiting:
+            self.failures.note_due(frontier[0].waiting[0].decoded)
+        return [config for config in frontier if not config.waiting]
+
+    def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
+        """The configurations after an event, which happens before those that wait."""
+        is_wrong_start = self.start_violates and not decoded.sets
+        if is_wrong_start and all(self._violates(c, None, c.state) for c in configs):
+            return []
+
+        for start in self._starts(configs, decoded):
+            if successors := self.tracker.advance(start, lambda c: self.explain(c, decoded)):
+                return successors
+        return []
+
+    def explain(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
+        """The configurations that an event can lead to, without hidden steps before it."""
+        successors = self.run_event(config, decoded)
+        if not self.rules.is_restart(decoded.event):
+            return successors
+        return (
+            replace(d, killed=self._after_restart(config, decoded, d.state)) for d in successors
+        )
+
+    def _after_restart(
+        self, config: Config, decoded: DecodedEvent, after: State
+    ) -> tuple[KilledProcess, ...]:
+        """The record of the process stays while it has messages without an id."""
+        return tuple(k for k in config.killed if k.sent or k.restart.event.seq != decoded.event.seq)
+
+    def _key(self, config: Config) -> Hashable:
+        killed = tuple(process.key for process in config.killed)
+        return self.machine.key(config.state), config.in_flight, config.waiting, killed
+
+    def _cut(self, why: str) -> None:
+        self.statistics.cut = f"{why} (`states` in the binding)"
+
+    # ── steps that left no line ──
+
+    def _starts(self, configs: list[Config], decoded: DecodedEvent) -> Iterator[list[Config]]:
+        """Lists of configurations in which the event may happen, the likeliest first.
+
+        A thorough search has one list with all of them.
+        """
+        if not self.thorough:
+            yield configs
+        data = decoded.event.data
+        rules = [(i, rule) for i, rule in enumerate(self.rules.silent_rules) if rule.when(data)]
+        if not self.thorough and any(rule.own_plan is not rule.plan for _, rule in rules):
+            own_plans = [(i, rule.own_plan) for i, rule in rules]
+            yield self.after_hidden_steps(configs, decoded, own_plans, [])
+        plans = [(i, rule.plan) for i, rule in rules]
+        if not self.thorough and plans:
+            yield self.after_hidden_steps(configs, decoded, plans, [])
+        if self.thorough or self.rules.unlogged:
+            restarts = self._restarts(configs, decoded)
+            start = self.after_hidden_steps(configs, decoded, plans, restarts)
+            yield [*start, *self._after_unlogged_sends(start, decoded)]
+
+    def after_hidden_steps(
+        self,
+        configs: list[Config],
+        decoded: DecodedEvent,
+        plans: SilentPlans,
+        restarts: list[DecodedEvent],
+    ) -> list[Config]:
+        """The configurations after any number of silent steps and last steps before `restarts`.
+
+        Each rule has its own `run` limit.
+        """
+        if not plans and not restarts:
+            return configs
+        notes = self.notes
+        self.notes = None if notes is None else []
+        checks_properties = self.checks_properties
+        self.checks_properties |= self.checks_hidden_steps
+        reached = self._hidden_tracker.close(
+            [(config, (0,) * len(config.used)) for config in configs],
+            lambda pair: self._hidden_steps(*pair, decoded, plans, restarts),
+        )
+        self.checks_properties = checks_properties
+        if notes is not None:  # of such steps, a diagnosis only needs the violations
+            notes += [note for note in self.notes or () if note.kind == "property"]
+        self.notes = notes
+        return self.tracker.distinct([config for config, _ in reached])
+
+    def _hidden_steps(
+        self,
+        config: Config,
+        runs: Counts,
+        decoded: DecodedEvent,
+        plans: SilentPlans,
+        restarts: list[DecodedEvent],
+    ) -> Iterator[tuple[Config, Counts]]:
+        for i, plan in plans:
+            limits = self.rules.silent_rules[i].silent
+            if config.used[i] >= limits.limit or runs[i] >= limits.run:
+                continue
+            for progress in self._run_hidden(config, plan, decoded):
+                if progress.state is not config.state:
+                    after = self._after_hidden_step(config, progress)
+                    after.used = _plus_one(config.used, i)
+                    yield after, _plus_one(runs, i)
+        for restart in restarts:
+            if last_step_before(config, restart) is None:
+                yield from ((d, runs) for d in self._last_steps(config, restart))
+
+    def _after_hidden_step(self, config: Config, progress: EventProgress) -> Config:
+        return replace(config, state=progress.state, covered=config.covered | progress.covered)
+
+    def _last_steps(self, config: Config, restart: DecodedEvent) -> Iterator[Config]:
+        """The configurations after each step that a process can have taken before it was killed."""
+        assert self.rules.unlogged
+        for plan in self.rules.unlogged.plans:
+            for progress in self._run_hidden(config, plan, restart):
+                yield self._after_last_step(config, restart, progress)
+
+    def _after_last_step(
+        self, config: Config, restart: DecodedEvent, progress: EventProgress
+    ) -> Config:
+        after = self._after_hidden_step(config, progress)
+        after.killed += (KilledProcess(restart.event.node, {}, None, (), restart),)
+        return after
+
+    def _restarts(self, configs: list[Config], decoded: DecodedEvent) -> list[DecodedEvent]:
+        """The restarts whose last steps must be tried before an event.
+
+        Those of other processes can be postponed unless the event may depend on one.
+        """
+        own = [decoded] if self.rules.is_restart(decoded.event) else []
+        if self.lookahead is None or not self.lookahead.restarts:
+            return own
+        waiting = {w.decoded.event.seq for w in configs[0].waiting}
+        coming = self.lookahead.coming_restarts(
+            max(self.position, self.replay_end), waiting | self.replay_left | {decoded.event.seq}
+        )
+        others = [restart for restart in coming if restart.decoded.event.node != decoded.event.node]
+        if not others:
+            return own
+        footprint = self.lookahead.footprints.of_event(decoded)
+        matters = self._lacks_message(configs, decoded) or any(
+            depends_on(footprint, restart.footprint) for restart in others
+        )
+        if matters or self.lookahead.checked_from is not None:
+            return own + [restart.decoded for restart in others]
+        return own
+
+    def _lacks_message(self, configs: list[Config], decoded: DecodedEvent) -> bool:
+        """May the event need a message of a step that left no line?"""
+        return False
+
+    def _after_unlogged_sends(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
+        """The configurations in which a killed process has sent the id that an event receives."""
+        return []
+
+    def _run_hidden(
+        self, config: Config, plan: list[PlanItem], decoded: DecodedEvent
+    ) -> Iterator[EventProgress]:
+        attempt = Attempt(config, decoded, is_hidden=True)
+        try:
+            yield from self.run_plan(attempt, EventProgress(config.state), plan)
+        except TooManyInstances as error:
+            if not self.thorough:
+                raise
+            self.statistics.cut = error.text
+
+
+def _uses_at_most(a: Config, b: Config) -> bool:
+    """Of two configurations that differ only in the budgets used, is the second needless?"""
+    if a.consumed and not Counter(a.consumed) <= Counter(b.consumed):
+        return False
+    return all(map(le, a.used, b.used))
+
+
+def _runs_at_most(a: tuple[Config, Counts], b: tuple[Config, Counts]) -> bool:
+    return _uses_at_most(a[0], b[0]) and all(map(le, a[1], b[1]))
+
+
+def _plus_one(counts: Counts, i: int) -> Counts:
+    return (*counts[:i], counts[i] + 1, *counts[i + 1 :])

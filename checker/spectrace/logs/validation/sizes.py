@@ -1,0 +1,62 @@
+"""Finds the sizes that a binding derives from the log."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import chain
+from typing import Any
+
+from spectrace.core.models.plain.scalars import name_of, read_whole_number
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.expressions import MISSING, FieldCompiler, key_of
+from spectrace.logs.files.lines import Log
+
+
+def find_sizes(binding: Binding, logs: list[Log], reader: FieldCompiler) -> dict[str, Any]:
+    """Finds the sizes given by `from` and `max`, in one pass through the logs.
+
+    Those of `from` are lists with the first value of each name.
+    """
+    wanted: dict[str, tuple[str, list[Any]]] = {}
+    for key, v in binding.sizes.items():
+        if isinstance(v, dict):
+            how = next((k for k in ("from", "max") if k in v), None)
+            plus, also = v.get("plus", 0), v.get("also", [])
+            is_number = isinstance(plus, int | float) or str(plus).isdecimal()
+            if not is_number or not isinstance(also, list | str):
+                raise binding.error(f"for `{key}`, `plus` is a number and `also` a list", key)
+            if how is None or set(v) - {how, "plus", "also"}:
+                raise binding.error(
+                    f"the size of `{key}` is found by `from` or `max` (and `plus` or `also`)", key
+                )
+            texts = v[how] if isinstance(v[how], list) else [v[how]]
+            wanted[key] = how, [reader.read_leniently(t) for t in texts]
+    out: dict[str, Any] = {}
+    for key, (how, _) in wanted.items():
+        also = binding.sizes[key].get("also", [])
+        names = [also] if isinstance(also, str) else also
+        out[key] = {name_of(x): x for x in names} if how == "from" else 0
+    fields = [(key, how, getter) for key, (how, getters) in wanted.items() for getter in getters]
+    for line in chain.from_iterable(logs if fields else ()):
+        for key, how, getter in fields:
+            raw = getter(line.data)
+            if raw is MISSING:
+                continue
+            for x in (raw,) if type(raw) is str or type(raw) is int else _flat(raw):
+                if how == "from":
+                    out[key].setdefault(x if type(x) is str else name_of(x), x)
+                elif (n := x if type(x) is int else read_whole_number(x)) is not None:
+                    out[key] = max(n, out[key])
+    return {
+        k: list(out[k].values()) if how == "from" else out[k] + int(binding.sizes[k].get("plus", 0))
+        for k, (how, _) in wanted.items()
+    }
+
+
+def _flat(x: Any) -> Iterator[Any]:
+    """The scalars in a field, also in nested lists."""
+    if isinstance(x, list):
+        for y in x:
+            yield from _flat(y)
+    elif not isinstance(x, dict) and key_of(x) is not MISSING:
+        yield x

@@ -1,0 +1,431 @@
+"""Validates a log against a spec, using a binding.
+
+The cheap search streams the log, and keeps only the frontier and the last events. If it fails, a
+complete search reads the log again. The verdict is reject only if that search reached no limit.
+"""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections import defaultdict, deque
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+from copy import copy
+from dataclasses import dataclass, field, replace
+from itertools import islice
+from math import inf
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.spec_files import shipped_binding
+from spectrace.core.system.clocks import perf_counter
+from spectrace.logs.events.binding import Binding
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import FieldCompiler
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.events.toml_file import TomlFile, read_toml
+from spectrace.logs.files.lines import Log, LogLine, MemoryLog, no_lines_error
+from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.lookahead import Lookahead
+from spectrace.logs.validation.reasons import Reasons
+from spectrace.logs.validation.rules import BindingRules, EventRule
+from spectrace.logs.validation.search import LogSearch
+
+if TYPE_CHECKING:
+    from spectrace.core.report.diagrams.diagram import Diagram
+
+DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
+READ_AHEAD = 24  # events read ahead for a diagnosis
+
+
+@dataclass(slots=True)
+class PastEvent:
+    """An event that was explained, and the configurations before it."""
+
+    event: LogEvent
+    kind: EventRule
+    before: list[Config]
+
+
+@dataclass
+class StopPoint:
+    """Where the search stopped."""
+
+    event: LogEvent  # the rejected event
+    kind: EventRule
+    before: list[Config]  # the configurations before it
+    past: list[PastEvent]  # the events that were read before it
+    ahead: list[tuple[LogEvent, EventRule]]  # the next events that have not happened in `before`
+    later: list[tuple[LogEvent, EventRule]]  # the events that were read after it
+    search: LogSearch
+
+
+@dataclass
+class LogResult:
+    """The result of a validation."""
+
+    verdict: str  # "accept", "reject" or "inconclusive"
+    validation: Validation
+    binding: Binding
+    rules: BindingRules
+    search: LogSearch
+    lines: int = 0
+    events: int = 0  # read and not ignored
+    explained: int = 0  # how many of these the spec allows
+    explanations: int = 0  # the number of configurations at the end
+    last_explained: LogEvent | None = None  # the last event that the spec allows
+    stopped: StopPoint | None = None
+    thorough: bool = False  # the second, thorough search gave the verdict
+    seconds: float = 0.0
+    why: str = ""  # the limit that made it inconclusive
+    interrupted: bool = False  # the user interrupted while the log was being followed
+    warnings: list[str] = field(default_factory=list)
+    fields: set[str] = field(default_factory=set)  # fields of the lines: `post`, `post.term`
+
+    @property
+    def instance(self) -> Any:
+        return self.validation.instance
+
+
+class Validation(ABC):
+    """One spec, one binding, some logs. Each language has a subclass."""
+
+    name: str  # of the spec
+    instance: Any  # the spec with its sizes, as the language has it
+    sizes: Any  # equal for two validations if the logs give them the same sizes
+    initial_places: Collection[str] = ()  # of the events from which `start` has taken values
+
+    def __init__(self, binding: Binding, logs: list[Log]) -> None:
+        self.reader = FieldCompiler(binding.fields, binding, logs)
+        self.binding = binding
+        self.logs = logs
+        self.following = False
+        self.shared_ids: set[Any] = set()
+        # positions of the events on which the last search failed
+        self.unexplained: set[int] = set()
+        self.last_line: int | None = None  # the search stops after the line with this number
+        self.outside = True  # may messages be kept outside of the states?
+
+    @abstractmethod
+    def _make_search(self, order: Ordering, thorough: bool) -> LogSearch: ...
+
+    @abstractmethod
+    def _list_initial(self, search: Any) -> list[Config]:
+        """The initial states, without budgets. Raises UsageError if there are too many."""
+
+    @abstractmethod
+    def make_reasons(self, stopped: StopPoint, logs: list[Log]) -> Reasons: ...
+
+    @abstractmethod
+    def measure_coverage(self, search: Any, covered: int) -> Any:
+        """The coverage of the spec by the actions and branches with these bits."""
+
+    @abstractmethod
+    def list_warnings(self, search: Any) -> list[str]:
+        """What was not checked of an accepted log."""
+
+    def count_guards(self, search: Any) -> dict[str, tuple[int | None, int]]:
+        """For each guard, by location: the number of steps in which it held (None: unknown, as it
+        is inside a branch), and the number of attempts that it blocked.
+        """
+        return {}
+
+    def list_scope(self, result: LogResult) -> list[str]:
+        """What a report must say about the model that was used."""
+        return []
+
+    def list_name_warnings(self) -> list[str]:
+        """Warnings about names in the log that look alike."""
+        return []
+
+    def draw(self, result: LogResult, **fields: Any) -> Diagram:
+        """The diagram of a rejection."""
+        from spectrace.core.report.diagrams.diagram import Diagram
+
+        return Diagram(wrong=True, **fields)
+
+    def _check_skipped(self, names: Collection[str]) -> None:
+        for name in self.binding.skip:
+            if name not in names:
+                what = f"{self.name} has no property `{name}`"
+                raise self.binding.error(what, name, suggest_name(name, names))
+
+    def with_lines(self, files: list[list[LogLine]]) -> Validation:
+        """A validation of other lines, one list for each log, in the same instance."""
+        other = copy(self)
+        other.logs = [MemoryLog(log, lines) for log, lines in zip(self.logs, files, strict=True)]
+        return other
+
+    def follow(self, on: bool) -> None:
+        """Whether to wait for more lines at the end of the logs."""
+        for log in self.logs:
+            log.follow = on and not log.interrupted
+
+    def run(self, follow: bool = False) -> LogResult:
+        """Validates the logs. Raises UsageError for an unreadable log or binding.
+
+        With `follow`, waits for more lines until the log is rejected or the user interrupts.
+        """
+        self.following = follow
+        started = perf_counter()
+        result = self._confirm(self._search(False))
+        result.seconds = perf_counter() - started
+        return result
+
+    def run_until(self, line: int | None) -> LogResult:
+        """Validates a log up to a line, or to its end. Raises UsageError.
+
+        The result's `search.frontier` holds the configurations there, or before the rejected
+        event. Their states include the messages in transit.
+        """
+        self.outside = False
+        self.last_line = line
+        return self._confirm(self._search(thorough=bool(self.binding.silent)))
+
+    def _confirm(self, first: LogResult) -> LogResult:
+        """The result of the first search if it is final, otherwise that of a complete search."""
+        is_final = first.verdict == "accept" or _is_final(first.search)
+        if is_final and not first.search.order.misordered:
+            return first
+        return self._search_completely(first)
+
+    def _search_completely(self, first: LogResult) -> LogResult:
+        """The verdict of a complete search, after the cheap one has failed."""
+        while True:
+            lookahead = self._lookahead(None)
+            has_choices = first.rules.silent_rules or first.search.reorders or lookahead.restarts
+            if not (has_choices or first.search.order.gave_up_waiting):
+                return first
+            growing = self._is_growing()
+            result = self._search(True, lookahead)
+            doubt = result.search.first_order_sensitive
+            has_orders = result.search.reorders or lookahead.restarts
+            if result.verdict == "reject" and doubt is not None and has_orders:
+                result = self._search_with_properties(doubt)
+            if not growing or result.stopped is None or result.search.refuted:
+                return result
+            if self._is_growing() and not result.search.is_past_lookahead():
+                return result
+
+    def _search_with_properties(self, doubt: int) -> LogResult:
+        """Tries the orders that differ only for properties.
+
+        These are many, so properties are first checked only from the position of the first
+        violation on. That can only accept more.
+        """
+        result = self._search(True, self._lookahead(doubt))
+        if result.verdict == "accept" and doubt > 0:
+            return self._search(True, self._lookahead(0))
+        return result
+
+    def _is_growing(self) -> bool:
+        return self.following and not any(log.interrupted for log in self.logs)
+
+    def _lookahead(self, checked_from: int | None) -> Lookahead:
+        self.follow(False)
+        search = self.search(True)
+        search.order.max_read_ahead = inf
+        footprints = search.make_footprints(exact=checked_from is not None)
+        lookahead = Lookahead(search.rules, search.order, footprints, checked_from)
+        lookahead.read(self.logs)
+        # they were not known when their first sends were read
+        if search.order.shared_ids != self.shared_ids:
+            self.shared_ids = search.order.shared_ids
+            return self._lookahead(checked_from)
+        return lookahead
+
+    def search(self, thorough: bool) -> LogSearch:
+        """A search from the beginning."""
+        order = Ordering(self.binding, self.reader, len(self.logs))
+        order.shared_ids = set(self.shared_ids)
+        return self._make_search(order, thorough)
+
+    def _search(self, thorough: bool, lookahead: Lookahead | None = None) -> LogResult:
+        search = self.search(thorough)
+        search.can_start_again = True
+        if lookahead:
+            search.look_ahead(lookahead, self._is_growing(), self.unexplained)
+            if not self._is_growing():
+                search.order.max_read_ahead = inf
+        self.follow(self.following)
+        result = self._explain_events(search)
+        if search.statistics.is_void:
+            self.outside = False
+            return self._search(thorough, lookahead)
+        self.unexplained = set(search.failures.by_position)
+        return result
+
+    def _explain_events(self, search: LogSearch) -> LogResult:
+        """Explains all events in turn."""
+        result = LogResult("accept", self, self.binding, search.rules, search)
+        result.thorough = search.thorough
+        frontier = self.start(search)
+        past = deque[PastEvent]()
+        events = self.events(search, result)
+        for e, kind in events:
+            if self.last_line is not None and e.lines[-1].number > self.last_line:
+                search.frontier = [c for c in frontier if c.waiting == frontier[0].waiting]
+                return result
+            successors = search.advance(frontier, e, kind)
+            if search.statistics.is_void:
+                return result
+            past.append(PastEvent(e, kind, frontier))
+            if not successors:
+                self.follow(False)
+                return self._reject(result, list(past), list(islice(_readable(events), READ_AHEAD)))
+            first_open = search.failures.first_open if search.reorders else e.seq
+            while len(past) > DIAGNOSIS_EVENTS and past[DIAGNOSIS_EVENTS].event.seq <= first_open:
+                past.popleft()
+            if kind.acts:
+                search.acted.setdefault(e.node, e.seq)
+            kind.seen += 1
+            result.explained += 1
+            result.last_explained = e
+            frontier = successors
+        search.frontier = search.finish(frontier)
+        if not search.frontier:
+            result.explained -= 1
+            return self._reject(result, list(past), [])
+        result.explanations = len(search.frontier)
+        return result
+
+    def _reject(
+        self, result: LogResult, read: list[PastEvent], unread: list[tuple[LogEvent, EventRule]]
+    ) -> LogResult:
+        """Fills in the result of a rejection.
+
+        `read` holds the last events. All but one of them are counted as explained so far.
+        """
+        search = result.search
+        last = read[-1]
+        cause = None if search.refuted else search.failures.cause()
+        if cause is None:
+            configs = [c for c in last.before if c.waiting == last.before[0].waiting]
+            event = last.event
+            kind = last.kind
+            position = last.event.seq
+        else:
+            configs = cause.configs
+            event = cause.decoded.event
+            kind = cause.decoded.kind
+            position = cause.position
+        past = [p for p in read if p.event.seq < event.seq]
+        ahead = [(w.decoded.event, w.decoded.kind) for w in configs[0].waiting]
+        ahead += [(p.event, p.kind) for p in read if p.event.seq > position]
+        search.frontier = [replace(c, waiting=()) for c in configs]
+        later = [(p.event, p.kind) for p in read if p.event.seq > event.seq]
+        result.stopped = StopPoint(
+            event, kind, search.frontier, past, ahead + unread, later + unread, search
+        )
+        result.last_explained = past[-1].event if past else None
+        result.explained -= len(read) - 1 - len(past)
+        result.explanations = len(configs)
+        if search.statistics.cut and not search.refuted:
+            result.verdict = "inconclusive"
+            result.why = search.statistics.cut
+        else:
+            result.verdict = "reject"
+        return result
+
+    def start(self, search: LogSearch) -> list[Config]:
+        """The configurations before the first event."""
+        used = (0,) * len(search.rules.silent_rules)
+        initial = [replace(config, used=used) for config in self._list_initial(search)]
+        valid = [c for c in initial if search.machine.find_violation(None, c.state) is None]
+        search.start_violates = not valid
+        return valid or initial
+
+    def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
+        """The events that are not ignored."""
+        nested: dict[str, set[str]] = defaultdict(set)
+        inner = search.rules.list_inner_objects()
+        for e in search.order.events(self.logs):
+            result.lines += len(e.lines)
+            kind = search.rules.kind(e)
+            if kind is not None:
+                result.events += 1
+                for line in e.lines:
+                    _collect_fields(line.data, result.fields, nested)
+                    if inner:
+                        objects = {path: _look_up(line.data, path) for path in inner}
+                        found = {path: x for path, x in objects.items() if x}
+                        _collect_fields(found, result.fields, nested)
+                yield e, kind
+        if not result.lines:
+            raise no_lines_error(self.logs)
+
+
+def _is_final(search: LogSearch) -> bool:
+    """Would a complete search stop where this cheap one did?"""
+    if search.order.gave_up_waiting:
+        return False
+    if search.refuted and (not search.reorders or search.failures.first_open >= search.position):
+        return True
+    return not (search.rules.silent_rules or search.reorders or search.rules.unlogged)
+
+
+def _collect_fields(data: dict[str, Any], paths: set[str], nested: dict[str, set[str]]) -> None:
+    """Adds the fields of a line and its objects to `paths`. `nested` has those of the objects."""
+    paths.update(data)
+    for key, value in data.items():
+        if type(value) is dict and not nested[key].issuperset(value):
+            nested[key].update(value)
+            paths.update(f"{key}.{part}" for part in value)
+
+
+def _look_up(data: Any, path: str) -> Any:
+    for key in path.split("."):
+        data = data.get(key) if type(data) is dict else None
+    return data
+
+
+def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[LogEvent, EventRule]]:
+    """The events up to the first unreadable line.
+
+    The error is ignored, as these events only serve a diagnosis.
+    """
+    with suppress(UsageError):
+        yield from events
+
+
+def find_binding(spec: str, traces: list[str]) -> str:
+    """The binding near a trace, or else the one shipped for the spec. Raises UsageError."""
+    if nearby := find_nearby_binding(spec, traces):
+        return nearby
+    if known := shipped_binding(Path(spec).stem):
+        return str((_matching_binding(known, traces[0]) if traces else None) or known)
+    hint = "give it with --binding; `spectrace docs validate` explains bindings"
+    raise UsageError("there is no binding.toml beside the trace", hint)
+
+
+def find_nearby_binding(spec: str, traces: list[str]) -> str | None:
+    """`binding.toml`, or one named after the spec, in the trace's folder or the two above.
+
+    Another binding in the same folder wins if its `lines` match the trace.
+    """
+    name = Path(spec).stem
+    for trace in traces:
+        folder = Path(trace).resolve().parent if trace != "-" else Path.cwd()
+        for place in (folder, *list(folder.parents)[:2]):
+            for file in (place / "binding.toml", place / f"{name}.toml"):
+                if file.is_file():
+                    return str(_matching_binding(file, trace) or file)
+    return None
+
+
+def _matching_binding(file: Path, trace: str) -> Path | None:
+    """A binding in the same folder whose `lines` match the first lines of a trace."""
+    others = [p for p in sorted(file.parent.glob("*.toml")) if p != file]
+    first = list(islice(Log(trace), 8)) if others and trace != "-" else []
+    for p in others if first else ():
+        try:
+            wanted = TomlFile(str(p), read_toml(p)).data().get("lines")
+        except UsageError:
+            continue
+        if isinstance(wanted, str) and any(
+            map(FieldCompiler().read_leniently(wanted), (line.data for line in first))
+        ):
+            return p
+    return None

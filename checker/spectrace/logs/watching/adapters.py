@@ -1,0 +1,192 @@
+"""Turns what the code logs anyway into reports: the common part, `logging` and structlog."""
+
+from __future__ import annotations
+
+import enum
+import logging
+import re
+from collections.abc import Callable, Collection, Mapping, Sequence
+from typing import Any
+
+from spectrace.core.base.arguments import InvalidArgumentError, suggest_name
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.logs.watching.monitor import Monitor
+from spectrace.logs.watching.timeline import Interval
+
+# Fields that the libraries write themselves, so that they are no variables of the same name.
+LOGGING_FIELDS = frozenset((*vars(logging.makeLogRecord({})), "message", "asctime"))
+STRUCTLOG_FIELDS = frozenset(("event", "level", "logger", "timestamp", "exc_info", "stack_info"))
+RENDERED = "structlog has rendered an event; put the processor before the renderer"
+SEPARATORS = re.compile(r"[._\- :/]")
+
+Fields = Mapping[str, Any]
+Call = tuple[Sequence[Any], dict[str, Any]]  # the key, if any, and the values by name
+# reports a step: its name, a function that returns its values, and its times
+Report = Callable[[str, Callable[[], Call], Interval | None], None]
+
+
+class Translator:
+    """Finds the step of an event by its name, and the values of the step among its fields.
+
+    Args:
+        key: The field with the key.
+        events: Names of events → steps. By default an event is named like its step.
+        fields: Names in the spec → their fields, or None for no field. By default a field has
+            the same name, or that name after the prefix of `key` (`order.status`).
+        reserved: Fields that are read only if `fields` names them.
+    """
+
+    def __init__(
+        self,
+        monitor: Monitor,
+        key: str | None,
+        events: Mapping[str, str] | None,
+        fields: Mapping[str, str | None] | None,
+        reserved: Collection[str] = (),
+    ) -> None:
+        reader = monitor.reader
+        if key is None and reader.sort:
+            raise InvalidArgumentError(f"`key` must name the field with the {reader.sort}")
+        self.monitor = monitor
+        self.reader = reader
+        self.key = key
+        self.events = dict(events) if events is not None else None
+        self._by_spelling = self._default_spellings() if events is None else {}
+        steps = (self._by_spelling if events is None else events).values()
+        try:
+            self._sources = {s: self._find_sources(s, fields or {}, reserved) for s in steps}
+        except UnreadableValue as error:
+            raise InvalidArgumentError(f"`events`: {error}", error.hint) from None
+        known = {name for step in steps for name in reader.signature(step).arguments}
+        known |= reader.variables.keys()
+        for name in (fields or {}).keys() - known:
+            text = f"`fields`: `{name}` is neither an argument of these steps nor a variable"
+            raise InvalidArgumentError(text, suggest_name(name, known))
+
+    def _default_spellings(self) -> dict[str, str]:
+        """`Pay` may be `pay`, `order.pay` or `orders.pay`, after the sort or the protocol."""
+        model = self.reader.model
+        prefixes = ["", model.machine.name, *model.sorts]
+        spellings: dict[str, str] = {}
+        for name in model.machine.named_actions:
+            try:
+                self.reader.signature(name)
+            except UnreadableValue:  # it needs the name of its process
+                continue
+            spellings[name] = name
+            for prefix in prefixes:
+                spellings.setdefault(_normalise(prefix + name), name)
+        return spellings
+
+    def _find_sources(
+        self, step: str, fields: Mapping[str, str | None], reserved: Collection[str]
+    ) -> list[tuple[str, str, bool]]:
+        """The names in the spec, each with a field that gives it and whether it can be none."""
+        model = self.reader.model
+        wanted = {**model.variables, **self.reader.signature(step).arguments}
+        prefix, dot, _ = (self.key or "").rpartition(".")
+        sources = []
+        for name, t in wanted.items():
+            if model.is_key(t):
+                continue
+            defaults = [f for f in (name, prefix + dot + name) if f not in (*reserved, self.key)]
+            for field in dict.fromkeys([fields[name]] if name in fields else defaults):
+                if field is not None:
+                    sources.append((name, field, model.allows_none(t)))
+        return sources
+
+    def find_step(self, event: object) -> str | None:
+        if not isinstance(event, str):
+            if not isinstance(event, enum.Enum):
+                return None
+            return self.find_step(event.value) or self.find_step(event.name)
+        if self.events is not None:
+            return self.events.get(event)
+        return self._by_spelling.get(event) or self._by_spelling.get(_normalise(event))
+
+    def ignore(self, event: object, fields: Fields) -> None:
+        """Counts an event that is no step if it has a key, as its name may be misspelt."""
+        if self.key in fields:
+            self.monitor.note_ignored(event)
+
+    def lacks_field(self, step: str, fields: Fields) -> bool:
+        """Could the event say more about its step?"""
+        given = {name for name, field, _ in self._sources[step] if field in fields}
+        return any(name not in given for name, _, _ in self._sources[step])
+
+    def read_call(self, step: str, fields: Fields) -> Call:
+        """Raises UnreadableValue if there is no key."""
+        named = {
+            name: fields[field]
+            for name, field, is_optional in self._sources[step]
+            if field in fields and (is_optional or fields[field] is not None)
+        }
+        if self.key is None:
+            return (), named
+        if self.key not in fields:
+            raise UnreadableValue(f"it has no field `{self.key}`")
+        return (fields[self.key],), named
+
+
+def _normalise(name: str) -> str:
+    return SEPARATORS.sub("", name).lower()
+
+
+class StructlogProcessor:
+    """A processor that reports events, and passes them on unchanged."""
+
+    def __init__(self, translator: Translator, report: Report) -> None:
+        self._translator = translator
+        self._report = report
+
+    def __call__(self, logger: Any, method: str, event: Any) -> Any:
+        __tracebackhide__ = True
+        translator = self._translator
+        if not isinstance(event, Mapping):
+            with translator.monitor.lock:
+                translator.monitor.note_unchecked(RENDERED)
+        elif step := translator.find_step(event.get("event")):
+            self._report(step, lambda: translator.read_call(step, event), None)
+        else:
+            translator.ignore(event.get("event"), event)
+        return event
+
+
+class LoggingHandler(logging.Handler):
+    """A handler that reports records, and writes nothing.
+
+    The name of an event is `extra={"event": …}`, or else the message before formatting.
+    """
+
+    def __init__(self, translator: Translator, report: Report) -> None:
+        super().__init__()
+        self._translator = translator
+        self._report = report
+
+    def handle(self, record: logging.LogRecord) -> bool:
+        """Takes no lock of the handler: the watcher has its own, and calls back without it."""
+        __tracebackhide__ = True
+        is_wanted = bool(self.filter(record))
+        if is_wanted:
+            self.emit(record)
+        return is_wanted
+
+    def emit(self, record: logging.LogRecord) -> None:
+        __tracebackhide__ = True
+        translator = self._translator
+        logged = record.msg if isinstance(record.msg, dict) else vars(record)
+        name = logged.get("event") or getattr(record, "event", None)
+        if step := translator.find_step(name) or translator.find_step(record.msg):
+            self._report(step, lambda: translator.read_call(step, _record_fields(record)), None)
+        else:
+            translator.ignore(
+                name or record.msg, record.args if type(record.args) is dict else logged
+            )
+
+
+def _record_fields(record: logging.LogRecord) -> Fields:
+    fields = dict(vars(record))
+    for more in (record.msg, record.args):
+        if isinstance(more, Mapping):
+            fields.update(more)
+    return fields

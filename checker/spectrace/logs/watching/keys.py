@@ -1,0 +1,113 @@
+"""What a watcher remembers of each key, within its limits.
+
+A key that is forgotten leaves a mark in a Bloom filter, which has no false negatives. So a key
+without a mark is new, and starts in the initial states. One with a mark starts in every state that
+a forgotten key can be in: no correct step of it is rejected, and its steps count as unchecked.
+"""
+
+from __future__ import annotations
+
+from collections import OrderedDict
+from dataclasses import dataclass
+
+from spectrace.logs.watching.automaton import Node
+from spectrace.logs.watching.model import Names, ReportedStep
+from spectrace.logs.watching.options import WatchOptions
+from spectrace.logs.watching.reports import NO_NAMES
+from spectrace.logs.watching.stepper import Stepper
+from spectrace.logs.watching.timeline import Timeline
+
+FILTER_BITS = 1 << 27  # 16 MiB
+FILTER_HASHES = 4
+
+
+@dataclass(slots=True)
+class KeyRecord:
+    """One key."""
+
+    node: Node
+    names: Names
+    may_be_forgotten: bool = False  # steps before the first one here may be missing
+    history: tuple[ReportedStep, ...] = ()  # its last steps
+    steps: int = 0
+    timeline: Timeline | None = None  # takes the place of `node` once there are spans
+
+
+class BloomFilter:
+    """A set of strings in fixed memory, which may contain more than was added."""
+
+    def __init__(self) -> None:
+        self._bits = bytearray(FILTER_BITS // 8)
+
+    def add(self, key: str) -> None:
+        bits = self._bits
+        position = hash(key)
+        stride = position >> 32 | 1
+        for _ in range(FILTER_HASHES):
+            position = (position + stride) % FILTER_BITS
+            bits[position >> 3] |= 1 << (position & 7)
+
+    def __contains__(self, key: str) -> bool:
+        position = hash(key)
+        stride = position >> 32 | 1
+        for _ in range(FILTER_HASHES):
+            position = (position + stride) % FILTER_BITS
+            if not self._bits[position >> 3] & 1 << (position & 7):
+                return False
+        return True
+
+
+class KeyTable:
+    """The records of the keys. Finished keys are forgotten first, then the least recently used."""
+
+    def __init__(self, stepper: Stepper, options: WatchOptions) -> None:
+        self.stepper = stepper
+        self.max_keys = options.max_keys
+        self.max_finished = options.max_finished
+        self.live = OrderedDict[str, KeyRecord]()
+        self.finished = OrderedDict[str, KeyRecord]()
+        self._marks: BloomFilter | None = None
+        self._after_forgetting = stepper.initial  # the node of a key that may have been forgotten
+        self._last_merged = stepper.initial
+
+    def __len__(self) -> int:
+        return len(self.live) + len(self.finished)
+
+    def find(self, key: str) -> KeyRecord:
+        """The record of a key. A new one is not remembered until `store`."""
+        record = self.live.get(key) or self.finished.get(key)
+        if record is not None:
+            return record
+        if self._marks is not None and key in self._marks:
+            return KeyRecord(self._after_forgetting, NO_NAMES, may_be_forgotten=True)
+        return KeyRecord(self.stepper.initial, NO_NAMES)
+
+    def store(self, key: str, record: KeyRecord, is_finished: bool) -> None:
+        """Makes a key the most recently used one, and forgets another if there are too many."""
+        live = self.live
+        finished = self.finished
+        live.pop(key, None)
+        finished.pop(key, None)
+        (finished if is_finished else live)[key] = record
+        if len(finished) > self.max_finished or len(live) + len(finished) > self.max_keys:
+            self._forget(*(finished or live).popitem(last=False))
+
+    def discard(self, key: str) -> None:
+        """Makes a key start anew."""
+        self.live.pop(key, None)
+        self.finished.pop(key, None)
+        if self._marks is not None and key in self._marks:
+            self.store(key, KeyRecord(self.stepper.initial, NO_NAMES), is_finished=True)
+
+    def _forget(self, key: str, record: KeyRecord) -> None:
+        node = record.node
+        if record.timeline is None and node is self.stepper.initial and not record.names:
+            return
+        if record.timeline is not None or record.names:  # its states alone do not describe it
+            node = self.stepper.anywhere
+        if self._marks is None:
+            self._marks = BloomFilter()
+        self._marks.add(key)
+        if node is not self._last_merged:
+            self._after_forgetting = self.stepper.union(self._after_forgetting, node)
+            self._last_merged = node

@@ -1,0 +1,95 @@
+"""What a watcher needs of a language, beyond its `StateMachine`."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from typing import Any, NamedTuple, Protocol
+
+from spectrace.core.models.machine import Action, State, StateMachine, Step, Type, Value
+from spectrace.core.models.presenter import Presenter
+
+Names = Mapping[tuple[str, str], Value]  # a sort and a name in the code → the identity
+Given = Sequence[tuple[str, Type, Any]]  # arguments or variables, with their values in the code
+
+
+class LimitReached(Exception):
+    """The candidate states cannot be computed."""
+
+
+class Observation(Protocol):
+    """What the code says about a variable after a step."""
+
+    def fits(self, state: State) -> bool: ...
+
+    def describe(self, presenter: Presenter) -> str:
+        """`status[a] = paid`"""
+
+    def contrast(self, presenter: Presenter, state: State) -> tuple[str, str, str]:
+        """Where it does not fit a state, and the values there in the spec and in the code."""
+
+
+class ReportedStep(NamedTuple):
+    """What is known of a step. Equal ones must allow the same steps."""
+
+    name: str
+    arguments: tuple[tuple[str, Value], ...] = ()  # parameters, choices and message fields
+    observed: tuple[Observation, ...] = ()
+    token: object = None  # if it is a new object, the outcome is not memoised
+
+
+class WatchedModel(ABC):
+    """The defaults are those of a model without types and keys."""
+
+    machine: StateMachine
+    variables: Mapping[str, Type]
+    """Those that the code can report."""
+    sorts: Collection[str] = ()
+    overflowed: Collection[str] = ()
+    """The properties that have needed a value that is too large."""
+    errors_hide_steps = True
+    """Does an evaluation error end the steps of an action?"""
+
+    @abstractmethod
+    def read(
+        self, name: str, arguments: Given, variables: Given, key: str, names: Names
+    ) -> tuple[ReportedStep, Names, bool]:
+        """Reads the values of a report. Raises UnreadableValue.
+
+        Also returns the names of the key's identities after it, and whether the values mean the
+        same for other keys.
+        """
+
+    @abstractmethod
+    def present(self, key: str, names: Names) -> Presenter:
+        """A presenter that calls identities as the code does."""
+
+    def initial_states(self) -> Iterator[State]:
+        return self.machine.initial_states()
+
+    def steps(self, state: State, action: Action, reported: ReportedStep) -> Iterator[Step]:
+        return self.machine.steps(state, action, dict(reported.arguments))
+
+    def explain_disabled(
+        self, presenter: Presenter, state: State, action: Action, reported: ReportedStep
+    ) -> list[str]:
+        return presenter.explain_disabled(state, action, dict(reported.arguments))
+
+    def allows_none(self, t: Type) -> bool:
+        return False
+
+    # ── keys ──
+
+    def is_key(self, t: Type) -> bool:
+        return False
+
+    def is_terminal(self, state: State) -> bool:
+        return False
+
+    def check_start(self, initial: Iterable[State]) -> None:
+        """Raises UsageError if keys turn out to affect each other."""
+        return
+
+    def check_state(self, state: State) -> None:
+        """Raises LimitReached if they do so in this state."""
+        return

@@ -1,0 +1,295 @@
+"""Checks the steps of all keys of a watcher. The caller holds `lock` and delivers the findings."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Sequence
+from typing import Any, Protocol
+
+from spectrace.core.base.errors import Error, UnsupportedError
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.models.plain.scalars import ConversionError
+from spectrace.logs.watching.automaton import Edge, Node
+from spectrace.logs.watching.explanation import Explanation
+from spectrace.logs.watching.keys import KeyRecord, KeyTable
+from spectrace.logs.watching.model import ReportedStep, WatchedModel
+from spectrace.logs.watching.options import WatchOptions
+from spectrace.logs.watching.rejection import Rejection, UnreadableReport
+from spectrace.logs.watching.reports import Form, ReportReader
+from spectrace.logs.watching.stepper import ANY_STEPS, Stepper
+from spectrace.logs.watching.tally import Seen
+from spectrace.logs.watching.timeline import UNDO, Interval, Timeline, TooManyOrders
+
+MAX_WAITING = 100_000  # spans that wait for others, in all keys
+MAX_NAME = 80  # characters of the name of an ignored event
+FEW_KEYS = 32  # waiting keys that are revisited after every span
+SWEEP_SECONDS = 0.2  # between two visits if there are more
+
+MAY_BE_FORGOTTEN = "earlier steps of a key may have been forgotten (`max_keys`, `max_finished`)"
+TOO_LATE = f"a span arrived after more than {UNDO} later spans of its key"
+TOO_MANY_WAITING = f"more than {MAX_WAITING:,} spans wait for overlapping spans to end"
+FORGOTTEN_EARLY = "a span still waited for others at `forget` or `reset`"
+STILL_OPEN = "the verdict on a span depends on another that has not ended"
+
+Finding = Error | str  # a rejection, a limit that fails a test, or a warning
+
+
+class SpanSource(Protocol):
+    """The spans that have started and not ended."""
+
+    def has_started(self, key: str, moment: float) -> bool:
+        """Has one that may be of this key started by then?"""
+
+    def count_as_unchecked(self) -> None:
+        """Counts each as unchecked until it ends."""
+
+
+class Monitor:
+    """The keys of an instance, and what has been found."""
+
+    def __init__(self, model: WatchedModel, options: WatchOptions) -> None:
+        self.model = model
+        self.options = options
+        self.lock = threading.RLock()
+        self.reader = ReportReader(model, options.per)
+        self.stepper = Stepper(self.reader, options)
+        self.keys = KeyTable(self.stepper, options)
+        self.tallies = [self.new_tally()]  # the total, then one for each open `watching` block
+        self.findings: list[Finding] = []
+        self.span_sources: list[SpanSource] = []
+        self.waiting: dict[str, KeyRecord] = {}  # the keys with unsettled spans
+        self._waiting_spans = 0
+        self._next_sweep = 0.0
+        self._last_moment = 0
+
+    def new_tally(self) -> Seen:
+        return Seen(self.model)
+
+    @property
+    def raises(self) -> bool:
+        """Is a rejection raised? Its step is then taken to have had no effect."""
+        return self.options.on_reject is None or len(self.tallies) > 1
+
+    def reset(self) -> None:
+        for key, record in list(self.waiting.items()):
+            self._give_up(key, record, FORGOTTEN_EARLY)
+        self.keys = KeyTable(self.stepper, self.options)
+
+    def forget(self, key: str) -> None:
+        if record := self.waiting.get(key):
+            self._give_up(key, record, FORGOTTEN_EARLY)
+        self.keys.discard(key)
+
+    def check(self, key: str, form: Form, values: Sequence[Any], span: Interval | None) -> None:
+        """Checks a report. If it comes from a span, `span` has its times."""
+        record = self.waiting.get(key) or self.keys.find(key)
+        try:
+            step, names = self.reader.read(form, values, key, record.names)
+        except Exception as error:  # also from methods of the values
+            self.refuse(key, form.signature.name, error, span)
+            return
+        if self.span_sources:
+            record.names = names
+            self._add_interval(key, record, step, span)
+            return
+        edge = self.stepper.automaton.advance(record.node, step)
+        earlier_names = record.names
+        record.names = names
+        if edge.target is not None:
+            if edge.target.limit and not record.node.limit and self.options.on_reject is None:
+                self._fail_at_limit(key, edge.target.limit)
+            record.node = edge.target
+            self._count(record, edge)
+        else:
+            self._reject(Explanation(self.stepper, key, record).reject(step, [record.node]))
+            if self.raises:
+                record.names = earlier_names
+                return
+            record.node = self.stepper.recover(record.node, step)
+            self._append(record, step)
+        self.keys.store(key, record, self._is_finished(record.node))
+
+    def refuse(self, key: str | None, name: str, error: Exception, span: Interval | None) -> None:
+        """Reports what cannot be read. The code has done something, so the key can be anywhere."""
+        reason = describe_error(error)
+        if key is None:
+            text = f"{self.model.machine.name} cannot read the step {name}\n  {reason}"
+            self._reject(UnreadableReport(text, None, name, [reason]))
+            return
+        record = self.waiting.get(key) or self.keys.find(key)
+        self._reject(Explanation(self.stepper, key, record).unreadable(name, reason))
+        if self.raises:
+            return
+        if self.span_sources:
+            self._add_interval(key, record, ANY_STEPS, span)
+            return
+        record.node = self.stepper.anywhere
+        self._append(record, ANY_STEPS)
+        self.keys.store(key, record, is_finished=False)
+
+    def _fail_at_limit(self, key: str, why: str) -> None:
+        """A test must not pass because its steps are no longer checked."""
+        subject = f"{self.options.per} {key}" if self.options.per else "the spec"
+        self.findings.append(UnsupportedError(f"cannot go on checking {subject}: {why}"))
+
+    def _is_finished(self, node: Node) -> bool:
+        return self.options.per is not None and self.stepper.is_finished(node)
+
+    def _append(self, record: KeyRecord, step: ReportedStep) -> None:
+        record.steps += 1
+        history = (*record.history, step)
+        record.history = history[1:] if len(history) > self.options.history else history
+
+    def _count(self, record: KeyRecord, edge: Edge) -> None:
+        self._append(record, edge.event)
+        for tally in self.tallies:
+            tally.steps += 1
+            tally.edges[edge.covered] += 1
+        if edge.target is not None and edge.target.limit:
+            self.note_unchecked(edge.target.limit)
+        elif record.may_be_forgotten:
+            self.note_unchecked(MAY_BE_FORGOTTEN)
+        elif self.model.overflowed:
+            names = ", ".join(self.model.overflowed)
+            self.note_unchecked(f"{names} needs a value that is too large")
+
+    def _reject(self, rejection: Rejection) -> None:
+        for tally in self.tallies:
+            tally.steps += 1
+            tally.add_rejection(rejection)
+        self.findings.append(rejection)
+
+    def note_unchecked(self, why: str, steps: int = 1, tallies: Sequence[Seen] = ()) -> None:
+        is_new = [tally.add_unchecked(why, steps) for tally in tallies or self.tallies]
+        if is_new[0]:
+            self.findings.append(f"{self.model.machine.name}: not checked: {why}")
+
+    def note_ignored(self, name: object) -> None:
+        """Counts an event that has a key but is no step. This takes the lock itself."""
+        with self.lock:
+            for tally in self.tallies:
+                tally.add_ignored(describe_value(name)[:MAX_NAME])
+
+    # Spans. Once there are any, every step is an interval.
+
+    def _add_interval(
+        self, key: str, record: KeyRecord, step: ReportedStep, span: Interval | None
+    ) -> None:
+        if span is None:
+            self._last_moment = max(time.time_ns(), self._last_moment + 1)
+            span = Interval(self._last_moment, self._last_moment, step)
+        span.event = step
+        if record.timeline is None:
+            record.timeline = Timeline(record.node, UNDO)
+        self._waiting_spans -= len(record.timeline)
+        is_added = record.timeline.add(span)
+        self._waiting_spans += len(record.timeline)
+        if not is_added:
+            self._give_up(key, record, TOO_LATE, extra=1)
+        elif self._waiting_spans > MAX_WAITING:
+            self._give_up(key, record, TOO_MANY_WAITING)
+        else:
+            self._settle(key, record, time.monotonic())
+
+    def sweep(self, now: float | None = None, is_final: bool = False) -> None:
+        """Settles the spans that need not wait any longer.
+
+        Args:
+            now: The time on the monotonic clock. If given, all keys are visited, however many.
+            is_final: Wait for nothing. A span that an open one might explain is unchecked.
+        """
+        if now is None:
+            now = time.monotonic()
+            if len(self.waiting) > FEW_KEYS and now < self._next_sweep:
+                return
+        for key, record in list(self.waiting.items()):
+            self._settle(key, record, now, is_final)
+        self._next_sweep = time.monotonic() + SWEEP_SECONDS
+
+    def _settle(self, key: str, record: KeyRecord, now: float, is_final: bool = False) -> None:
+        timeline = record.timeline
+        assert timeline is not None
+        while (first := timeline.first()) is not None and first.due <= now:
+            is_blocked = any(spans.has_started(key, first.end) for spans in self.span_sources)
+            if is_blocked and not is_final:
+                break
+            why = self._settle_first(key, record, first, is_blocked)
+            if why:
+                self._give_up(key, record, why)
+                return
+            self._waiting_spans -= 1
+        if first is None:
+            self.waiting.pop(key, None)
+        else:
+            self.waiting[key] = record
+        at_end = first is None and all(map(self._is_finished, timeline.nodes()))
+        self.keys.store(key, record, at_end)
+
+    def _settle_first(self, key: str, record: KeyRecord, first: Interval, is_blocked: bool) -> str:
+        """Returns why the key cannot be checked any longer, or ""."""
+        timeline = record.timeline
+        assert timeline is not None and isinstance(first.event, ReportedStep)
+        try:
+            orders = timeline.explain(first, self.stepper.automaton.advance)
+        except TooManyOrders as limit:
+            return str(limit)
+        if orders:
+            edge = timeline.settle(first, orders) or Edge(first.event, None)
+            if not first.is_counted:
+                self._count(record, edge)
+                limit_reached = next((node.limit for node in timeline.nodes() if node.limit), "")
+                if limit_reached and not (edge.target and edge.target.limit):
+                    self.note_unchecked(limit_reached)
+        elif is_blocked:
+            return STILL_OPEN
+        else:
+            self._reject_interval(key, record, first)
+        first.is_counted = True
+        return ""
+
+    def _reject_interval(self, key: str, record: KeyRecord, first: Interval) -> None:
+        timeline = record.timeline
+        step = first.event
+        assert timeline is not None and isinstance(step, ReportedStep)
+        if not first.is_reported:
+            first.is_reported = True
+            others: list[Any] = [
+                other.event
+                for other in timeline.overlapping
+                if other is not first and other.start <= first.end
+            ]
+            explanation = Explanation(self.stepper, key, record)
+            self._reject(explanation.reject(step, timeline.nodes(), others))
+            self._append(record, step)
+        recover = self.stepper.recover
+        orders = {(done, recover(node, step)): e for (done, node), e in timeline.orders.items()}
+        timeline.settle(first, orders)
+
+    def _give_up(self, key: str, record: KeyRecord, why: str, extra: int = 0) -> None:
+        """Drops the unsettled spans of a key, and stops checking it."""
+        unsettled = len(record.timeline or ())
+        self._waiting_spans -= unsettled
+        for tally in self.tallies:
+            tally.steps += unsettled + extra
+        self.note_unchecked(why, unsettled + extra)
+        record.timeline = None
+        record.node = self.stepper.unchecked(why)
+        self.waiting.pop(key, None)
+        self.keys.store(key, record, self._is_finished(record.node))
+
+
+def describe_error(error: Exception) -> str:
+    if isinstance(error, UnreadableValue):
+        return f"{error}; {error.hint}" if error.hint else str(error)
+    if isinstance(error, ConversionError):
+        return describe_value(error)
+    return f"{type(error).__name__}: {describe_value(error)}"
+
+
+def describe_value(value: object) -> str:
+    """The text of anything, even if its methods raise."""
+    try:
+        return str(value)
+    except Exception:
+        return f"<{type(value).__name__}>"

@@ -1,0 +1,148 @@
+"""Reads what the code reports, `did("Pay", order, status="paid")`, as a step of the spec."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from enum import EnumType
+from typing import Any
+
+from spectrace.core.base.arguments import suggest_name
+from spectrace.core.models.machine import Action, Type
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.logs.watching.model import Names, ReportedStep, WatchedModel
+
+MAX_FORMS = 1_000  # ways to call `did` that are remembered
+MAX_STEPS = 10_000  # readings of plain values that are remembered
+MAX_SHARED_NAMES = 16  # a key with more has no readings in common with others
+SCALARS = frozenset((str, int, bool, type(None)))
+
+NO_NAMES: Names = {}
+
+
+@dataclass(frozen=True)
+class Signature:
+    """What can be reported of the actions of one name."""
+
+    name: str
+    actions: Sequence[Action]
+    positional: tuple[str, ...]  # the process, then the parameters or message fields
+    arguments: dict[str, Type]  # these, the choices and the sender
+
+
+@dataclass(frozen=True, eq=False)
+class Form:
+    """The meaning of each value in a call with certain numbers and names of arguments."""
+
+    signature: Signature
+    key_position: int | None
+    arguments: tuple[tuple[int, str, Type], ...]  # with their positions among all values
+    variables: tuple[tuple[int, str, Type], ...]
+
+
+def _is_scalar(kind: type) -> bool:
+    return kind in SCALARS or (isinstance(kind, EnumType) and kind.__hash__ is not None)
+
+
+class ReportReader:
+    """Reads reports for one model. Its methods raise UnreadableValue."""
+
+    def __init__(self, model: WatchedModel, sort: str | None) -> None:
+        self.model = model
+        self.sort = sort
+        self.variables = model.variables
+        self._forms: dict[tuple[Any, ...], Form] = {}
+        self._signatures: dict[str, Signature] = {}
+        self._steps: dict[tuple[Any, ...] | None, tuple[ReportedStep, Names, Names]] = {}
+
+    def signature(self, name: str) -> Signature:
+        if name not in self._signatures:
+            self._signatures[name] = self._make_signature(name)
+        return self._signatures[name]
+
+    def _make_signature(self, name: str) -> Signature:
+        machine = self.model.machine
+        actions = machine.named_actions.get(name)
+        if not actions:
+            known = ", ".join(dict.fromkeys(a.name.partition("#")[0] for a in machine.actions))
+            hint = suggest_name(str(name), machine.named_actions) or f"there are {known}"
+            raise UnreadableValue(f"{machine.name} has no step `{name}`", hint)
+        if len({tuple((n, a.types[n]) for n in a.parameters) for a in actions}) > 1:
+            qualified = " or ".join(dict.fromkeys(f"`{a.process}.{name}`" for a in actions))
+            raise UnreadableValue(f"several processes have a step `{name}`", f"write {qualified}")
+        arguments: dict[str, Type] = {}
+        for action in actions:
+            arguments |= {n: t for n, t in action.types.items() if n not in arguments}
+        return Signature(name, actions, actions[0].parameters, arguments)
+
+    def form(self, name: str, count: int, keywords: Iterable[str], key_first: bool) -> Form:
+        """The form of a call with `count` positional values.
+
+        With `key_first`, the first of them is the key, wherever the action has its parameter.
+        """
+        call = name, count, key_first, *keywords
+        form = self._forms.get(call)
+        if form is None:
+            if len(self._forms) >= MAX_FORMS:
+                self._forms.clear()
+            form = self._forms[call] = self._make_form(name, count, list(keywords), key_first)
+        return form
+
+    def _make_form(self, name: str, count: int, keywords: list[str], key_first: bool) -> Form:
+        signature = self.signature(name)
+        keys = [n for n, t in signature.arguments.items() if self.model.is_key(t)]
+        slots = [n for n in signature.positional if n not in keywords]
+        named_keys = [n for n in keywords if n in keys]
+        key_position = None
+        if self.sort and named_keys and not (key_first or set(slots[:count]) & set(keys)):
+            key_position = count + keywords.index(named_keys[0])
+        elif self.sort:
+            if not count:
+                raise UnreadableValue(f"`{name}` is reported without its {self.sort}")
+            slot = next((n for n in slots if n in keys), None)
+            key_position = 0 if key_first or slot is None else min(slots.index(slot), count - 1)
+            slots = [n for n in slots if n != slot]
+            slots.insert(key_position, "")
+        if count > len(slots):
+            takes = ", ".join(signature.positional) or "none"
+            raise UnreadableValue(f"`{name}` is reported with too many values", f"it has {takes}")
+        arguments = []
+        variables = []
+        for position, given in enumerate([*slots[:count], *keywords]):
+            if position == key_position:
+                continue
+            if given in signature.arguments:
+                arguments.append((position, given, signature.arguments[given]))
+            elif given in self.variables:
+                variables.append((position, given, self.variables[given]))
+            else:
+                known = [*signature.arguments, *self.variables]
+                raise UnreadableValue(
+                    f"`{given}` is neither an argument of {name} nor a variable",
+                    suggest_name(given, known) or f"there are {', '.join(known)}",
+                )
+        return Form(signature, key_position, tuple(arguments), tuple(variables))
+
+    def read(
+        self, form: Form, values: Sequence[Any], key: str, names: Names
+    ) -> tuple[ReportedStep, Names]:
+        """The step of a call, and the names of the key's identities after it."""
+        others = list(values)
+        if form.key_position is not None:
+            del others[form.key_position]
+        kinds = [type(value) for value in others]  # tell True from 1
+        is_plain = SCALARS.issuperset(kinds) or all(map(_is_scalar, kinds))
+        is_shared = is_plain and len(names) <= MAX_SHARED_NAMES
+        call = (form, id(names), *others, *kinds) if is_shared else None
+        if known := self._steps.get(call):
+            return known[0], known[1]
+        arguments = [(n, t, values[at]) for at, n, t in form.arguments if values[at] is not ...]
+        variables = [(n, t, values[at]) for at, n, t in form.variables if values[at] is not ...]
+        step, after, is_general = self.model.read(
+            form.signature.name, arguments, variables, key, names
+        )
+        if call is not None and is_general:
+            if len(self._steps) >= MAX_STEPS:
+                self._steps.clear()
+            self._steps[call] = step, after, names  # the last keeps its id in use
+        return step, after

@@ -1,0 +1,188 @@
+"""Runs reported steps on the candidate states of a key, and checks the properties."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from itertools import islice
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.models.machine import State, StateMachine, Step, TooManyOpenValues
+from spectrace.core.models.search import search_breadth_first
+from spectrace.core.models.tracker import Tracker
+from spectrace.logs.watching.automaton import Automaton, Edge, Node
+from spectrace.logs.watching.model import LimitReached, ReportedStep
+from spectrace.logs.watching.options import WatchOptions
+from spectrace.logs.watching.reports import ReportReader
+
+MAX_EXPLORED_STATES = 1_000
+MAX_EXPLORED_STEPS = 10_000
+
+Candidate = tuple[State, int]  # with what the silent steps to it cover
+
+ANY_STEPS = ReportedStep("")  # stands for an event that could not be read
+LOST_TRACK = "the state of a key is unknown, as it was forgotten or a step of it was rejected"
+
+
+class Stepper:
+    """The automaton of an instance for reported steps.
+
+    A node with a `limit` has no candidates and allows everything: its key is no longer checked.
+    """
+
+    def __init__(self, reader: ReportReader, options: WatchOptions) -> None:
+        self.reader = reader
+        self.model = reader.model
+        self.machine = machine = reader.model.machine
+        self.max_states = options.max_states
+        self.silent = [a for name in options.silent for a in reader.signature(name).actions]
+        self.tracker = Tracker[Candidate](
+            lambda candidate: machine.key(candidate[0]), options.max_states, self._give_up
+        )
+        self.automaton = Automaton(self._compute)
+        self.initial = self._make_node(self._list_initial())
+        self.model.check_start(self.initial.candidates)
+
+    def _list_initial(self) -> list[State]:
+        name = self.machine.name
+        states = list(islice(self.model.initial_states(), self.max_states + 1))
+        if not states:
+            raise UsageError(f"{name} has no initial state")
+        if len(states) > self.max_states:
+            text = f"{name} has more than {self.max_states:,} initial states"
+            raise UsageError(text, "raise `max_states`")
+        violations = [self.machine.find_violation(None, state) for state in states]
+        if violations[0] and all(violations):
+            prop, error, _ = violations[0]
+            raise error or UsageError(f"{prop.place}: {prop.name} is false from the start")
+        return [state for state, violation in zip(states, violations) if not violation]
+
+    def _make_node(self, states: Iterable[State]) -> Node:
+        return self.automaton.node({self.machine.key(state): state for state in states})
+
+    def unchecked(self, why: str) -> Node:
+        return self.automaton.node({}, why)
+
+    @cached_property
+    def anywhere(self) -> Node:
+        """The node of a key of which nothing is known."""
+        states, is_complete = with_deep_stack(explore)(
+            self.machine, self.initial.candidates, self.model.errors_hide_steps
+        )
+        return self._make_node(states) if is_complete else self.unchecked(LOST_TRACK)
+
+    def union(self, first: Node, second: Node) -> Node:
+        if first is second or first.limit:
+            return first
+        if second.limit:
+            return second
+        node = self._make_node((*first.candidates, *second.candidates))
+        return node if len(node.candidates) <= self.max_states else self.anywhere
+
+    def recover(self, node: Node, step: ReportedStep) -> Node:
+        """The node after a rejected step: it had no effect, or one that it has in some state."""
+        effect = self.automaton.advance(self.anywhere, step).target
+        return self.union(node, effect or self.anywhere)
+
+    def is_finished(self, node: Node) -> bool:
+        """Is a key at its start or its end, so that it is the first to be forgotten?"""
+        if node.is_finished is None:
+            at_rest = node is self.initial or all(map(self._is_at_end, node.candidates))
+            node.is_finished = at_rest
+        return node.is_finished
+
+    @with_deep_stack
+    def _is_at_end(self, state: State) -> bool:
+        targets = _iterate_targets(self.machine, state, self.model.errors_hide_steps)
+        return self.model.is_terminal(state) or all(target == state for target in targets)
+
+    @with_deep_stack
+    def _compute(self, node: Node, step: ReportedStep) -> Edge:
+        if node.limit:
+            return Edge(step, node)
+        if step is ANY_STEPS:
+            return Edge(step, self.anywhere)
+        try:
+            return self._take(node, step)
+        except (LimitReached, TooManyOpenValues) as limit:
+            return Edge(step, self.unchecked(str(limit)))
+
+    def _take(self, node: Node, reported: ReportedStep) -> Edge:
+        covered = 0
+
+        def take(candidate: Candidate) -> Iterator[Candidate]:
+            nonlocal covered
+            for after, bits in self._follow(candidate, self.steps(candidate[0], reported)):
+                for observation in reported.observed:
+                    if not observation.fits(after):
+                        break
+                else:
+                    covered |= bits
+                    yield after, 0
+
+        found = self.tracker.advance(self.after_silent_steps(node.candidates), take)
+        target = self._make_node([state for state, _ in found]) if found else None
+        return Edge(reported, target, covered)
+
+    def steps(self, state: State, reported: ReportedStep) -> Iterator[Step]:
+        for action in self.reader.signature(reported.name).actions:
+            yield from self.model.steps(state, action, reported)
+
+    def after_silent_steps(self, states: Sequence[State]) -> list[Candidate]:
+        candidates = [(state, 0) for state in states]
+        return self.tracker.close(candidates, self._take_silently) if self.silent else candidates
+
+    def _take_silently(self, candidate: Candidate) -> Iterator[Candidate]:
+        for action in self.silent:
+            yield from self._follow(candidate, self.machine.steps(candidate[0], action))
+
+    def _follow(self, candidate: Candidate, steps: Iterable[Step]) -> Iterator[Candidate]:
+        """The candidates after those steps that neither fail nor violate a property."""
+        before, covered = candidate
+        for step in steps:
+            after = step.state
+            failure = step if after is None else self.machine.find_violation(before, after)
+            if failure and failure.error and failure.error.is_limit:
+                raise LimitReached(failure.error.describe())
+            if after is not None and not failure:
+                self.model.check_state(after)
+                yield after, covered | step.covered
+
+    def _give_up(self) -> None:
+        raise LimitReached(f"a key has more than {self.max_states:,} candidate states")
+
+
+def explore(
+    machine: StateMachine, initial: Iterable[State], errors_hide_steps: bool = False
+) -> tuple[list[State], bool]:
+    """The states nearest to the initial ones, and whether there are no others."""
+    steps = 0
+    is_complete = True
+
+    def expand(state: State) -> Iterator[State]:
+        nonlocal steps, is_complete
+        targets = _iterate_targets(machine, state, errors_hide_steps)
+        for target in islice(targets, MAX_EXPLORED_STEPS + 1 - steps):
+            steps += 1
+            if target is None or steps > MAX_EXPLORED_STEPS:
+                is_complete = False
+            else:
+                yield target
+
+    found = search_breadth_first(initial, expand, machine.key)
+    states = list(islice(found, MAX_EXPLORED_STATES + 1))
+    return states, is_complete and len(states) <= MAX_EXPLORED_STATES
+
+
+def _iterate_targets(
+    machine: StateMachine, state: State, errors_hide_steps: bool
+) -> Iterator[State | None]:
+    """The states after each step; None stands for those that cannot be computed."""
+    for action in machine.actions:
+        try:
+            for step in machine.steps(state, action):
+                if step.error is None or step.error.is_limit or errors_hide_steps:
+                    yield step.state
+        except TooManyOpenValues:
+            yield None

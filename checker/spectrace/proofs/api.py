@@ -1,0 +1,419 @@
+"""The library function `prove`: proofs by induction, and bounded model checking.
+
+Modules that create Z3 terms are imported inside functions, where the lock on Z3 is held.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Literal
+
+from spectrace.core.base import arguments
+from spectrace.core.base.deadline import (
+    TimeLimitExceeded,
+    cap_timeout,
+    enforce_deadline,
+    enforce_limits,
+    memory_limit,
+)
+from spectrace.core.base.errors import AuditError, BindError, UnsupportedError, UsageError
+from spectrace.core.base.stops import recording_bugs
+from spectrace.core.checking.auditing.budget import Budget, parse_budget
+from spectrace.core.engines.results import Limits, Progress, Result, Verdict
+from spectrace.core.models.loading.api import bind, load_for_proof, model_of
+from spectrace.core.models.loading.instances import with_faults
+from spectrace.core.models.loading.tla_options import PlusCalChoice, find_tla_options
+from spectrace.core.report.needed_sizes import describe_needed_sizes
+from spectrace.core.report.spec import SpecReport
+from spectrace.core.sizing.widening import capacities_of, explore_with_widening
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.types import Int
+from spectrace.core.system.clocks import perf_counter
+from spectrace.proofs.options import (
+    DEFAULT_DEPTH,
+    DEFAULT_K,
+    ProveArguments,
+    ignored_option_warnings,
+    validate_options,
+)
+from spectrace.proofs.result import Bounded, Inductive
+from spectrace.proofs.smt.interrupts import interrupting_solvers
+from spectrace.proofs.smt.lock import using_z3
+from spectrace.proofs.trial_sizes import with_trial_capacities
+
+if TYPE_CHECKING:
+    from spectrace.proofs.audit import Claim, ProofAudit
+    from spectrace.proofs.epr_report import EprReport
+    from spectrace.proofs.proof import Settings
+    from spectrace.proofs.tla.result import TlaProof
+
+# With --unbounded: tried in turn for sorts and parameters that have no value.
+FALLBACK_SIZES = (2, 1, 3, 0)
+
+
+@arguments.validate_arguments
+def prove(
+    spec: str | Path | Model,
+    instance: str | None = None,
+    sizes: Mapping[str, int | bool | str] | None = None,
+    *,
+    method: Literal["induction", "k-induction", "bmc"] = "induction",
+    depth: int | None = None,
+    k: int | None = None,
+    jobs: int = 2,
+    timeout: float | None = None,
+    max_states: int | None = 1_000_000,
+    unbounded: bool = False,
+    find_lemmas: bool = False,
+    write: bool = False,
+    max_memory: int | None = None,
+    time_limit: float | None = None,
+    deadlock: bool = True,
+    show: Literal["epr"] | None = None,
+    faults: str | Sequence[str] = "",
+    progress: Callable[[Progress], None] | None = None,
+    audit: bool | float | str = True,
+    invariants: str | Sequence[str] = (),
+    config: str | Path | None = None,
+    library: str | Path | Sequence[str | Path] = (),
+    pluscal: PlusCalChoice | None = None,
+    strict: bool = False,
+) -> Inductive | Bounded | EprReport | TlaProof:
+    """Proves an instance with an SMT solver, without exploring its states.
+
+        assert spectrace.prove("two_phase_commit").verdict == "holds"
+
+    spec, instance, sizes: as for `bind`. An induction also uses the lemma file beside the spec,
+        unless `spec` is a loaded model.
+    method: "induction", "k-induction" or "bmc" (bounded model checking).
+    depth: for "bmc", the maximum length of a counterexample (default 20).
+    k: for "k-induction", the number of states in the induction hypothesis (default 2). Other
+        methods ignore `depth` and `k`, with a warning.
+    jobs: the number of solver processes.
+    timeout: seconds for each query; with `unbounded`, for each attempt at a query.
+    max_states: limits the search that tells whether a counterexample to induction is reachable.
+    unbounded: prove the spec for all sizes.
+    find_lemmas: search for the lemmas that the proof needs.
+    write: with `find_lemmas`, append the lemmas to the spec's file, or to its lemma file.
+    show: "epr", with `unbounded`, returns the quantifier alternation graph instead of a proof.
+    invariants: for TLA+, definitions to prove besides the invariants of the configuration, such as
+        an inductive invariant.
+    max_memory, time_limit, deadlock, faults, progress, audit: as for `check`.
+    config, library, pluscal: likewise, for TLA+.
+    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    Raises the errors of `bind`, UnsupportedError if the solver cannot represent the instance, and
+    AuditError if the audit refutes the result.
+    """
+    budget = parse_budget(audit)
+    warnings = ignored_option_warnings(method, depth, k)
+    tla = find_tla_options(
+        spec, instance, sizes, config=config, library=library, pluscal=pluscal, faults=faults
+    )
+    if invariants and not tla:
+        raise UsageError("--invariant is only for TLA+ modules", "declare a `lemma` in the spec")
+    if method != "bmc" and not tla:
+        spec, unused_lemmas = load_for_proof(spec, instance, sizes, unbounded)
+        warnings += unused_lemmas
+    options = ProveArguments(
+        spec=with_faults(model_of(spec), instance, faults) if faults else spec,
+        instance=instance,
+        sizes=sizes or {},
+        method=method,
+        depth=DEFAULT_DEPTH if depth is None else depth,
+        k=DEFAULT_K if k is None else k,
+        jobs=jobs,
+        timeout=timeout,
+        deadlock=deadlock,
+        max_states=arguments.MAX_COUNT if max_states is None else max_states,
+        unbounded=unbounded,
+        find_lemmas=find_lemmas,
+        write=write,
+        time_limit=time_limit,
+        max_memory=max_memory,
+        show=show,
+        warnings=warnings,
+        finds_dead_actions=not tla,
+    )
+    options = validate_options(options)
+    prover = partial(_prove_and_audit, budget=budget, faults=faults)
+    result: Inductive | Bounded | EprReport | TlaProof
+    with interrupting_solvers(), using_z3(options.end):
+        if tla:
+            from spectrace.proofs.tla.api import open_request, prove_module
+
+            names = [invariants] if isinstance(invariants, str) else invariants
+            with enforce_deadline(options.end):
+                request = open_request(tla, names, replace(options, instance=None, sizes={}))
+            result = prove_module(replace(request, progress=progress), prover, budget)
+        else:
+            result = prover(options, progress)
+    result.total = perf_counter() - options.started
+    return result
+
+
+def _prove_and_audit(
+    options: ProveArguments,
+    progress: Callable[[Progress], None] | None,
+    budget: Budget | None,
+    faults: str | Sequence[str],
+) -> Inductive | Bounded | EprReport:
+    with _limit_memory(options.max_memory):
+        requested = instance_of(options)
+        result = _run_method(options, requested, progress)
+    if budget and isinstance(result, Inductive | Bounded):
+        try:
+            with recording_bugs(result.audit_errors, "audit"):
+                result.audit = _audit(result, requested, budget, faults)
+        except KeyboardInterrupt:
+            result.mark_interrupted()
+    if isinstance(result, Inductive):
+        result.proof.encoding = None  # the result must not keep the solver's terms alive
+    return result
+
+
+@contextmanager
+def _limit_memory(max_memory: int | None) -> Iterator[None]:
+    """Lets the memory limit interrupt both Python code and the solver."""
+    from spectrace.proofs.smt.solve import interrupt_beyond
+
+    with enforce_limits(None, memory_limit(max_memory)), interrupt_beyond(max_memory):
+        yield
+
+
+def settings_of(options: ProveArguments) -> Settings:
+    """The part of the options that a proof by induction needs."""
+    from spectrace.proofs.proof import Settings
+
+    return Settings(
+        k=options.k if options.method == "k-induction" else 1,
+        jobs=options.jobs,
+        timeout=options.timeout,
+        deadlock=options.deadlock and not options.unbounded,
+        max_states=options.max_states,
+        end=options.end,
+        memory=options.max_memory,
+        finds_dead_actions=options.finds_dead_actions,
+    )
+
+
+# The instance
+
+
+def instance_of(options: ProveArguments) -> Instance:
+    """The instance to prove. Raises UnsupportedError at the time limit."""
+    from spectrace.proofs.induction import encoding_in_time
+
+    with encoding_in_time(settings_of(options)):
+        return _bind_instance(options)
+
+
+def _bind_instance(options: ProveArguments) -> Instance:
+    """Binds the instance. With --unbounded and a spec without instances, any valid sizes do."""
+    model = model_of(options.spec)
+    # The instance that --faults adds has no location in the source.
+    declares_instances = any(decl.span for decl in model.instances.values())
+    if not options.unbounded or declares_instances:
+        return bind(model, options.instance, options.sizes)
+    numbers = [
+        name
+        for name, param in model.params.items()
+        if isinstance(param.type, Int) and param.default is None
+    ]
+    missing = [name for name in (*model.sorts, *numbers) if name not in options.sizes]
+
+    def bind_at(size: int) -> Instance:
+        return bind(model, options.instance, {**options.sizes, **dict.fromkeys(missing, size)})
+
+    if missing:
+        for size in FALLBACK_SIZES[:-1]:
+            with suppress(BindError):
+                return bind_at(size)
+    return bind_at(FALLBACK_SIZES[-1])
+
+
+# The methods
+
+
+def _run_method(
+    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Inductive | Bounded | EprReport:
+    with reporting_refusals(instance):
+        if options.show:
+            return _build_quantifier_graph(options, instance)
+        if options.method == "bmc":
+            return _check_bounded(options, instance, progress)
+        if options.unbounded:
+            return _prove_any_size(options, instance, progress)
+        return _prove_instance(options, instance, progress)
+
+
+def _check_bounded(
+    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Bounded:
+    from spectrace.proofs.smt.bmc import check
+
+    if capacities_of(instance):  # unused capacity slows the solver down, so find tight sizes first
+        with suppress(TimeLimitExceeded), enforce_deadline(options.end):
+            instance = with_trial_capacities(instance)[0]
+    seconds = options.timeout
+    if options.end is not None:
+        remaining = max(options.end - perf_counter(), 0.001)
+        seconds = remaining if seconds is None else min(seconds, remaining)
+
+    def run(widened: Instance, limits: Limits, _: object) -> Result:
+        return check(widened, options.depth, options.deadlock, limits.time_limit, progress)
+
+    instance, result = explore_with_widening(instance, Limits(time_limit=seconds), run)
+    return Bounded(options, SpecReport(instance, result, options.deadlock).explain())
+
+
+def _prove_instance(
+    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Inductive:
+    from spectrace.proofs import induction
+
+    settings = settings_of(options)
+    with induction.encoding_in_time(settings):
+        instance, capacities_confirmed = with_trial_capacities(instance)
+        if not capacities_confirmed:
+            timeout = cap_timeout(options.end, options.timeout)
+            instance = induction.widen_for_initial_values(instance, timeout)
+    if options.find_lemmas:
+        result = _prove_with_lemma_search(options, instance, progress)
+    else:
+        result = Inductive(options, induction.prove(instance, settings))
+    if (
+        not capacities_confirmed
+        and result.verdict is Verdict.HOLDS
+        and not induction.capacities_suffice(result.proof)
+    ):
+        capacities = capacities_of(instance)
+        result.proof.assumed = describe_needed_sizes(instance, capacities) or list(capacities)
+    return result
+
+
+def _prove_any_size(
+    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Inductive:
+    from spectrace.proofs.any_size import prove_any, search_unencoded
+
+    if options.find_lemmas:
+        result = _prove_with_lemma_search(options, instance, progress)
+    else:
+        result = Inductive(options, prove_any(instance, settings_of(options)))
+    if result.verdict is Verdict.HOLDS:
+        search_unencoded(result.proof)
+    return result
+
+
+def _prove_with_lemma_search(
+    options: ProveArguments, instance: Instance, progress: Callable[[Progress], None] | None
+) -> Inductive:
+    from spectrace.proofs.lemmas import saving
+    from spectrace.proofs.lemmas.find import prove_with_search
+
+    destination = saving.find_destination(instance.model.source) if options.write else None
+    proof, search = prove_with_search(instance, settings_of(options), options.unbounded, progress)
+    if destination and search and search.lemmas and search.can_be_written:
+        saving.append_lemmas(destination, search.lemmas)
+        search.written_to = str(destination)
+    return Inductive(options, proof, search)
+
+
+def _build_quantifier_graph(options: ProveArguments, instance: Instance) -> EprReport:
+    from spectrace.proofs.any_size import prepare
+    from spectrace.proofs.epr_report import build_epr_report
+    from spectrace.proofs.induction import encoding_in_time
+
+    settings = settings_of(options)
+    with encoding_in_time(settings):
+        return build_epr_report(instance, prepare(instance, settings)[1])
+
+
+# Errors of the encoders
+
+
+@contextmanager
+def reporting_refusals(instance: Instance) -> Iterator[None]:
+    """Raises UnsupportedError if the block cannot encode the instance, or the spec for any size."""
+    from spectrace.proofs.smt.terms import TooLarge
+    from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
+
+    try:
+        yield
+    except NotEncodable as error:
+        location = f" ({instance.model.place(error.node)})" if error.node is not None else ""
+        hint = "without --unbounded the instance is proved"
+        if error.hint:
+            hint = f"{error.hint}; {hint}"
+        message = f"this cannot be proved for any size: {error.text}{location}"
+        raise UnsupportedError(message, hint) from error
+    except TooLarge as error:
+        raise UnsupportedError(
+            f"the solver cannot represent this instance: {error}",
+            "`spectrace check` explores it; "
+            "`--unbounded` takes numbers and collections of any size",
+        ) from error
+
+
+# The audit
+
+
+def _audit(
+    result: Inductive | Bounded, requested: Instance, budget: Budget, faults: str | Sequence[str]
+) -> ProofAudit | None:
+    """Audits the claim of a result, if it makes one. Raises AuditError."""
+    from spectrace.core.checking.auditing.disagreement import add_reproducer
+    from spectrace.core.checking.spec.audit_reference import instance_flags
+    from spectrace.proofs.audit import audit_claim
+
+    options = result.options
+    if isinstance(result, Bounded):
+        claim = _claim_of_bmc(result, requested)
+    else:
+        claim = _claim_of_proof(result, requested)
+    if claim is None:
+        return None
+    try:
+        return audit_claim(claim, budget, options.end, options.max_memory)
+    except AuditError as error:
+        flags = [*instance_flags(requested, options.sizes, faults), *options.flags()]
+        if budget_text := budget.text():
+            flags += ["--audit", budget_text]
+        add_reproducer(error, ["prove", *flags])
+        raise
+
+
+def _claim_of_bmc(bounded: Bounded, requested: Instance) -> Claim | None:
+    """The claim that there is no counterexample, at all or up to the depth that was checked."""
+    from spectrace.proofs.audit import Claim
+
+    result = bounded.report.result
+    claim = Claim(requested, (result.depth + 1) * len(requested.actions), bounded.options.deadlock)
+    if result.verdict is Verdict.HOLDS:
+        return claim
+    reached_depth = result.stopped_by in ("depth", "bound") and result.depth >= 0
+    if result.verdict is Verdict.UNKNOWN and reached_depth:
+        return replace(claim, max_depth=result.depth)
+    return None
+
+
+def _claim_of_proof(result: Inductive, requested: Instance) -> Claim | None:
+    from spectrace.proofs.audit import Claim
+
+    if result.verdict is not Verdict.HOLDS or result.proof.interrupted:
+        return None
+    queries = len(result.proof.answered)
+    if result.lemma_search:
+        queries += result.lemma_search.statistics.counterexamples
+    if result.options.unbounded:
+        return Claim(
+            requested, queries, any_size=True, unencoded=result.proof.unencoded, proof=result.proof
+        )
+    return Claim(requested, queries, result.options.deadlock)

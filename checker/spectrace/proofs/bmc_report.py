@@ -1,0 +1,104 @@
+"""The report of bounded model checking, as text and as JSON."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from rich.text import Text
+
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.report import text
+from spectrace.core.report.explanations import liveness
+from spectrace.core.report.search import paragraph
+from spectrace.core.report.spec import SpecReport
+from spectrace.core.report.text.verdicts import with_verdict
+from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.spec.typed.instance import Instance
+
+
+def format_report(
+    report: SpecReport, cost: Sequence[str], warnings: Sequence[str], verbose: bool
+) -> text.Lines:
+    """The report as text. `cost`: the lines about the time and the audit."""
+    lines = report.format_heading(with_verdict(report.result, format_claim(report)), verbose)
+    lines += [Text(f"  {line}") for line in _list_scope(report)]
+    if verbose:
+        lines += text.format_witnesses(report.result)
+    lines += [Text(f"  {line}") for line in cost]
+    lines += text.format_warnings(warnings)
+    return lines + paragraph(report.behaviour()) + report.why() + report.format_footer()
+
+
+def format_claim(report: SpecReport) -> str:
+    """The text after the verdict."""
+    if report.result.verdict is Verdict.HOLDS:
+        return _format_coverage(report)
+    if report.result.verdict is Verdict.UNKNOWN and report.result.stopped_by:
+        return _format_unknown(report.instance, report.result)
+    return report.format_claim()
+
+
+def _format_unknown(instance: Instance, result: Result) -> str:
+    if result.stopped_by == "bound":
+        if result.depth < 0:
+            return "no initial state is within the bound, so nothing was checked"
+        unreached = ", ".join(text.unreached_properties(instance, result))
+        return f"{unreached} was not reached within the bound; no state beyond it was checked"
+    stop = f"stopped by {text.STOPS.get(result.stopped_by or '', 'a limit')}"
+    if result.depth < 0:
+        return f"nothing was decided ({stop})"
+    rest = "longer traces were not checked" if result.stopped_by == "depth" else stop
+    return f"no counterexample of up to {text.format_count(result.depth, 'step')}; {rest}"
+
+
+def _format_coverage(report: SpecReport) -> str:
+    """Says why the verdict covers all behaviours: none is longer than the depth reached."""
+    steps = text.format_count(report.result.depth, "step")
+    if report.instance.bound is not None:
+        return f"within the bound; apart from stuttering, it allows at most {steps}"
+    return f"in all behaviours; apart from stuttering, they have at most {steps}"
+
+
+def _list_scope(report: SpecReport) -> Iterator[str]:
+    """What the verdict is about, what it depends on, and what it leaves out."""
+    instance = report.instance
+    result = report.result
+    if result.verdict is Verdict.HOLDS:
+        safety = replace(instance, temporal=(), refinements=(), scenarios=())
+        yield f"checked: {text.format_properties(safety, report.deadlock)}"
+    if result.verdict is Verdict.VIOLATED and result.trace is None:
+        yield f"searched {_format_coverage(report)}"
+    if conditions := text.format_conditions(instance):
+        yield conditions
+    if not report.deadlock:
+        yield "deadlocks were not checked (--no-deadlock)"
+    unreached = text.unreached_properties(instance, result)
+    if result.verdict is Verdict.UNKNOWN and unreached and result.stopped_by != "bound":
+        yield f"not reached so far: {', '.join(unreached)}"
+    yield from liveness.skipped_lines(instance)
+
+
+def to_json(report: SpecReport, total: float) -> dict[str, Any]:
+    """The report as JSON."""
+    result = report.result
+    return {
+        "verdict": result.verdict.value,
+        "property": result.property,
+        "message": result.message,
+        "place": result.place,
+        "depth": result.depth,
+        "exhaustive": result.exhaustive,
+        "within_bound": report.instance.bound is not None,
+        "stopped_by": None if result.stopped_by == "event" else result.stopped_by,
+        "deadlock_checked": report.deadlock,
+        "witnesses": result.witnesses,
+        "seconds": {
+            "encode": result.seconds["compile"],
+            "solve": result.seconds["explore"],
+            "total": total,
+        },
+        "trace": JsonEncoder(report.instance).trace(result.trace),
+        "reason": report.explain().reason_data(),
+    }

@@ -1,0 +1,311 @@
+"""Proofs by induction: answers the queries of a plan, and examines the first refuted one.
+
+A counterexample to induction starts in a state that need not be reachable; the native search looks
+for that state. Invariant: a property holds only if all its queries are proved.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from functools import partial
+
+from spectrace.core.base.deadline import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    cap_timeout,
+    enforce_deadline,
+    seconds_left,
+    suspend_limits,
+)
+from spectrace.core.base.errors import UnsupportedError
+from spectrace.core.base.limits import Limits
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.report.spec import SpecReport
+from spectrace.core.sizing.widening import explore_with_widening, widen
+from spectrace.core.spec.lower.lowering import lower
+from spectrace.core.spec.semantics.initial import InitialOverflowError
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.system.clocks import perf_counter
+from spectrace.proofs.proof import Proof, Settings
+from spectrace.proofs.reachability import examine_counterexample
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.bmc import check as bmc
+from spectrace.proofs.smt.cti import find_cti
+from spectrace.proofs.smt.induction import Induction
+from spectrace.proofs.smt.initial import check_initial_values
+from spectrace.proofs.smt.plan import Answered, Query
+from spectrace.proofs.smt.solve import answer_all
+from spectrace.proofs.smt.timeouts import MAX_FACTOR
+
+Ask = Callable[[Query, float | None], Answered]  # answers a query within a time-out
+
+CTI_SECONDS = 10.0  # default time for minimising a counterexample to induction
+FIRST_TIMEOUT = 2.0  # time-out of the first round: most queries need less
+START_SHARE = 0.1  # the largest part of the time limit for asking whether there is an initial state
+
+
+@dataclass
+class Attempt:
+    """A proof in two parts, between which other work can be done.
+
+    `ask` answers the queries, and `finish` examines counterexamples. It asks first if need be.
+    """
+
+    instance: Instance
+    settings: Settings
+    on_answer: Callable[[Answered], None] = lambda _: None
+    proof: Proof = field(init=False)
+    # `proof` may exist before this is true, but then it has no queries.
+    is_encoded: bool = field(default=False, init=False)
+
+    def ask(self) -> bool:
+        """Answers the queries within the time limit.
+
+        False if there was no time to encode them. Raises TooLarge.
+        """
+        started = perf_counter()
+        try:
+            with enforce_deadline(self.settings.end):
+                self.encode()
+        except TimeLimitExceeded:
+            return False
+        self.is_encoded = True
+        self.proof.seconds = {"encode": perf_counter() - started, "solve": 0.0, "explain": 0.0}
+        run_stage(self.proof, "solve", self.solve)
+        return True
+
+    def finish(self, end: float | None) -> Proof:
+        """Answers the remaining queries, then examines counterexamples.
+
+        Raises UnsupportedError, TooLarge and Disagreement (a bug).
+        """
+        if self.is_encoded:
+            proof = self.proof
+            proof.settings = replace(proof.settings, end=end)
+            if proof.stopped:
+                proof.answered = [answer for answer in proof.answered if answer.status != "unknown"]
+                proof.stopped = False
+                run_stage(proof, "solve", self.solve)
+        else:
+            self.settings = replace(self.settings, end=end)
+            if not self.ask():
+                raise _encoding_timeout_error()
+        run_stage(self.proof, "explain", self.explain)
+        self.settle()
+        return self.proof
+
+    def ask_start(self, ask: Ask) -> None:
+        """Asks whether initial values have errors.
+
+        This comes first, as an error may leave no state.
+        """
+        query = Query(p.START)
+        settings = self.proof.settings
+        if self.proof.plan.start and all(answer.query != query for answer in self.proof.answered):
+            answer = ask(query, cap_timeout(settings.end, settings.timeout))
+            self.proof.answered.append(answer)
+
+    # stages of the proof of an instance; UnboundedAttempt overrides them
+
+    def encode(self) -> None:
+        self.induction = Induction(self.instance, self.settings.k, self.settings.deadlock)
+        self.proof = Proof(
+            self.instance,
+            self.settings,
+            self.induction.plan,
+            p.name_actions(self.instance.actions),
+            [],
+        )
+
+    def solve(self) -> None:
+        settings = self.proof.settings
+        self.ask_start(self.induction.ask)
+        if not self.induction.may_start(start_timeout(settings)):
+            self.proof.vacuous = p.NO_START
+        elif not self.induction.may_start_in_bound(cap_timeout(settings.end, settings.timeout)):
+            self.proof.vacuous = p.NO_START_IN_BOUND
+        else:
+            ask_all(self.proof, self.induction.ask, self.on_answer)
+
+    def explain(self) -> None:
+        _find_counterexample(self.proof, self.induction)
+
+    def settle(self) -> None:
+        """Adjusts the answers at the end."""
+
+
+def prove(instance: Instance, settings: Settings) -> Proof:
+    """Proves an instance. Raises TooLarge, and Disagreement (a bug)."""
+    return Attempt(instance, settings).finish(settings.end)
+
+
+def start_timeout(settings: Settings) -> float:
+    """The time-out for asking whether there is an initial state.
+
+    It is short, as a proof does not need the answer.
+    """
+    return min(
+        FIRST_TIMEOUT, settings.timeout or FIRST_TIMEOUT, seconds_left(settings.end) * START_SHARE
+    )
+
+
+def widen_for_initial_values(instance: Instance, timeout: float | None) -> Instance:
+    """The instance with capacities that hold all initial values. Raises NoInitialValue."""
+    while True:
+        try:
+            check_initial_values(lower(instance), timeout)
+        except InitialOverflowError as overflow:
+            instance = widen(instance, overflow.needs)
+        else:
+            return instance
+
+
+def capacities_suffice(proof: Proof) -> bool:
+    """Do the proved properties imply that the inferred capacities are large enough?"""
+    settings = proof.settings
+    try:
+        with enforce_deadline(settings.end):
+            return Induction(proof.instance, settings.k, False).excludes_overflow(
+                cap_timeout(settings.end, settings.timeout)
+            )
+    except (TimeLimitExceeded, KeyboardInterrupt) as stop:
+        proof.interrupted |= isinstance(stop, KeyboardInterrupt)
+        return False
+
+
+@contextmanager
+def encoding_in_time(settings: Settings) -> Iterator[None]:
+    """A context for encoding queries. Raises UnsupportedError at the time limit."""
+    try:
+        with enforce_deadline(settings.end):
+            yield
+    except TimeLimitExceeded as error:
+        if settings.end is None:
+            raise
+        raise _encoding_timeout_error() from error
+
+
+def _encoding_timeout_error() -> UnsupportedError:
+    return UnsupportedError(
+        "time limit reached before the proof obligations were encoded", "increase --time-limit"
+    )
+
+
+def run_stage(proof: Proof, name: str, work: Callable[[], None]) -> None:
+    """Runs and times a stage of a proof. At a limit, unanswered queries become unknown."""
+    started = perf_counter()
+    try:
+        if proof.interrupted:  # like a time limit, it ends the later stages too
+            raise KeyboardInterrupt
+        with enforce_deadline(proof.settings.end):
+            work()
+    except KeyboardInterrupt:
+        proof.interrupted = True
+        proof.cut_short()
+    except MemoryLimitExceeded:
+        proof.cut_short()
+    except TimeLimitExceeded:
+        if proof.settings.end is None:
+            raise
+        proof.cut_short()
+    finally:
+        proof.seconds[name] = proof.seconds.get(name, 0.0) + perf_counter() - started
+
+
+def ask_all(
+    proof: Proof,
+    ask: Ask,
+    on_answer: Callable[[Answered], None] = lambda _: None,
+    attempts: int = 1,
+    is_hopeless: Callable[[list[Query]], bool] = lambda _: False,
+) -> None:
+    """Answers every query of the plan that has no answer yet, IMPLIED ones first.
+
+    attempts: how many time-outs a query may take.
+    is_hopeless: tells whether one of the undecided queries is false, before they get more time.
+    """
+
+    def record(answer: Answered) -> None:
+        proof.answered.append(answer)
+        on_answer(answer)
+
+    settings = proof.settings
+    plan = proof.plan
+    answered = {answer.query for answer in proof.answered}
+    asked = {q.target for q in answered if q.kind == p.IMPLIED}
+    for name in plan.maybe_implied:
+        if name not in asked:
+            query = plan.implied(name, proof.implied)
+            record(ask(query, cap_timeout(settings.end, settings.timeout)))
+    queries = plan.rest(proof.implied)
+    todo = [q for q in queries if q not in answered]
+    todo = [q for q in todo if q.kind != p.POSSIBLE or settings.finds_dead_actions]
+    for seconds in _round_timeouts(settings.timeout):
+        ask_now = partial(_ask_within, ask, seconds, settings.end)
+        limit = None if seconds is None else seconds * attempts * MAX_FACTOR
+        undecided = []
+        for answer in answer_all(
+            todo, ask_now, settings.jobs, limit, settings.end, settings.memory
+        ):
+            if answer.status == "unknown" and seconds != settings.timeout:
+                undecided.append(answer)
+            else:
+                record(answer)
+        todo = [answer.query for answer in undecided]
+        if proof.status("refuted") or is_hopeless(todo):
+            for answer in undecided:
+                record(answer)
+            break
+    order = {q: i for i, q in enumerate(queries)}
+    proof.answered.sort(key=lambda answer: order.get(answer.query, -1))
+
+
+def _ask_within(ask: Ask, seconds: float | None, end: float | None, query: Query) -> Answered:
+    try:
+        return ask(query, cap_timeout(end, seconds))
+    except TimeLimitExceeded:
+        return Answered(query, "unknown", 0.0)
+
+
+def _round_timeouts(timeout: float | None) -> list[float | None]:
+    """The time-outs of the rounds.
+
+    A short first round may refute the proof, and then the slow queries are not needed.
+    """
+    if timeout is not None and timeout <= FIRST_TIMEOUT:
+        return [timeout]
+    return [FIRST_TIMEOUT, timeout]
+
+
+def _check_base_case(instance: Instance, settings: Settings) -> tuple[Instance, Result]:
+    """Checks the first k states. Inferred capacities grow if these states need larger ones."""
+
+    def run(widened: Instance, limits: Limits, _: object) -> Result:
+        return bmc(widened, settings.k - 1, settings.deadlock, limits.time_limit)
+
+    limits = Limits(time_limit=cap_timeout(settings.end, None))
+    with suspend_limits():
+        return explore_with_widening(instance, limits, run, small=False)
+
+
+def _find_counterexample(proof: Proof, induction: Induction) -> None:
+    """Examines the first refuted query. For k-induction also checks the first k states."""
+    settings = proof.settings
+    if settings.k > 1:
+        instance, base = _check_base_case(proof.instance, settings)
+        if base.stopped_by == "interrupt":
+            raise KeyboardInterrupt
+        if base.trace is not None:
+            proof.counterexample = SpecReport(instance, base, settings.deadlock).explain()
+            return
+        if base.verdict is Verdict.UNKNOWN and base.stopped_by not in ("depth", None):
+            proof.answered.append(Answered(Query(p.INITIALLY), "unknown", base.seconds["total"]))
+    refuted = proof.status("refuted")
+    if not refuted:
+        return
+    timeout = min(settings.timeout or CTI_SECONDS, seconds_left(settings.end))
+    proof.cti = find_cti(induction, refuted[0].query, timeout)
+    if proof.cti is not None:
+        examine_counterexample(proof)

@@ -1,0 +1,145 @@
+"""Atoms: the conditions from which lemmas are built."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Sequence
+from dataclasses import dataclass, replace
+
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed.build import elem
+from spectrace.core.spec.typed.ir import Expr, Quant
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.types import Type
+from spectrace.proofs.kernels.cover_fields import MAX_SLOTS
+from spectrace.proofs.lemmas.patterns import (
+    Pattern,
+    with_stand_in,
+)
+from spectrace.proofs.lemmas.phrases import NAME, find_phrases, relax_limits
+from spectrace.proofs.lemmas.vocabulary import Vocabulary
+
+MAX_PHRASES = 60
+
+# the index of an atom, the variables in its slots, and its polarity
+Literal = tuple[int, tuple[int, ...], bool]
+
+
+@dataclass(frozen=True)
+class Expression:
+    """The meaning of an atom that is written in the language."""
+
+    pattern: Pattern
+    """Its text."""
+    slots: tuple[tuple[str, Type], ...]
+    """The free names of `expr`, with their types."""
+    expr: Expr
+    is_phrase: bool = False
+    """Whether it is taken from the spec's text, and so may repeat another atom."""
+
+
+@dataclass(frozen=True)
+class Family:
+    """The quorums of a sort."""
+
+    sort: str
+    test: str | Expression
+    """The name of a declared family, or a condition whose one slot is a set."""
+
+
+@dataclass(frozen=True)
+class Quantified:
+    """The meaning of an atom that quantifies over other atoms.
+
+    The variables of its literals are the atom's slots, followed by the bound ones.
+    """
+
+    bound: tuple[str, ...]
+    """The types of the bound variables."""
+    literals: tuple[Literal, ...]
+    conjunctive: bool = True
+    """Whether all literals must be true, or only one."""
+    family: Family | None = None
+    """If given, the literals hold for all members of some quorum of it; else for some values."""
+
+
+@dataclass(frozen=True)
+class Atom:
+    """A condition on a state and on some typed slots."""
+
+    types: tuple[str, ...]
+    """The type of each slot, as text."""
+    meaning: Expression | Quantified
+    costs: tuple[int, int]
+    """How complex it makes a lemma when negated, and when positive."""
+    cyclic: tuple[bool, bool] = (False, False)
+    """In each polarity, whether it puts an `exists` inside a `forall` over the same sort."""
+
+    @property
+    def is_phrase(self) -> bool:
+        return isinstance(self.meaning, Expression) and self.meaning.is_phrase
+
+    @property
+    def compares_slots(self) -> bool:
+        """Is it `$0 == $1` or `$0 < $1`?"""
+        return isinstance(self.meaning, Expression) and self.meaning.pattern.cost == 0
+
+
+def read_atoms(vocabulary: Vocabulary) -> list[Atom]:
+    """The atoms of the vocabulary and the phrases of a model, as far as they type check."""
+    model = vocabulary.model
+    phrases = list(filter(vocabulary.can_quantify, find_phrases(model)))[:MAX_PHRASES]
+    generated = [*vocabulary.atoms(), *relax_limits(phrases)]
+    if vocabulary.counts:
+        # `2 * n > len(Node)` must not count as a repetition of `n > 1` because there are 3 nodes.
+        sizes = {*model.params, *model.sorts}
+        generated += [
+            phrase for phrase in phrases if not sizes.isdisjoint(NAME.findall(phrase.text))
+        ]
+    patterns = [pattern for pattern in (*generated, *phrases) if len(pattern.slots) <= MAX_SLOTS]
+    return type_check(model, patterns, set(phrases).difference(generated))
+
+
+def type_check(
+    model: Model, patterns: Sequence[Pattern], phrases: Container[Pattern] = ()
+) -> list[Atom]:
+    """The atoms of those patterns that have no error."""
+    first_line = model.source.text.count("\n") + 2
+    while patterns:
+        lines = [f"lemma atom_{i}: {_quantify(pattern)}" for i, pattern in enumerate(patterns)]
+        try:
+            loaded = load_with_lines(model, lines)
+        except SpecErrors as errors:
+            rejected = {diagnostic.span.line - first_line for diagnostic in errors.diagnostics}
+            kept = [pattern for i, pattern in enumerate(patterns) if i not in rejected]
+            patterns = kept if len(kept) < len(patterns) else []
+            continue
+        exprs = {prop.name: prop.expr for prop in loaded.properties}
+        return [
+            _atom(pattern, exprs[f"atom_{i}"], pattern in phrases)
+            for i, pattern in enumerate(patterns)
+        ]
+    return []
+
+
+def load_with_lines(model: Model, lines: Sequence[str]) -> Model:
+    """Reads the text of a model again, followed by more declarations. Raises SpecErrors."""
+    return load_model(replace(model.source, text="\n".join([model.source.text, *lines, ""])))
+
+
+def _quantify(pattern: Pattern) -> str:
+    names = [f"slot_{i}" for i in range(len(pattern.slots))]
+    kinds = map(with_stand_in, pattern.slots)
+    heads = ", ".join(f"{name}: {kind}" for name, kind in zip(names, kinds, strict=True))
+    body = pattern.fill(names)
+    return f"forall {heads}. {body}" if heads else body
+
+
+def _atom(pattern: Pattern, expr: Expr, is_phrase: bool) -> Atom:
+    slots: list[tuple[str, Type]] = []
+    for _ in pattern.slots:
+        assert isinstance(expr, Quant)
+        slots.append((expr.name, elem(expr.domain)))
+        expr = expr.body
+    cost = pattern.cost + 1
+    return Atom(pattern.slots, Expression(pattern, tuple(slots), expr, is_phrase), (cost, cost))

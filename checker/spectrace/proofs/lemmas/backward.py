@@ -1,0 +1,246 @@
+"""Finds clauses that make the properties inductive in small instances, backward from these.
+
+A counterexample to induction needs a clause that excludes its first state and holds in all samples.
+The clauses that a proof uses must then be proved in the same way. If no clause excludes the first
+state, then no inductive set of clauses excludes the second one either. So that state and its
+successors join the samples, and all clauses that are false there are given up at once.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import product
+
+import numpy as np
+
+from spectrace.proofs.lemmas.circuit import Flags
+from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.pool import ClausePool, StateSets
+from spectrace.proofs.lemmas.queries import InstanceQueries, Target
+
+RECENT_COUNTEREXAMPLES = 256  # a new clause should exclude many of these
+MAX_UNUSED = 20  # clauses that are tried after a failure although no proof has used them
+FOLLOWED_STATES = 1000  # are sampled from a state that cannot be excluded
+
+
+class Inexpressible(Exception):
+    """No set of clauses of the language proves the properties."""
+
+
+@dataclass
+class Statistics:
+    """Statistics of a search."""
+
+    states: int = 0
+    """How many reachable states were sampled."""
+    atoms: int = 0
+    counterexamples: int = 0
+    banned: int = 0
+    """How many clauses were given up."""
+    variables: int = 0
+    """The most variables of a clause that was searched for."""
+    literals: int = 0
+    """The most literals of such a clause."""
+
+
+class Backward:
+    """One search. It keeps its clauses and their proofs when it gets a larger pool."""
+
+    def __init__(self, pool: ClausePool, statistics: Statistics) -> None:
+        self.pool = pool
+        self.statistics = statistics
+        self.clauses: list[Clause] = []  # they hold in the samples
+        self.wanted: list[Clause] = []  # those of them to keep even if no proof uses them
+        # the clauses that each proof has used
+        self.proofs: dict[tuple[Target, InstanceQueries], frozenset[Clause]] = {}
+        self._counterexamples: dict[InstanceQueries, list[Flags]] = {}
+
+    def run(self, instances: Sequence[InstanceQueries]) -> list[Clause]:
+        """Few clauses that complete the proofs of all instances.
+
+        Raises Inexpressible, TimeLimitExceeded.
+        """
+        if self.wanted:  # a minimal set would count where the proof for any size cannot
+            self._close(instances)
+            return self._needed(instances)
+        self._close(instances[:1])
+        self._minimise(instances[:1])
+        minimal = set(self._needed(instances[:1]))
+        self._close(instances)
+        if set(self._needed(instances)) != minimal:
+            self._minimise(instances)
+        return self._needed(instances)
+
+    def _close(self, instances: Sequence[InstanceQueries]) -> None:
+        """Proves the goals, and the clauses that their proofs use, the first instance first."""
+        while True:
+            needed = self._needed(instances)
+            unproved = (x for x in _list_obligations(instances, needed) if x not in self.proofs)
+            obligation = next(unproved, None)
+            if obligation is None:
+                return
+            target, queries = obligation
+            hint = self.proofs.get((target, instances[0]))
+            if (
+                isinstance(target, Clause)
+                and (start := queries.refute_initially(target)) is not None
+            ):
+                self._admit(queries, start)
+            elif hint is not None and queries.prove(target, sorted(hint)) is not None:
+                self.proofs[obligation] = hint
+            else:
+                self._discharge(target, queries, needed)
+
+    def _needed(self, instances: Sequence[InstanceQueries]) -> list[Clause]:
+        """The clauses that the proofs of the goals use so far, directly or not."""
+        targets: list[Target] = [goal for queries in instances for goal in queries.goals]
+        needed = dict.fromkeys(self.wanted)
+        targets += needed
+        for target in targets:
+            for queries in instances:
+                for clause in sorted(self.proofs.get((target, queries), ())):
+                    if clause not in needed:
+                        needed[clause] = None
+                        targets.append(clause)
+        return list(needed)
+
+    def _discharge(self, target: Target, queries: InstanceQueries, needed: list[Clause]) -> None:
+        """Proves a target, preferably from the clauses that are needed anyway, or gives it up."""
+        core = queries.prove(target, needed)
+        if core is None:
+            core = queries.prove(target, self.clauses)
+        while core is None:
+            step = queries.counterexample()
+            clause = self._exclude(queries, step.before)
+            if clause is None and isinstance(target, Clause):
+                self._admit(queries, step.after)
+                return
+            if clause is None:
+                raise Inexpressible
+            self.clauses.append(clause)
+            core = queries.prove(target, self.clauses)
+        self.proofs[target, queries] = self._shrink(target, queries, core, needed)
+
+    def _exclude(self, queries: InstanceQueries, state: Flags) -> Clause | None:
+        self.statistics.counterexamples += 1
+        recent = self._counterexamples.setdefault(queries, [])
+        recent.insert(0, state)
+        del recent[RECENT_COUNTEREXAMPLES:]
+        table = queries.small.tabulate(np.concatenate(recent))
+        return self.pool.find_excluding(queries.small, table)
+
+    def _admit(self, queries: InstanceQueries, state: Flags) -> None:
+        """Adds a state and its successors to the samples."""
+        small = queries.small
+        states = small.walker.sample(state, FOLLOWED_STATES).states
+        if small.has_violation(states):
+            raise Inexpressible
+        table = small.tabulate(states)
+        self.pool.samples.add(table)
+        self.keep_true(StateSets([table]))
+
+    def want(self, clauses: Sequence[Clause]) -> None:
+        """Adds the clauses to the result, as far as they can be proved."""
+        self.wanted = [clause for clause in clauses if self.pool.holds(clause, self.pool.samples)]
+        self.clauses += [clause for clause in self.wanted if clause not in self.clauses]
+
+    def keep_true(self, states: StateSets) -> None:
+        """Gives up the clauses that are false in one of these states."""
+        self.give_up({clause for clause in self.clauses if not self.pool.holds(clause, states)})
+
+    def give_up(self, clauses: Collection[Clause]) -> None:
+        """Forgets some clauses, and the proofs that use them."""
+        self.statistics.banned += len(clauses)
+        self.clauses = [clause for clause in self.clauses if clause not in clauses]
+        self.wanted = [clause for clause in self.wanted if clause not in clauses]
+        self.proofs = {
+            key: core
+            for key, core in self.proofs.items()
+            if key[0] not in clauses and core.isdisjoint(clauses)
+        }
+
+    # fewer clauses
+
+    def _costliest_first(self, clauses: Collection[Clause]) -> list[Clause]:
+        return sorted(clauses, key=lambda clause: (-clause.cost(self.pool.atoms), clause))
+
+    def _shrink(
+        self, target: Target, queries: InstanceQueries, core: frozenset[Clause], free: list[Clause]
+    ) -> frozenset[Clause]:
+        """A core with a minimal set of clauses besides the `free` ones."""
+        for clause in self._costliest_first(core.difference(free)):
+            if clause in core:
+                others = sorted(core.difference(free, [clause]))
+                smaller = queries.prove(target, [*free, *others])
+                core = core if smaller is None else smaller
+        return core
+
+    def _minimise(self, instances: Sequence[InstanceQueries]) -> None:
+        """Changes the proofs so that they do without as many clauses as possible."""
+        essential: set[Clause] = set()
+        for clause in self._costliest_first(self._needed(instances)):
+            if clause in self._needed(instances):
+                proofs = dict(self.proofs)
+                if not self._prove_without(clause, instances, essential):
+                    self.proofs = proofs
+                    essential.add(clause)
+
+    def _prove_without(
+        self, clause: Clause, instances: Sequence[InstanceQueries], essential: set[Clause]
+    ) -> bool:
+        """Repeats the proofs that use a clause. Those clauses that need it are dropped as well."""
+        kept = [other for other in self._needed(instances) if other != clause]
+        while True:
+            needed = [other for other in self._needed(instances) if other in kept]
+            obligations = _list_obligations(instances, needed)
+            broken = (x for x in obligations if not self.proofs[x].issubset(kept))
+            obligation = next(broken, None)
+            if obligation is None:
+                return True
+            target, queries = obligation
+            core = queries.prove(target, kept)
+            if core is not None:
+                self.proofs[obligation] = core
+            elif isinstance(target, Clause) and target not in essential:
+                kept.remove(target)
+            else:
+                return False
+
+    def salvage(self, instances: Sequence[InstanceQueries]) -> Iterator[list[Clause]]:
+        """Yields clauses that are inductive together, and again without those that others imply.
+
+        They are the simplest ones, and those that some proof has used.
+        """
+        used = {clause for core in self.proofs.values() for clause in core}
+        kept = self._costliest_first(used.union(self._costliest_first(self.clauses)[-MAX_UNUSED:]))
+        count = None
+        while count != len(kept):
+            count = len(kept)
+            for queries, clause in product(instances, kept):
+                if clause in kept and not self._is_inductive(clause, queries, kept):
+                    kept.remove(clause)
+        yield kept[::-1]
+        for clause in list(kept):
+            others = [other for other in kept if other != clause]
+            if all(queries.follows(clause, others) for queries in instances):
+                kept = others
+        yield kept[::-1]
+
+    def _is_inductive(self, clause: Clause, queries: InstanceQueries, given: list[Clause]) -> bool:
+        core = self.proofs.get((clause, queries))
+        if core is None and queries.refute_initially(clause) is not None:
+            return False
+        if core is None or not core.issubset(given):
+            core = queries.prove(clause, given)
+        if core is not None:
+            self.proofs[clause, queries] = core
+        return core is not None
+
+
+def _list_obligations(
+    instances: Sequence[InstanceQueries], clauses: Sequence[Clause]
+) -> Iterator[tuple[Target, InstanceQueries]]:
+    for queries in instances:
+        targets: list[Target] = [*queries.goals, *clauses]
+        yield from ((target, queries) for target in targets)

@@ -1,0 +1,283 @@
+"""Atoms with quantifiers, built from the plain ones: `exists`, and what holds for a whole quorum.
+
+What a quorum has shown is usually of use only if it stays true, or stays false. Of the thousands of
+conditions with two literals, few are stable in this sense without being trivially so. An example
+is "has voted in round r or has not left it yet". The sampled steps tell which these are.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import combinations, permutations, product
+
+import numpy as np
+
+from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, Literal, Quantified
+from spectrace.proofs.lemmas.circuit import Sliced
+from spectrace.proofs.lemmas.instances import SmallInstance, Table
+from spectrace.proofs.lemmas.patterns import ANY_INT
+from spectrace.proofs.lemmas.walks import Sample
+
+MAX_STEPS = 8192  # sampled steps in which stability is tested
+MIXED_STATES = 1024  # states in which atoms are compared
+MAX_BODY_SLOTS = 4
+MAX_PAIRS = 40  # stable conditions with two literals, for each quorum family
+MAX_JOINS = 150
+QUORUM_COST = 2  # in addition to that of the condition
+
+
+def find_distinct(atoms: Sequence[Atom], small: SmallInstance, sample: Sample) -> list[int]:
+    """The indices of all atoms but the phrases that are constant or repeat another atom.
+
+    Atoms are compared in states whose variables come from different samples, since two that agree
+    in all reachable states may still be needed both.
+    """
+    random = np.random.default_rng(0)
+    mixed = np.empty((MIXED_STATES, sample.states.shape[1]), np.uint8)
+    for span in small.template.pre.spans.values():
+        chosen = random.integers(len(sample.states), size=MIXED_STATES)
+        mixed[:, span.start : span.stop] = sample.states[chosen, span.start : span.stop]
+    table = small.tabulate(mixed)
+
+    seen: set[tuple[tuple[str, ...], bytes]] = set()
+    kept = []
+    for i in sorted(range(len(atoms)), key=lambda i: atoms[i].is_phrase):
+        truth = _truth(table, small, atoms, i)
+        forms = {
+            (tuple(atoms[i].types[slot] for slot in order), signed.transpose(*order, -1).tobytes())
+            for order in permutations(range(len(atoms[i].types)))
+            for signed in (truth, ~truth)
+        }
+        if not atoms[i].is_phrase or (truth.any() and (~truth).any() and seen.isdisjoint(forms)):
+            kept.append(i)
+        seen |= forms
+    return sorted(kept)
+
+
+def _truth(table: Table, small: SmallInstance, atoms: Sequence[Atom], index: int) -> Sliced:
+    """The rows of one atom, with an axis for each slot."""
+    shape = [len(small.domains[kind]) for kind in atoms[index].types]
+    rows = table.truth[table.offsets[index] : table.offsets[index + 1]]
+    return rows.reshape(*shape, rows.shape[1])
+
+
+# exists
+
+
+def _is_relation(atom: Atom) -> bool:
+    """Is it a generated test for membership, or a cell of a map of Booleans?"""
+    if not isinstance(atom.meaning, Expression) or atom.meaning.pattern.cost != 1:
+        return False
+    text = atom.meaning.pattern.text
+    if atom.meaning.pattern.guard or text.startswith("len(") or " for " in text:
+        return False
+    return " in " in text or (text.endswith("]") and " " not in text)
+
+
+def _is_record(atom: Atom) -> bool:
+    """Does it give all fields of a record, which the wildcard `_` cannot leave open?"""
+    if not isinstance(atom.meaning, Expression) or atom.is_phrase or atom.meaning.pattern.guard:
+        return False
+    text = atom.meaning.pattern.text
+    return atom.meaning.pattern.cost == 1 and " == " in text and text.endswith(")")
+
+
+def project(atoms: Sequence[Atom]) -> list[Atom]:
+    """For each relation and some of its slots, that there are values for these."""
+    return [
+        _exists(atom.types, bound, [(i, tuple(range(len(atom.types))), True)], (2, 3))
+        for i, atom in enumerate(atoms)
+        if _is_relation(atom) or _is_record(atom)
+        for count in range(1, len(atom.types) + 1)
+        for bound in combinations(range(len(atom.types)), count)
+        if (count < len(atom.types) or count > 1) and _can_bind(atom.types, bound)
+    ]
+
+
+def project_quorums(atoms: Sequence[Atom], first: int) -> list[Atom]:
+    """For what all members of a quorum have done, that there is a value for one of its slots.
+
+    An example is "chosen in some round", which a spec needs if a decision forgets its round.
+
+    first: the index of the first atom to look at.
+    """
+    return [
+        _exists(atom.types, (slot,), [(i, tuple(range(len(atom.types))), True)], atom.costs)
+        for i, atom in enumerate(atoms[first:], first)
+        if len(atom.types) > 1 and _is_quorum_of_plain_atom(atom, atoms)
+        for slot in range(len(atom.types))
+        if _can_bind(atom.types, [slot])
+    ]
+
+
+def _can_bind(types: Sequence[str], bound: Sequence[int]) -> bool:
+    return all(types[slot] != ANY_INT for slot in bound)
+
+
+def _is_quorum_of_plain_atom(atom: Atom, atoms: Sequence[Atom]) -> bool:
+    meaning = atom.meaning
+    if not isinstance(meaning, Quantified) or not meaning.family or len(meaning.literals) > 1:
+        return False
+    inner, _, sign = meaning.literals[0]
+    return sign and isinstance(atoms[inner].meaning, Expression) and atoms[inner].costs[True] <= 2
+
+
+def join(atoms: Sequence[Atom]) -> list[Atom]:
+    """For two atoms that share a slot, that some value makes both true."""
+    joins = []
+    plain = [
+        (i, atom)
+        for i, atom in enumerate(atoms)
+        if isinstance(atom.meaning, Expression) and atom.costs[True] <= 2
+    ]
+    for (i, first), (j, second) in combinations(plain, 2):
+        count = len(first.types)
+        if count + len(second.types) - 2 > MAX_BODY_SLOTS or second.compares_slots:
+            continue
+        for shared, slot in product(range(count), range(len(second.types))):
+            if first.types[shared] != second.types[slot] or _is_equality(first):
+                continue
+            if not _can_bind(first.types, [shared]):
+                continue
+            others = iter(range(count, count + len(second.types)))
+            variables = tuple(
+                shared if k == slot else next(others) for k in range(len(second.types))
+            )
+            types = (*first.types, *second.types[:slot], *second.types[slot + 1 :])
+            literals = [(i, tuple(range(count)), True), (j, variables, True)]
+            joins.append(_exists(types, (shared,), literals, (5, 5)))
+    return sorted(joins, key=lambda atom: len(atom.types))[:MAX_JOINS]
+
+
+def _is_equality(atom: Atom) -> bool:
+    return isinstance(atom.meaning, Expression) and atom.meaning.pattern.text == "$0 == $1"
+
+
+def _exists(
+    types: Sequence[str], bound: Sequence[int], literals: Sequence[Literal], costs: tuple[int, int]
+) -> Atom:
+    """The atom that the literals, over variables of these types, hold for some bound ones."""
+    free, renumbered = _bind_last(types, bound, literals)
+    bound_types = tuple(types[v] for v in bound)
+    is_cyclic = not set(free).isdisjoint(bound_types)
+    return Atom(free, Quantified(bound_types, renumbered), costs, (False, is_cyclic))
+
+
+def _bind_last(
+    types: Sequence[str], bound: Sequence[int], literals: Sequence[Literal]
+) -> tuple[tuple[str, ...], tuple[Literal, ...]]:
+    """The types of the free variables, and the literals with the bound variables numbered last."""
+    free = [v for v in range(len(types)) if v not in bound]
+    order = [*free, *bound]
+    renumbered = tuple(
+        (atom, tuple(map(order.index, variables)), sign) for atom, variables, sign in literals
+    )
+    return tuple(types[v] for v in free), renumbered
+
+
+# quorums
+
+
+class _Condition:
+    """The truth of a condition before and after each sampled step."""
+
+    def __init__(self, before: Sliced, after: Sliced) -> None:
+        self.before = before
+        self.after = after
+        self.rises = bool((after & ~before).any())
+        self.falls = bool((before & ~after).any())
+
+    @property
+    def is_stable(self) -> bool:
+        """Does it change, but only in one direction?"""
+        return self.rises != self.falls
+
+    def negate(self) -> _Condition:
+        return _Condition(~self.before, ~self.after)
+
+
+class QuorumAtoms:
+    """Builds the atoms `exists q: Family. forall n in q. …`."""
+
+    def __init__(self, atoms: Sequence[Atom], small: SmallInstance, sample: Sample) -> None:
+        self.atoms = atoms
+        steps = np.random.default_rng(0).permutation(len(sample.states))[:MAX_STEPS]
+        before = small.tabulate(sample.states[sample.parents[steps]])
+        after = small.tabulate(sample.states[steps])
+        self.conditions = {
+            i: _Condition(_truth(before, small, atoms, i), _truth(after, small, atoms, i))
+            for i, atom in enumerate(atoms)
+            if not atom.compares_slots and 0 < len(atom.types) <= MAX_BODY_SLOTS
+        }
+
+    def build(self, families: Sequence[Family]) -> list[Atom]:
+        built: list[Atom] = []
+        for family in families:
+            built += self._singles(family)
+            built += sorted(self._pairs(family), key=lambda atom: atom.costs)[: 2 * MAX_PAIRS]
+        return built
+
+    def _singles(self, family: Family) -> Iterator[Atom]:
+        """Each atom about a member, and the negations of the stable ones."""
+        for i, condition in self.conditions.items():
+            types = self.atoms[i].types
+            for member in (slot for slot, kind in enumerate(types) if kind == family.sort):
+                for sign in (True, False) if condition.is_stable else (True,):
+                    literal = (i, tuple(range(len(types))), sign)
+                    yield self._atom(family, types, member, [literal], True)
+
+    def _pairs(self, family: Family) -> Iterator[Atom]:
+        """The stable disjunctions of two literals about a member, and their negations."""
+        seen = {
+            signed.tobytes()
+            for condition in self.conditions.values()
+            for signed in (condition.after, ~condition.after)
+        }
+        for i, j in product(self.conditions, repeat=2):
+            types = self.atoms[i].types
+            inner = self.atoms[j].types
+            if family.sort not in inner or (len(inner), j) > (len(types), i):
+                continue
+            for variables in permutations(range(len(types)), len(inner)):
+                if tuple(types[v] for v in variables) != inner:
+                    continue
+                for signs in self._stable_signs(i, j, variables, seen):
+                    literals = [(i, tuple(range(len(types))), signs[0]), (j, variables, signs[1])]
+                    negated = [(atom, slots, not sign) for atom, slots, sign in literals]
+                    for member in (v for v in variables if types[v] == family.sort):
+                        yield self._atom(family, types, member, literals, False)
+                        yield self._atom(family, types, member, negated, True)
+
+    def _stable_signs(
+        self, outer: int, inner: int, variables: tuple[int, ...], seen: set[bytes]
+    ) -> Iterator[tuple[bool, bool]]:
+        """The polarities in which the disjunction is new, and more stable than its parts."""
+        first = self.conditions[outer]
+        grid = np.indices(first.before.shape[:-1], sparse=True)
+        index = tuple(grid[v] for v in variables)
+        second = _Condition(
+            self.conditions[inner].before[index], self.conditions[inner].after[index]
+        )
+        for (one_sign, one), (other_sign, other) in product(
+            [(True, first), (False, first.negate())], [(True, second), (False, second.negate())]
+        ):
+            if not ((one.rises or other.rises) and (one.falls or other.falls)):
+                continue
+            either = _Condition(one.before | other.before, one.after | other.after)
+            needs_both = (one.after & ~other.after).any() and (other.after & ~one.after).any()
+            if either.is_stable and needs_both and either.after.tobytes() not in seen:
+                seen.add(either.after.tobytes())
+                yield one_sign, other_sign
+
+    def _atom(
+        self,
+        family: Family,
+        types: Sequence[str],
+        member: int,
+        literals: Sequence[Literal],
+        conjunctive: bool,
+    ) -> Atom:
+        free, renumbered = _bind_last(types, (member,), literals)
+        cost = QUORUM_COST + max(self.atoms[atom].costs[False] for atom, _, _ in literals)
+        meaning = Quantified((family.sort,), renumbered, conjunctive, family)
+        return Atom(free, meaning, (cost, cost))

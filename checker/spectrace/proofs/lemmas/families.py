@@ -1,0 +1,63 @@
+"""The families of quorums about which lemmas may speak: declared ones, or thresholds of `len`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.traversal import free_names, parts, reads
+from spectrace.proofs.lemmas.atoms import Expression, Family, type_check
+from spectrace.proofs.lemmas.patterns import Pattern
+from spectrace.proofs.lemmas.phrases import find_conditions, get_text
+
+MAX_THRESHOLDS = 3
+ORDERINGS = ("lt", "le", "gt", "ge")
+
+
+def list_declared(model: Model) -> list[Family]:
+    return [Family(family.sort, name) for name, family in model.quorums.items()]
+
+
+def find_thresholds(model: Model) -> list[Family]:
+    """For sorts without declared quorums, the sizes of sets that the spec asks for."""
+    covered = {family.sort for family in model.quorums.values()}
+    sorts = {pattern: sort for pattern, sort in _find_comparisons(model) if sort not in covered}
+    atoms = type_check(model, list(sorts)[:MAX_THRESHOLDS])
+    tests = [atom.meaning for atom in atoms if isinstance(atom.meaning, Expression)]
+    return [Family(sorts[test.pattern], test) for test in tests]
+
+
+def _find_comparisons(model: Model) -> Iterator[tuple[Pattern, str]]:
+    """Yields the comparisons of a set's size with parameters, and the sort of its elements."""
+    wrappers = {
+        id(definition.body): definition.name
+        for definition in model.defs.values()
+        if len(definition.params) == 1 and definition.process is None
+    }
+    for condition, _ in find_conditions(model):
+        if not isinstance(condition, ir.Apply) or condition.op not in ORDERINGS:
+            continue
+        size, *others = [*_find_variable_parts(condition)] or [condition]
+        if others or not isinstance(size, ir.Apply) or size.op != "len":
+            continue
+        counted = size.args[0]
+        if not isinstance(counted.type, types.Set) or not isinstance(counted.type.elem, types.Sort):
+            continue
+        if condition.span and size.span:
+            text = get_text(model, condition.span).replace(get_text(model, size.span), "len($0)")
+            if id(condition) in wrappers and isinstance(counted, ir.Local):
+                text = f"{wrappers[id(condition)]}($0)"
+            sort = counted.type.elem.name
+            yield Pattern(text, (f"set[{sort}]",)), sort
+
+
+def _find_variable_parts(expr: ir.Expr) -> Iterator[ir.Expr]:
+    """Yields the sizes and other operands in arithmetic that depend on more than parameters."""
+    if not free_names(expr) and not reads(expr):
+        return
+    if isinstance(expr, ir.Apply) and expr.op != "len":
+        for part in parts(expr):
+            yield from _find_variable_parts(part)
+    else:
+        yield expr

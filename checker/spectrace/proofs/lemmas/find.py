@@ -1,0 +1,465 @@
+"""Finds lemmas for a proof.
+
+It samples small instances, searches for clauses that complete their proofs, then adds these to the
+spec as text and hands that to the prover of written lemmas. So nothing in the search is trusted.
+
+If a proof for any size fails there, the search continues with larger instances, and then without
+the lemma that failed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from itertools import chain, count
+from operator import attrgetter
+
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.limits import Progress
+from spectrace.core.base.stops import STOPS, recording_bugs
+from spectrace.core.engines.results import Verdict
+from spectrace.core.report.spec import SpecReport
+from spectrace.core.sizing.widening import capacities_of
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import ErrorKind
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.system.clocks import perf_counter
+from spectrace.proofs.any_size import UnboundedAttempt, prepare
+from spectrace.proofs.induction import FIRST_TIMEOUT, Attempt
+from spectrace.proofs.lemmas.atoms import Atom, load_with_lines
+from spectrace.proofs.lemmas.backward import Inexpressible, Statistics
+from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.gaps import GENERAL_GAP, describe_gaps, find_suspects
+from spectrace.proofs.lemmas.instances import find_int_range
+from spectrace.proofs.lemmas.integers import without_stand_in
+from spectrace.proofs.lemmas.patterns import (
+    ANY_INT,
+    declared_names,
+    with_stand_in,
+)
+from spectrace.proofs.lemmas.polarity import keep_encodable
+from spectrace.proofs.lemmas.search import ClauseSearch, Violated
+from spectrace.proofs.lemmas.sizes import SizeChooser
+from spectrace.proofs.lemmas.vocabulary import Vocabulary
+from spectrace.proofs.lemmas.writing import write_clause
+from spectrace.proofs.proof import Proof, Settings
+from spectrace.proofs.reachability import search_counterexample
+from spectrace.proofs.sizes import format_sizes, open_sizes
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
+from spectrace.proofs.smt.plan import Answered, Query
+
+SECONDS = 120.0  # for everything, by default
+FIRST_PROOF_SHARE = 0.4  # of the time, at most, for a proof without new lemmas
+EXPLAIN_SECONDS = 15.0  # at most, kept for showing what is missing after a failure
+SALVAGE_SHARE = 0.05  # of the time, kept for sorting out the lemmas after a failure
+PATIENT_SHARE = 0.5  # of the remaining time, for a proof with long time-outs
+MAX_EXACT_SIZE = 8  # for the proof of an instance with larger sizes, smaller ones are searched
+MAX_EXPLORED = 10_000  # states in a search for a violation, if numbers or collections can grow
+MAX_REFUTATIONS = 5  # of proofs for any size with counters; those with long lemmas count more
+MAX_ANNOUNCED = 2  # of the things that no lemma can express, before the search
+INTERRUPTED_SECONDS = 5.0  # after Ctrl-C, for sorting out the lemmas, and again for their proof
+INTERRUPTED = "interrupted"
+OUT_OF_TIME = "time limit reached"
+VIOLATED = "a property is violated"
+OVERFITTED = "the lemmas that were found suffice only for small sizes and numbers"
+INEXPRESSIBLE = "there is a counterexample to induction that no such lemma excludes"
+
+
+@dataclass
+class FoundLemmas:
+    """The result of a lemma search."""
+
+    lemmas: list[str] = field(default_factory=list)
+    """Declarations for the spec. Without a proof, those that are inductive in small instances."""
+    proof: Proof | None = None
+    """The proof of the spec with the lemmas."""
+    statistics: Statistics = field(default_factory=Statistics)
+    failure: str = ""
+    """Why there is no proof."""
+    sizes: str = ""
+    """Of the first instance in which lemmas were searched for."""
+    seconds: float = 0.0
+    open: list[str] = field(default_factory=list)
+    """The obligations that have a counterexample to induction in spite of the lemmas."""
+    suspects: list[str] = field(default_factory=list)
+    """Variables and messages whose values in the counterexample no sampled state has together."""
+    gaps: list[str] = field(default_factory=list)
+    """What the lemmas that were searched for cannot express about the spec."""
+    violation: SpecReport | None = None
+    """A counterexample from an initial state, in one of the small instances."""
+    written_to: str | None = None
+    """The file to which the lemmas were added."""
+    are_assumed: bool = True
+    """False if no time was left to repeat the failed proof with the lemmas."""
+
+    @property
+    def is_out_of_time(self) -> bool:
+        return self.failure == OUT_OF_TIME
+
+    @property
+    def can_be_written(self) -> bool:
+        """False if a lemma quantifies over `int` or `seq[T]`, which a spec cannot do."""
+        return all(lemma == with_stand_in(lemma) for lemma in self.lemmas)
+
+    # Former names.
+    tried = property(attrgetter("statistics"))
+    why = property(attrgetter("failure"))
+
+
+class _Unproved(Exception):
+    """Ends a proof at its first failure."""
+
+
+def prove_with_search(
+    instance: Instance,
+    settings: Settings,
+    unbounded: bool,
+    progress: Callable[[Progress], None] | None = None,
+) -> tuple[Proof, FoundLemmas | None]:
+    """Tries the proof as it is, and searches for lemmas if that fails.
+
+    If they are not enough, the proof is the failed one with the lemmas found so far.
+    """
+    now = perf_counter()
+    end = settings.end or now + SECONDS
+    if unbounded:  # capacities only limit its counterexamples, and small ones are found sooner
+        instance = SizeChooser(instance, unbounded).narrow(instance)
+    first = _attempt(
+        instance, replace(settings, end=now + (end - now) * FIRST_PROOF_SHARE), unbounded
+    )
+    if _ask_until_unproved(first):
+        if first.proof.vacuous:
+            return first.proof, None
+        if first.proof.verdict is Verdict.HOLDS:
+            return first.proof, FoundLemmas(proof=first.proof)
+        if first.proof.interrupted:
+            return first.finish(end), FoundLemmas(failure=INTERRUPTED)
+
+    if progress and (gaps := describe_gaps(instance.model, (), unbounded)):
+        note = f"searching for lemmas, which cannot express {'; '.join(gaps[:MAX_ANNOUNCED])}"
+        progress(Progress(0, 0, 0, 0, perf_counter() - now, 0, note=note))
+    remaining = end - perf_counter()
+    finder = Finder(instance, settings, unbounded, remaining - min(EXPLAIN_SECONDS, remaining / 3))
+    search = finder.run()
+    if search.proof is not None:
+        return search.proof, search
+
+    if search.failure == INTERRUPTED:
+        end = min(end, perf_counter() + INTERRUPTED_SECONDS)
+    proof = finder.explain_failure(end)
+    if proof is None:
+        search.are_assumed = False
+        if search.failure == INTERRUPTED and first.is_encoded:
+            first.proof.interrupted = True
+        proof = first.finish(end)
+        if proof.verdict is Verdict.HOLDS:
+            search.lemmas = []
+    proof.interrupted |= search.failure == INTERRUPTED
+    if proof.verdict is Verdict.HOLDS:
+        search.proof = proof
+        search.failure = ""
+    elif proof.counterexample is not None:
+        search.lemmas = []
+    else:
+        search.open = [_describe_obligation(proof, x.query) for x in proof.status("refuted")]
+        if proof.cti is not None and proof.cti_report:
+            errors = proof.cti_report.result.internal_errors
+            with recording_bugs(errors, "hint"), suppress(*STOPS), enforce_deadline(end):
+                search.suspects = find_suspects(proof.cti_instance, proof.cti.trace.initial, end)
+        search.gaps = describe_gaps(instance.model, search.suspects, unbounded)
+        if search.failure in (INEXPRESSIBLE, OVERFITTED) and not search.gaps:
+            search.gaps = [GENERAL_GAP]
+    return proof, search
+
+
+def _describe_obligation(proof: Proof, query: Query) -> str:
+    """What a query should establish, in words."""
+    action = "" if query.action is None else proof.actions[query.action]
+    texts = {
+        p.INITIALLY: f"{query.target} holds initially",
+        p.PRESERVED: f"{action} preserves {query.target}",
+        p.STEP: f"{action} satisfies {query.target}",
+        p.FAULT: f"{action} has no spec fault",
+        p.DEADLOCK: "there is no deadlock",
+    }
+    return texts.get(query.kind, f"{query.target or 'the initial state'} has no spec fault")
+
+
+def _attempt(instance: Instance, settings: Settings, unbounded: bool) -> Attempt:
+    return UnboundedAttempt(instance, settings) if unbounded else Attempt(instance, settings)
+
+
+def _ask_until_unproved(attempt: Attempt) -> bool:
+    """Like `attempt.ask`, but leaves the queries after the first failure unknown."""
+
+    def stop_at_failure(answer: Answered) -> None:
+        if answer.status != "proved" and answer.query.kind not in (p.POSSIBLE, p.IMPLIED, p.START):
+            raise _Unproved
+
+    attempt.on_answer = stop_at_failure
+    try:
+        return attempt.ask()
+    except _Unproved:
+        attempt.proof.cut_short()
+        return True
+    finally:
+        attempt.on_answer = lambda _: None
+
+
+@dataclass
+class Finder:
+    """One search for lemmas, for an instance or (unbounded) for any size."""
+
+    instance: Instance
+    settings: Settings
+    unbounded: bool
+    seconds: float = SECONDS
+    result: FoundLemmas = field(default_factory=FoundLemmas)
+
+    def __post_init__(self) -> None:
+        self.started = perf_counter()
+        self.last_end = self.started + self.seconds
+        self.end = self.last_end - self.seconds * SALVAGE_SHARE
+        self.settings = replace(self.settings, end=self.end)
+        if self.unbounded and capacities_of(self.instance):  # its states may have no end
+            max_states = min(self.settings.max_states, MAX_EXPLORED)
+            self.settings = replace(self.settings, max_states=max_states)
+        self.model: Model = self.instance.model
+        self.sizes = SizeChooser(self.instance, self.unbounded)
+        self.search: ClauseSearch | None = None
+        self.names: dict[str, Clause] = {}
+
+    def run(self) -> FoundLemmas:
+        """Looks for lemmas until there is a proof. Raises NotEncodable."""
+        try:
+            with enforce_deadline(self.end):
+                self.result.failure = self._search() or ""
+        except TimeLimitExceeded:
+            self.result.failure = OUT_OF_TIME
+        except MemoryLimitExceeded:
+            self.result.failure = "memory limit reached"
+        except KeyboardInterrupt:
+            self.result.failure = INTERRUPTED
+            self.last_end = min(self.last_end, perf_counter() + INTERRUPTED_SECONDS)
+        if self.result.proof is None:
+            try:
+                self._salvage()
+            except KeyboardInterrupt:
+                self.result.failure = INTERRUPTED
+        self.result.seconds = perf_counter() - self.started
+        return self.result
+
+    def _search(self) -> str | None:
+        """Returns the reason why there is no proof, or None if one was found."""
+        search = self._start_search()
+        self.search = search
+        try:
+            if not search.add_instances(self._main_instances(), 1):
+                return "no small instance has an initial state and fits into the solver"
+            main = search.instances[0].small.instance
+            self.result.sizes = format_sizes(open_sizes(main))
+            if not self.unbounded:
+                return self._prove_instance(search)
+            search.add_instances(self.sizes.neighbours(main))
+            return self._prove_any_size(search, main)
+        except Violated as violated:
+            self.result.violation = self.result.violation or self._explore(violated.instance)
+            sizes = format_sizes(open_sizes(violated.instance))
+            return f"{VIOLATED} at {sizes}" if sizes else VIOLATED
+        except Inexpressible:
+            return INEXPRESSIBLE
+
+    def _start_search(self) -> ClauseSearch:
+        decl = self.model.instances.get(self.instance.name)
+        faults = decl.faults if decl else ()
+        byzantine = [fault.target for fault in faults if fault.kind == "byzantine" and fault.target]
+        encoded = prepare(self.instance, self.settings)[1] if self.unbounded else None
+
+        def keep_usable(atoms: list[Atom]) -> list[Atom]:
+            return keep_encodable(encoded, atoms) if encoded else atoms
+
+        vocabulary = Vocabulary(self.model, byzantine)
+        return ClauseSearch(vocabulary, keep_usable, self._encode, self.result.statistics, self.end)
+
+    def _encode(self, instance: Instance) -> Induction:
+        if self.unbounded:
+            return Induction(instance, deadlock=False, ignored=CAPACITY_ERRORS)
+        return Induction(instance, deadlock=self.settings.deadlock)
+
+    def _main_instances(self) -> Iterator[Instance]:
+        largest = max((self.instance.sizes[sort] for sort in self.model.sorts), default=0)
+        if not self.unbounded and largest <= MAX_EXACT_SIZE:
+            yield self.instance
+        yield from self.sizes.main_instances()
+
+    def _find_clauses(self, search: ClauseSearch) -> list[Clause]:
+        """Clauses that complete the proofs of small instances. Raises Inexpressible, Violated."""
+        while True:
+            try:
+                return search.find()
+            except Inexpressible:
+                if search.level == 1:  # the walks may have missed a violation
+                    main = search.instances[0].small.instance
+                    self.result.violation = self._explore(main)
+                    if self.result.violation:
+                        raise Violated(main) from None
+                if not search.enlarge_language():
+                    raise
+
+    def _explore(self, instance: Instance) -> SpecReport | None:
+        """A counterexample to what is to be proved, by the search of `check`."""
+        if not self.unbounded and instance is not self.instance:
+            return None
+        report = search_counterexample(instance, self.settings)
+        if report is None or (
+            self.unbounded and report.result.error_kind is ErrorKind.NETWORK_FULL
+        ):
+            return None
+        safety = {None, *(prop.name for prop in self.model.properties)}
+        return report if report.result.property in safety else None
+
+    # proofs
+
+    def _prove_instance(self, search: ClauseSearch) -> str | None:
+        while True:
+            self._name_lemmas(self._find_clauses(search))
+            if self._prove(self.settings).verdict is Verdict.HOLDS:
+                return None
+            if not search.add_instances([self.instance]):
+                return "the proof fails even with the lemmas found"
+
+    def _prove_any_size(self, search: ClauseSearch, main: Instance) -> str | None:
+        larger = chain(self.sizes.larger(main, 1), self.sizes.larger(main, 2))
+        timeout = min(self.settings.timeout or FIRST_TIMEOUT, FIRST_TIMEOUT)
+        refutations = 0
+        while True:
+            clauses = self._find_clauses(search)
+            self._name_lemmas(clauses)
+            proof = self._prove(replace(self.settings, timeout=timeout))
+            if proof.verdict is Verdict.HOLDS:
+                return None
+            if self.sizes.may_overfit and proof.status("refuted"):
+                refutations += 1 + search.level
+                if refutations > MAX_REFUTATIONS:
+                    return OVERFITTED
+            if search.allow_more_conflicts() and set(self._find_clauses(search)) != set(clauses):
+                continue
+            if self._try_larger(search, larger, clauses, proof):
+                continue
+            if search.add_equations() and set(self._find_clauses(search)) != set(clauses):
+                continue
+            if not proof.status("refuted"):
+                now = perf_counter()
+                proof = self._prove(
+                    replace(self.settings, end=now + (self.end - now) * PATIENT_SHARE)
+                )
+                if proof.verdict is Verdict.HOLDS:
+                    return None
+            if not clauses:
+                return "small instances need no lemma, but the proof for any size fails"
+            search.ban([self._blame(proof)])
+
+    def _try_larger(
+        self, search: ClauseSearch, larger: Iterator[Instance], clauses: list[Clause], proof: Proof
+    ) -> bool:
+        """Does a larger instance need other clauses? One is tried, or all if a count may differ."""
+        while search.add_instances(larger, 1):
+            if set(self._find_clauses(search)) != set(clauses):
+                return True
+            if not (search.vocabulary.counts and proof.status("refuted")):
+                break
+        return False
+
+    def _blame(self, proof: Proof) -> Clause:
+        """The lemma whose proof has failed, or else the most complex one."""
+        failed = [*proof.status("refuted"), *proof.status("unknown")]
+        target = failed[0].query.target if failed else None
+        return self.names.get(target or "") or list(self.names.values())[-1]
+
+    def _prove(self, settings: Settings) -> Proof:
+        """Proves the spec with the lemmas, up to the first failure."""
+        attempt = _attempt(self._instance_with_lemmas(), settings, self.unbounded)
+        if not _ask_until_unproved(attempt):
+            raise TimeLimitExceeded
+        if attempt.proof.interrupted:
+            raise KeyboardInterrupt
+        if attempt.proof.verdict is Verdict.HOLDS:
+            self.result.proof = attempt.proof
+        return attempt.proof
+
+    def explain_failure(self, end: float) -> Proof | None:
+        """The proof with the lemmas found so far, and its counterexample.
+
+        None without time, or if one of these lemmas is false.
+        """
+        halfway = (perf_counter() + end) / 2
+        try:
+            with enforce_deadline(halfway):
+                instance = self._instance_with_lemmas()
+            attempt = _attempt(instance, replace(self.settings, end=halfway), self.unbounded)
+            if not attempt.ask():
+                return None
+        except TimeLimitExceeded:
+            return None
+        except KeyboardInterrupt:
+            self.result.failure = INTERRUPTED
+            return None
+        if attempt.proof.status("refuted"):
+            attempt.proof.stopped = False  # the rest of the time is for the counterexample
+        proof = attempt.finish(end)
+        if proof.counterexample and proof.counterexample.result.property in self.names:
+            # That is no fault of the spec: the lemma holds only in the sampled instances.
+            self.result.lemmas = []
+            return None
+        proof.counterexample = proof.counterexample or self.result.violation
+        return proof
+
+    # lemmas
+
+    def _name_lemmas(self, clauses: list[Clause]) -> None:
+        """Names and writes the clauses, the simplest first."""
+        assert self.search is not None
+        atoms = self.search.atoms
+        taken = declared_names(self.model)
+        names = (name for number in count(1) if (name := f"Found{number}") not in taken)
+        ordered = sorted(clauses, key=lambda clause: (clause.cost(atoms), clause))
+        self.names = dict(zip(names, ordered, strict=False))
+        integers = ANY_INT if self.unbounded else types.show(find_int_range(self.instance))
+        self.result.lemmas = [
+            f"lemma {name}: {write_clause(clause, atoms, self.model, integers)}"
+            for name, clause in self.names.items()
+        ]
+
+    def _salvage(self) -> None:
+        """Keeps only the lemmas that are inductive in the small instances."""
+        self.names = {}
+        self.result.lemmas = []
+        if self.search is None or self.result.failure.startswith(VIOLATED):
+            return
+        for queries in self.search.instances:
+            queries.small.end = self.last_end
+        with suppress(TimeLimitExceeded, MemoryLimitExceeded), enforce_deadline(self.last_end):
+            for clauses in self.search.salvage(self.sizes.may_overfit):
+                self._name_lemmas(clauses)
+
+    def _instance_with_lemmas(self) -> Instance:
+        """The given instance with the lemmas of the result."""
+        return bind(self._model_with_lemmas(), self.instance.name, self.instance.sizes)
+
+    def _model_with_lemmas(self) -> Model:
+        """The model with the found lemmas, as they are read from their text.
+
+        Nothing else is read again: the text lacks the faults and capacities of this request."""
+        loaded = load_with_lines(self.model, list(map(with_stand_in, self.result.lemmas)))
+        lemmas = [
+            replace(prop, expr=without_stand_in(prop.expr))
+            for prop in loaded.properties
+            if prop.name in self.names
+        ]
+        return replace(
+            self.model, source=loaded.source, properties=(*self.model.properties, *lemmas)
+        )

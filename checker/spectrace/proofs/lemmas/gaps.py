@@ -1,0 +1,107 @@
+"""What a failed search could not express, and which variables the missing lemma is about."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from itertools import combinations
+
+import numpy as np
+
+from spectrace.core.engines.results import State
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.traversal import free_names, reads, statements
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.proofs.lemmas.instances import SmallInstance
+from spectrace.proofs.lemmas.quantities import list_increments
+from spectrace.proofs.lemmas.queries import InstanceQueries
+from spectrace.proofs.lemmas.search import LANGUAGES, MAX_STATES
+from spectrace.proofs.lemmas.vocabulary import Vocabulary
+from spectrace.proofs.smt.expr import FiniteExpressions
+from spectrace.proofs.smt.induction import Induction
+
+MAX_SUSPECTS = 3
+GENERAL_GAP = (
+    f"a lemma with more than {LANGUAGES[-1].literals} conditions, with nested quantifiers, "
+    "or about earlier states"
+)
+
+
+def find_suspects(instance: Instance, state: State, end: float) -> list[str]:
+    """The fewest variables or messages whose values in a state no sampled state has together."""
+    small = SmallInstance(Induction(instance, deadlock=False), {}, end)
+    initial = InstanceQueries(small).sample_initial_states()
+    if not len(initial):
+        return []
+    samples = small.walker.sample(initial, MAX_STATES).states
+    row = small.template.pre
+    agrees = {}
+    for name, t in small.template.program.vars.items():
+        bits = row.write(name, t, FiniteExpressions({}).constant(t, state[name]))
+        agrees[name] = (samples[:, row.spans[name]] == np.array(bits, np.uint8)).all(axis=1)
+
+    names = {name: [name] for name in instance.model.vars if name in agrees}
+    for message, declaration in instance.messages.items():
+        names.setdefault(declaration.var, []).append(message)
+    for count in range(1, MAX_SUSPECTS + 1):
+        for chosen in combinations(names, count):
+            if not np.all([agrees[name] for name in chosen], axis=0).any():
+                return [name for var in chosen for name in names[var]]
+    return []
+
+
+def describe_gaps(model: Model, suspects: Collection[str], unbounded: bool) -> list[str]:
+    """What no atom can say about the suspects, or about the spec if there are none."""
+    gaps = [*_of_types(model), *_of_arithmetic(model)]
+    texts = [text for name, text in gaps if name in suspects] or [text for _, text in gaps]
+    if model.messages and model.network.kind != "set":
+        order = " and their order" if model.network.kind == "fifo" else ""
+        prover = ", of which a proof for any size keeps no count" if unbounded else ""
+        texts.append(f"the copies of a message in the {model.network.kind} network{order}{prover}")
+    return list(dict.fromkeys(texts))
+
+
+def _of_types(model: Model) -> Iterator[tuple[str, str]]:
+    """Yields the variables and messages whose contents no atom can name, each with a text."""
+    vocabulary = Vocabulary(model)
+    for name, var in model.vars.items():
+        for t in types.walk_type(var.type):
+            inner = t.key if isinstance(t, types.MapOf) else t
+            if isinstance(t, types.Set | types.BagOf | types.Option):
+                inner = t.elem
+            if (inner is not t or isinstance(t, types.Union)) and not vocabulary.has_values(inner):
+                yield name, f"the values of type {types.show(inner)} in `{name}`"
+    for name, message in model.messages.items():
+        for field, t in message.payload.fields:
+            if not vocabulary.has_values(t):
+                yield name, f"the field `{field}` of `{name}`, of type {types.show(t)}"
+
+
+def _of_arithmetic(model: Model) -> Iterator[tuple[str, str]]:
+    """Yields the variables that are computed by more than linear arithmetic, each with a text."""
+    for action in model.actions:
+        choices = (x for x in statements(action.body) if isinstance(x, ir.Choose))
+        received = {x.name for x in choices if not types.is_scalar(x.type)}
+        received.update(action.receive.fields if action.receive else ())
+        for assignment, amount in list_increments(model, action):
+            if received.intersection(free_names(amount)) and not reads(amount):
+                name = assignment.var
+                yield name, f"sums over messages or records in a set, which change `{name}`"
+        for step in statements(action.body):
+            if isinstance(step, ir.Assign):
+                for node in walk_with_definitions(model, step.value):
+                    if what := _name_operation(node):
+                        place = f" ({model.place(step)})" if step.span else ""
+                        yield step.var, f"{what} in the value of `{step.var}`{place}"
+
+
+def _name_operation(node: ir.Node) -> str | None:
+    match node:
+        case ir.Apply(op="div", args=(_, divisor)) if getattr(divisor, "value", None) != 0:
+            return "quotients"  # `1 // 0` stands for an undefined value of TLA+
+        case ir.Apply(op="mul"):
+            return "products"
+        case ir.Fold(kind="sum"):
+            return "sums of selected or computed numbers"
+    return None

@@ -1,0 +1,259 @@
+"""A small instance as the lemma search sees it: its terms, its sampled states, and its atoms."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import product
+from math import prod
+
+import numpy as np
+
+from spectrace.core.base.deadline import seconds_left
+from spectrace.core.base.errors import BindError
+from spectrace.core.spec.instantiate.bind import bind_expression
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.lower.lowering import Lowering
+from spectrace.core.spec.semantics.interpreter import EvaluationError, evaluate
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import CapacityExceeded, has_capacities
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.values import Value
+from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, Literal, Quantified
+from spectrace.proofs.lemmas.circuit import Circuit, Flags, Sliced, slice_states, unslice_states
+from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.integers import open_type
+from spectrace.proofs.lemmas.patterns import ANY_INT
+from spectrace.proofs.lemmas.walks import Numbers, Walker
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.bits import Bit, all_of, any_of, negation
+from spectrace.proofs.smt.expr import SharedQuantifiers
+from spectrace.proofs.smt.induction import Induction
+from spectrace.proofs.smt.plan import Query
+from spectrace.proofs.smt.terms import Sym, TooLarge
+
+MAX_ASSIGNMENTS = 4096  # of the slots of an atom, or the variables of a clause
+MAX_COLLECTIONS = 128  # values of one slot that is a set, map or sequence
+UNBINDABLE = (BindError, TypeMismatch, CapacityExceeded, types.Infinite)
+
+
+@dataclass(frozen=True)
+class Table:
+    """The truth of all atoms in some states of one instance."""
+
+    truth: Sliced
+    """A row for each atom and each assignment of its slots, in lexicographic order."""
+    offsets: Numbers
+    """The first row of each atom."""
+    sizes: Numbers
+    """The number of values of each type, in the order of `SmallInstance.domains`."""
+
+
+class SmallInstance:
+    """One instance. Values of slots are given by their index in the domain of their type.
+
+    slot_types: by their text. Raises TooLarge.
+    """
+
+    def __init__(self, induction: Induction, slot_types: dict[str, types.Type], end: float) -> None:
+        self.induction = induction
+        self.instance: Instance = induction.instance
+        self.template = induction.template
+        self.end = end
+        self._types = bind_types(self.instance, slot_types)
+        self.domains = {text: list_values(t) for text, t in self._types.items()}
+        self.walker = Walker(self.template)
+        self._lowering = Lowering(self.instance)
+        self._here = SharedQuantifiers(self.template.pre.state)
+        self._bits: list[dict[tuple[int, ...], Bit]] = []  # by atom, then by assignment
+        self._circuit = Circuit(self.template.pre.bits, [])
+        self._quorums: dict[Family, list[list[int]]] = {}
+
+    def assignments(self, kinds: Sequence[str]) -> Iterator[tuple[int, ...]]:
+        """All choices of values for variables of these types."""
+        return product(*(range(len(self.domains[kind])) for kind in kinds))
+
+    def count_assignments(self, kinds: Sequence[str]) -> int:
+        return prod(len(self.domains[kind]) for kind in kinds)
+
+    def can_evaluate(self, atom: Atom, states: Sliced) -> bool:
+        """Is the atom defined in these states, and has it neither too many assignments nor none?"""
+        if not 0 < self.count_assignments(atom.types) <= MAX_ASSIGNMENTS:
+            return False
+        assert isinstance(atom.meaning, Expression)
+        try:
+            expr = self._bind(atom)
+            checks = () if atom.meaning.pattern.guard else self._lowering.uncertain(expr)
+            for check in checks:
+                fails = any_of(map(negation, self._instantiate(atom, check.cond)))
+                if Circuit(self.template.pre.bits, [fails]).evaluate(states).any():
+                    return False
+        except (TooLarge, *UNBINDABLE):
+            return False
+        return True
+
+    # terms
+
+    def encode_atoms(self, atoms: Sequence[Atom]) -> None:
+        """Builds the terms of the atoms that were added to the list since the last call."""
+        if len(atoms) == len(self._bits):
+            return
+        for atom in atoms[len(self._bits) :]:
+            seconds_left(self.end)
+            if isinstance(atom.meaning, Quantified):
+                self._bits.append(self._encode_quantified(atom, atom.meaning))
+            else:
+                try:
+                    self._bits.append(self._encode_expression(atom))
+                except (TooLarge, *UNBINDABLE):  # a wrong value can only make the search fail
+                    self._bits.append(dict.fromkeys(self.assignments(atom.types), False))
+        self._build_circuit()
+
+    def keep_atoms(self, kept: Sequence[int]) -> None:
+        """Forgets all other atoms."""
+        self._bits = [self._bits[atom] for atom in kept]
+        self._build_circuit()
+
+    def _build_circuit(self) -> None:
+        outputs = [bit for bits in self._bits for bit in bits.values()]
+        self._circuit.set_outputs(outputs)
+
+    def _bind(self, atom: Atom) -> ir.Expr:
+        assert isinstance(atom.meaning, Expression)
+        slots = zip(atom.meaning.slots, atom.types, strict=True)
+        env = {name: self._types[kind] for (name, _), kind in slots}
+        return bind_expression(self.instance, atom.meaning.expr, env)
+
+    def _encode_expression(self, atom: Atom) -> dict[tuple[int, ...], Sym]:
+        terms = self._instantiate(atom, self._lowering.total(self._bind(atom)))
+        return dict(zip(self.assignments(atom.types), terms, strict=True))
+
+    def _instantiate(self, atom: Atom, expr: ir.Expr) -> Iterator[Sym]:
+        """Yields the term of an expression for each assignment of the atom's slots."""
+        assert isinstance(atom.meaning, Expression)
+        names = [name for name, _ in atom.meaning.slots]
+        constants = [
+            [self._here.constant(self._types[kind], value) for value in self.domains[kind]]
+            for kind in atom.types
+        ]
+        for arguments in product(*constants):
+            yield self._here.value(expr, dict(zip(names, arguments, strict=True)))
+
+    def _encode_quantified(self, atom: Atom, meaning: Quantified) -> dict[tuple[int, ...], Bit]:
+        join = all_of if meaning.conjunctive else any_of
+        bits = {}
+        for values in self.assignments(atom.types):
+            cases = [
+                join(self._literal(literal, values + bound) for literal in meaning.literals)
+                for bound in self.assignments(meaning.bound)
+            ]
+            if meaning.family is None:
+                bits[values] = any_of(cases)
+            else:
+                quorums = self.list_quorums(meaning.family)
+                bits[values] = any_of(all_of(cases[i] for i in quorum) for quorum in quorums)
+        return bits
+
+    def list_quorums(self, family: Family) -> list[list[int]]:
+        """The members of each minimal quorum."""
+        if family not in self._quorums:
+            quorums = self._evaluate_family(family)
+            index = {member: i for i, member in enumerate(self.domains[family.sort])}
+            self._quorums[family] = sorted(
+                sorted(index[member] for member in quorum)
+                for quorum in quorums
+                if not any(quorum - {member} in quorums for member in quorum)
+            )
+        return self._quorums[family]
+
+    def _evaluate_family(self, family: Family) -> Collection[frozenset[Value]]:
+        if isinstance(family.test, str):
+            call = ir.Call(self.instance.model.defs[family.test].body.type, family.test)
+            return frozenset(evaluate(bind_expression(self.instance, call, {}), {}))
+        ((name, _),) = family.test.slots
+        subset = types.Set(self._types[family.sort])
+        test = bind_expression(self.instance, family.test.expr, {name: subset})
+        try:
+            return {members for members in types.values(subset) if evaluate(test, {name: members})}
+        except EvaluationError:  # a wrong family can only make the search fail
+            return ()
+
+    def _literal(self, literal: Literal, values: tuple[int, ...]) -> Bit:
+        atom, variables, sign = literal
+        bit = self._bits[atom][tuple([values[v] for v in variables])]
+        return bit if sign else negation(bit)
+
+    def encode_clause(self, clause: Clause) -> Bit:
+        """The clause as a term over the state before a step."""
+        return all_of(
+            any_of([self._literal(literal, values) for literal in clause.literals])
+            for values in self.assignments(clause.types)
+        )
+
+    # states
+
+    def tabulate(self, states: Flags) -> Table:
+        """The truth of the encoded atoms in these states."""
+        counts = np.array([0, *map(len, self._bits)], np.int64)
+        sizes = np.array([len(domain) for domain in self.domains.values()], np.int64)
+        return Table(self._circuit.evaluate(slice_states(states)), counts.cumsum(), sizes)
+
+    def measure(self, atom: Atom, states: Flags) -> Numbers:
+        """The left operand of a comparison, for each assignment of the slots and each state."""
+        assert isinstance(atom.meaning, Expression) and isinstance(atom.meaning.expr, ir.Apply)
+        operand = replace(atom.meaning, expr=atom.meaning.expr.args[0])
+        values = np.zeros((self.count_assignments(atom.types), len(states)), np.int64)
+        sliced = slice_states(states)
+        with suppress(TooLarge, *UNBINDABLE):  # a wrong value can only make the search fail
+            terms = self._encode_expression(replace(atom, meaning=operand))
+            for row, term in zip(values, terms.values(), strict=True):
+                truth = Circuit(self.template.pre.bits, list(term.cases.values())).evaluate(sliced)
+                row[:] = unslice_states(truth)[: len(states)] @ np.array(list(term.cases))
+        return values
+
+    def has_violation(self, states: Flags) -> bool:
+        """Does one of the states violate an invariant, or have an evaluation error or deadlock?"""
+        return bool(self._violations.evaluate(slice_states(states)).any())
+
+    @cached_property
+    def _violations(self) -> Circuit:
+        induction = self.induction
+        plan = induction.plan
+        conditions = [induction.bad(name) for name in (*plan.lemmas, *plan.invariants)]
+        for action in plan.actions:
+            conditions += [fault.guard for fault in induction.faults(Query(p.FAULT, None, action))]
+        if plan.deadlock:
+            conditions.append(self.template.stuck)
+        return Circuit(self.template.pre.bits, [any_of(conditions)])
+
+
+def bind_types(instance: Instance, slot_types: dict[str, types.Type]) -> dict[str, types.Type]:
+    binder = Binder(instance.model, instance.sizes)
+    return {
+        text: find_int_range(instance) if text == ANY_INT else binder.type(open_type(t))
+        for text, t in slot_types.items()
+    }
+
+
+def find_int_range(instance: Instance) -> types.Int:
+    """The values of a slot of type `int`: positions, and unbounded numbers inside other values."""
+    ends = [0]
+    for part in (part for var in instance.vars.values() for part in types.walk_type(var.type)):
+        if isinstance(part, types.Seq) and isinstance(part.cap, int):
+            ends.append(part.cap)
+        if isinstance(part, types.Set | types.Seq | types.BagOf | types.Option):
+            for inner in types.walk_type(part.elem):
+                if isinstance(inner, types.Int) and has_capacities(inner):
+                    ends += [end for end in (inner.lo, inner.hi) if isinstance(end, int)]
+    return types.Int(int(min(ends)), int(max(ends)))
+
+
+def list_values(t: types.Type) -> list[Value]:
+    """The values of a type; none if they are too many."""
+    with suppress(types.Infinite):
+        if types.card(t) <= (MAX_ASSIGNMENTS if types.is_scalar(t) else MAX_COLLECTIONS):
+            return list(types.values(t))
+    return []

@@ -1,0 +1,188 @@
+"""Expressions as text, with slots (`$0`, `$1`, …) for the variables of a lemma."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, replace
+from itertools import chain, count, product
+from string import ascii_letters
+
+from spectrace.core.spec.language.syntax import RESERVED
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import OpenSize
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.tree import Tree
+
+ANY_INT = "int"  # the type of a slot for positions and for numbers without bounds
+MAX_COMBINATIONS = 64  # of values for the fields of a record or message
+STAND_IN = 999983  # a size that no spec has
+OPEN_INT = re.compile(rf"\b{ANY_INT}\b")
+OPEN_SEQUENCE = re.compile(r"\bseq\[((?:[^][(),]|\([^][]*\))*)\]")  # it has no capacity
+
+
+@dataclass(frozen=True)
+class Pattern:
+    """An expression as text, with typed slots."""
+
+    text: str
+    slots: tuple[str, ...] = ()  # the type of each slot, as text
+    cost: int = 1  # a measure of its complexity; cheaper atoms are preferred
+    guard: str = ""  # the condition under which it is defined, followed by `and`
+
+    def shift_slots(self, n: int) -> Pattern:
+        """The pattern with its slots numbered from n."""
+        text, guard = (
+            re.sub(r"\$(\d+)", lambda m: f"${int(m[1]) + n}", x) for x in (self.text, self.guard)
+        )
+        return replace(self, text=text, guard=guard)
+
+    def fill(self, names: Iterable[str]) -> str:
+        """The text with names in its slots."""
+        given = list(names)
+        return re.sub(r"\$(\d+)", lambda m: given[int(m[1])], self.text)
+
+
+@dataclass(frozen=True)
+class TermTemplate(Pattern):
+    """A pattern with a value of some type."""
+
+    type: types.Type = types.Bool()
+
+
+def type_text(t: types.Type) -> str | None:
+    """A type as text, if it can be quantified over: a sort, a range, an enum."""
+    match t:
+        case types.Sort(name, _) | types.Enum(name, _):
+            return name
+        case types.Int(_, _, str(name)) if not is_unbounded(t):
+            return name
+        case types.Int() if is_unbounded(t):
+            return ANY_INT
+        case types.Int(lo, hi, None) if lo is not None and hi is not None:
+            low = _bound_text(lo)
+            high = _bound_text(hi)
+            return f"{low}..{high}" if low and high else None
+    return None
+
+
+def slot_text(t: types.Type) -> str | None:
+    """Like `type_text`, but also for tuples, records and collections whose values can be listed."""
+    parts = [slot_text(part) or "" for part in types.children(t)]
+    has_open_size = any(part != with_stand_in(part) for part in parts)
+    if not all(parts) or (has_open_size and isinstance(t, types.Record)):
+        return None
+    match t:
+        case types.Bool() | types.Record():
+            return types.show(t)
+        case types.Option():
+            return f"({parts[0]})?"
+        case types.Tuple():
+            return f"({', '.join(parts)})"
+        case types.MapOf():
+            return f"map {parts[0]} -> {parts[1]}"
+        case types.Set():
+            return f"set[{parts[0]}]"
+        case types.Seq(_, cap):
+            size = None if cap is None or isinstance(cap, OpenSize) else _bound_text(cap)
+            return f"seq[{parts[0]}, {size}]" if size else f"seq[{parts[0]}]"
+    return type_text(t)
+
+
+def with_stand_in(text: str) -> str:
+    """A lemma with a size for each `int` and sequence, since a spec cannot quantify over these."""
+    text = OPEN_SEQUENCE.sub(rf"seq[\1, {STAND_IN}]", text)
+    return OPEN_INT.sub(f"-{STAND_IN}..{STAND_IN}", text)
+
+
+def is_collection(kind: str) -> bool:
+    return kind.startswith(("set[", "seq[", "map "))
+
+
+def is_unbounded(t: types.Type) -> bool:
+    """Is it `int`?"""
+    return isinstance(t, types.Int) and (t.lo is None or isinstance(t.lo, OpenSize))
+
+
+def _bound_text(b: int | Tree) -> str | None:
+    """A bound, as text."""
+    match b:
+        case int() | ir.Const(value=int()):
+            return str(b if isinstance(b, int) else b.value)
+        case ir.Param(name=name):
+            return name
+        case ir.Apply(op="neg", args=(ir.Const(value=int(n)),)):
+            return str(-n)
+        case ir.Size(sort=sort):
+            return f"len({sort})"
+        case ir.Apply(op=("add" | "sub") as op, args=(x, ir.Const() | ir.Param() | ir.Size() as y)):
+            left = _bound_text(x)
+            right = _bound_text(y)
+            if left and right:
+                return f"{left} {'+' if op == 'add' else '-'} {right}"
+    return None
+
+
+def declared_names(model: Model) -> set[str]:
+    """The names that a quantified variable must not have."""
+    enums = [t for t in model.types.values() if isinstance(t, types.Enum)]
+    return {
+        *RESERVED,
+        *model.vars,
+        *(name.rsplit(".", 1)[-1] for name in model.vars),
+        *model.params,
+        *model.types,
+        *model.messages,
+        *model.defs,
+        *model.quorums,
+        *model.processes,
+        *model.sorts,
+        *(member for enum in enums for member in enum.members),
+        *(prop.name for prop in model.properties),
+        *(action.name for action in model.actions),
+    }
+
+
+def fresh_name(type_name: str, taken: Collection[str]) -> str:
+    """A name for a variable: the initial of its type, with a number if that is taken."""
+    initial = type_name[0].lower() if type_name[0] in ascii_letters else "n"
+    names = chain([initial], (f"{initial}{number}" for number in count(2)))
+    return next(name for name in names if name not in taken)
+
+
+def with_guard(pattern: Pattern) -> Pattern:
+    if not pattern.guard:
+        return pattern
+    return replace(pattern, text=f"({pattern.guard}{pattern.text})")
+
+
+def followed_by(t: Pattern, what: str) -> Pattern:
+    return Pattern(f"{t.text} {what}", t.slots, t.cost + 1, t.guard)
+
+
+def join(a: Pattern, between: str, b: Pattern, cost: int) -> Pattern:
+    b = b.shift_slots(len(a.slots))
+    slots = (*a.slots, *b.slots)
+    guard = a.guard if a.guard == b.guard else a.guard + b.guard
+    return Pattern(a.text + between + b.text, slots, a.cost + b.cost + cost, guard)
+
+
+def compose(form: str, guard: str, *operands: Pattern) -> Pattern:
+    """An atom from two format strings. Each operand keeps slots of its own."""
+    texts = []
+    slots: tuple[str, ...] = ()
+    for operand in operands:
+        texts.append(operand.shift_slots(len(slots)).text)
+        slots += operand.slots
+    return Pattern(form.format(*texts), slots, 2, guard.format(*texts))
+
+
+def combine(head: str, fields: list[list[Pattern]]) -> Iterator[Pattern]:
+    """The cheapest combinations of values for the fields of a record, tuple or message."""
+    patterns = [Pattern(head, (), 0)]
+    for i, values in enumerate(fields):
+        pairs = list(product(patterns, values))
+        cheapest = sorted(range(len(pairs)), key=lambda n: sum(x.cost for x in pairs[n]))
+        kept = (pairs[n] for n in sorted(cheapest[:MAX_COMBINATIONS]))
+        patterns = [join(start, ", " if i else "", value, 0) for start, value in kept]
+    return (replace(pattern, text=pattern.text + ")") for pattern in patterns)

@@ -1,0 +1,131 @@
+"""Atoms that are taken from the spec's text: the conditions in guards, definitions and properties.
+
+The free names of a condition become its slots. These atoms supply what no grammar would guess, such
+as arithmetic, or `exists s: Round. s > r and (n, s) in joined`.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from spectrace.core.base.source import Span
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.traversal import parts, statements
+from spectrace.proofs.lemmas.patterns import (
+    Pattern,
+    is_collection,
+    slot_text,
+    type_text,
+)
+
+MAX_SLOTS = 4
+BINDERS = (ir.Quant, ir.SetOf, ir.Fold, ir.Mapping, ir.Let)
+STRICT_LIMIT = re.compile(r"^(len\(.*\)) *<(?!=) *")
+NAME = re.compile(r"(?<![.\w])[^\W\d]\w*")
+
+
+def find_phrases(model: Model) -> list[Pattern]:
+    """The conditions of a spec as patterns, the shortest first. Some will not type check."""
+    patterns = (to_pattern(model, *found) for found in find_conditions(model))
+    distinct = dict.fromkeys(pattern for pattern in patterns if pattern is not None)
+    return sorted(distinct, key=lambda pattern: len(pattern.text))
+
+
+def relax_limits(phrases: list[Pattern]) -> Iterator[Pattern]:
+    """A set that grows only while `len(s) < n` keeps `len(s) <= n`."""
+    for phrase in phrases:
+        if STRICT_LIMIT.match(phrase.text):
+            yield Pattern(STRICT_LIMIT.sub(r"\1 <= ", phrase.text), phrase.slots, phrase.cost)
+
+
+def find_conditions(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
+    """Yields the tests and quantifiers of a spec, each with the process that it is in."""
+    for expr, process in _expressions(model):
+        yield from ((condition, process) for condition in _conditions(expr))
+
+
+def find_operands(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
+    """Yields the numbers that a spec tests or defines, each with the process that it is in."""
+    for expr, process in _expressions(model):
+        tested = (part for condition in _conditions(expr) for part in _children(condition))
+        yield from ((x, process) for x in (expr, *tested) if isinstance(x.type, types.Int))
+
+
+def _expressions(model: Model) -> Iterator[tuple[ir.Expr, str | None]]:
+    """Yields properties, definitions and conditions, each with the process that it is in."""
+    for prop in model.properties:
+        expr = prop.expr
+        while isinstance(expr, ir.Quant) and expr.kind == "forall":
+            expr = expr.body
+        yield from ((part, None) for part in _children(expr))
+    for definition in model.defs.values():
+        yield definition.body, definition.process
+    for action in model.actions:
+        for statement in statements(action.body):
+            if isinstance(statement, ir.Require | ir.IfStmt):
+                yield statement.cond, action.process
+            elif isinstance(statement, ir.Choose):
+                yield statement.where, action.process
+            elif isinstance(statement, ir.Assign | ir.LetStmt):
+                yield from ((test, action.process) for test in _conditions(statement.value))
+
+
+def _children(expr: ir.Expr) -> tuple[ir.Expr, ...]:
+    return expr.args if isinstance(expr, ir.Call) else parts(expr)
+
+
+def _conditions(expr: ir.Expr) -> Iterator[ir.Expr]:
+    """Yields the quantifiers and tests in an expression."""
+    is_test = isinstance(expr, ir.Apply) and expr.op != "not"
+    if isinstance(expr.type, types.Bool) and (is_test or isinstance(expr, ir.Quant | ir.Sent)):
+        yield expr
+    for part in _children(expr):
+        yield from _conditions(part)
+
+
+def to_pattern(model: Model, condition: ir.Expr, process: str | None) -> Pattern | None:
+    """A condition with slots for its free names; None if a lemma cannot quantify over them."""
+    free = {ir.base_name(local.name): _kind(local.type) for local in _free(condition, frozenset())}
+    if condition.span is None or None in free.values() or len(free) > MAX_SLOTS:
+        return None
+    text = get_text(model, condition.span)
+    if "'" in text or any(
+        text.count(left) != text.count(right) for left, right in ("()", "[]", "{}")
+    ):
+        return None
+
+    replacements = {name: f"${i}" for i, name in enumerate(free)}
+    for var in model.vars.values():
+        if process is not None and var.process == process:
+            cell = f"[{replacements['self']}]" if "self" in free else ""
+            replacements[var.name.rsplit(".", 1)[-1]] = var.name + cell
+    text = NAME.sub(lambda name: replacements.get(name[0], name[0]), text)
+    if any(f"${i}" not in text for i in range(len(free))):
+        return None
+    if isinstance(condition, ir.Quant) and not text.startswith("("):
+        text = f"({text})"
+    return Pattern(text, tuple(kind for kind in free.values() if kind), 2)
+
+
+def _kind(t: types.Type) -> str | None:
+    return slot_text(t) if is_collection(types.show(t)) else type_text(t)
+
+
+def _free(expr: ir.Expr, bound: frozenset[str]) -> Iterator[ir.Local]:
+    """Yields the uses of names that an expression does not bind itself."""
+    if isinstance(expr, ir.Local) and expr.name not in bound:
+        yield expr
+    if isinstance(expr, BINDERS):
+        bound |= {expr.name}
+    for part in _children(expr):
+        yield from _free(part, bound)
+
+
+def get_text(model: Model, span: Span) -> str:
+    """The source text of a span, as one line."""
+    lines = [model.source.line(n) for n in range(span.line, span.end_line + 1)]
+    lines[-1] = lines[-1][: span.end_column - 1]
+    lines[0] = lines[0][span.column - 1 :]
+    return " ".join(line.partition("#")[0].strip() for line in lines)

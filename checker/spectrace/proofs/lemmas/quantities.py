@@ -1,0 +1,330 @@
+"""The numbers that a lemma may relate: variables, lengths, counts, sums and parameters."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from enum import Enum, auto
+from itertools import chain, product
+
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.model import Action, Model
+from spectrace.core.spec.typed.traversal import free_names, reads, statements
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.proofs.lemmas.patterns import (
+    ANY_INT,
+    Pattern,
+    TermTemplate,
+    declared_names,
+    fresh_name,
+    is_collection,
+    type_text,
+    with_guard,
+)
+from spectrace.proofs.lemmas.phrases import NAME, find_operands, to_pattern
+from spectrace.proofs.lemmas.vocabulary import Vocabulary
+
+MAX_SLOTS = 2
+MAX_DIVISOR = 11  # steps of 4 and of 6 keep a number even
+ENUM_COUNT = re.compile(r"(.*len\(\{\w+ for [^{]* if [^ ]+) == (\w+)\}\)")
+SUM = "sum({body} for {name} in {kind})"
+LINEAR = ("add", "sub", "mul")
+
+
+class Role(Enum):
+    """Where a number comes from. An equation uses the earlier ones if there is a choice."""
+
+    STORED = auto()
+    """A variable, or the length of a sequence."""
+    PARAMETER = auto()
+    SORT = auto()
+    """The size of a sort."""
+    SIZE = auto()
+    """The size of a stored set."""
+    AGGREGATE = auto()
+    """How many values have some property, or the sum of a map."""
+    TOTAL = auto()
+    """A sum over the items of a sequence."""
+    SLOT = auto()
+    COMPOUND = auto()
+    """Arithmetic that the spec compares with something, such as `base + window`."""
+
+
+@dataclass(frozen=True)
+class Quantity:
+    """A number. Its slots have different types."""
+
+    pattern: Pattern
+    role: Role
+
+
+def list_quantities(vocabulary: Vocabulary) -> list[Quantity]:
+    """The quantities of a spec, ordered by role. Some will not type check."""
+    model = vocabulary.model
+    found = list(_of_parameters(model))
+    has_amounts = adds_amounts(model)
+    for term in (*vocabulary.terms, *_unwrap_options(vocabulary.terms)):
+        if any(map(is_collection, term.slots)):
+            continue
+        if isinstance(term.type, types.Int) and has_amounts:
+            found += _selected_sums(term, vocabulary)
+        if not term.guard:
+            found += [*_of_term(term, model), *_of_elements(term, vocabulary, has_amounts)]
+        elif isinstance(term.type, types.Int) and " - 1 in " not in term.guard:
+            found.append(Quantity(term, Role.STORED))
+    sets = [t for t in vocabulary.terms if isinstance(t.type, types.Set) and not t.slots]
+    records = [x for t in sets for x in vocabulary.list_tests(t) if ") in " in x.text]
+    for message in (*vocabulary.list_messages(), *records):
+        if message.cost == 1 and len(message.slots) == 1:
+            found += _count(message, model)
+    for selection in _list_groups(vocabulary):
+        found += _count(selection, model, 1)
+    found += _of_conditions(model)
+    found += [Quantity(Pattern("$0", (kind,)), Role.SLOT) for kind in vocabulary.number_types]
+
+    distinct: dict[tuple[str, tuple[str, ...]], Quantity] = {}
+    for quantity in sorted(found, key=lambda x: x.role.value):
+        slots = quantity.pattern.slots
+        if len(set(slots)) == len(slots) <= MAX_SLOTS:
+            distinct.setdefault((quantity.pattern.text, slots), quantity)
+    return list(distinct.values())
+
+
+def adds_amounts(model: Model) -> bool:
+    """Does the spec have a sum, or change a number by an amount that varies?"""
+    nodes = walk_with_definitions(model, *model.actions, *model.properties)
+    amounts = (x for action in model.actions for _, x in list_increments(model, action))
+    has_sum = any(isinstance(node, ir.Fold) and node.kind == "sum" for node in nodes)
+    return has_sum or any(map(free_names, amounts))
+
+
+def list_increments(model: Model, action: Action) -> Iterator[tuple[ir.Assign, ir.Expr]]:
+    """Yields the assignments that add to a number or subtract from it, each with the amount."""
+    for statement in (x for x in statements(action.body) if isinstance(x, ir.Assign)):
+        for node in walk_with_definitions(model, statement.value):
+            match node:
+                case ir.Apply(op="add" | "sub", type=types.Int(), args=(old, step)):
+                    if statement.var in reads(old):
+                        yield statement, step
+
+
+def list_literals(model: Model, stored: bool = False) -> set[int]:
+    """The magnitudes of the numbers in a spec, or only of those that it stores or sends."""
+    roots: list[ir.Node] = [var.init for var in model.vars.values()]
+    if stored:
+        steps = (s for action in model.actions for s in statements(action.body))
+        roots += [s for s in steps if isinstance(s, ir.Assign | ir.LetStmt | ir.Send)]
+    else:
+        roots += [*model.actions, *model.properties]
+    nodes = walk_with_definitions(model, *roots)
+    return {abs(x.value) for x in nodes if isinstance(x, ir.Const) and type(x.value) is int}
+
+
+def list_moduli(model: Model) -> dict[int | str, bool]:
+    """The numbers and parameters by which a spec divides, multiplies or steps, other than 1.
+
+    True for those that come first: a proof knows little about the remainder by a parameter.
+    """
+    moduli: dict[int | str, bool] = {}
+    for node in walk_with_definitions(model, *model.actions, *model.properties):
+        operands: Sequence[ir.Node] = ()
+        if isinstance(node, ir.Apply) and node.op == "mod":
+            operands = node.args[1:]
+        elif isinstance(node, ir.Assign | ir.LetStmt | ir.Send):
+            inner = walk_with_definitions(model, node)
+            operands = [
+                x for e in inner if isinstance(e, ir.Apply) and e.op in LINEAR for x in e.args
+            ]
+        for operand in operands:
+            match operand:
+                case ir.Const(value=int(n)):
+                    moduli |= {d: True for d in (*range(2, MAX_DIVISOR), n) if n > 1 and n % d == 0}
+                case ir.Param() | ir.Size():
+                    text = operand.name if isinstance(operand, ir.Param) else f"len({operand.sort})"
+                    moduli[text] = moduli.get(text) or isinstance(node, ir.Apply)
+    return moduli
+
+
+def merge_counts(summands: list[str]) -> Iterator[str]:
+    """Yields the summands, with one count for the members of an enum. That is easier to prove."""
+    members: dict[str, list[str]] = {}
+    for text in summands:
+        match = ENUM_COUNT.fullmatch(text)
+        members.setdefault(match[1] if match else text, []).extend([match[2]] if match else [])
+    for text, listed in members.items():
+        if len(listed) > 1:
+            yield f"{text} in {{{', '.join(listed)}}}}})"
+        else:
+            yield f"{text} == {listed[0]}}})" if listed else text
+
+
+def _of_parameters(model: Model) -> Iterator[Quantity]:
+    for name, param in model.params.items():
+        if isinstance(param.type, types.Int):
+            yield Quantity(Pattern(name), Role.PARAMETER)
+    for sort in model.sorts:
+        yield Quantity(Pattern(f"len({sort})"), Role.SORT)
+
+
+def _of_conditions(model: Model) -> Iterator[Quantity]:
+    """The computed numbers that the spec compares."""
+    for operand, process in find_operands(model):
+        if role := _role(operand):
+            pattern = to_pattern(model, operand, process)
+            if pattern and ANY_INT not in pattern.slots:
+                yield Quantity(pattern, role)
+
+
+def _role(operand: ir.Expr) -> Role | None:
+    """None for what other quantities express, with an offset if need be."""
+    match operand:
+        case ir.Apply(op="add" | "sub", args=(_, ir.Const())):
+            return None
+        case ir.Apply(op=op) if op in LINEAR:
+            return Role.COMPOUND
+        case ir.Apply(op="len", args=(ir.SetOf(),)) | ir.Fold() | ir.Call():
+            return Role.AGGREGATE if "" in free_names(operand) else Role.COMPOUND
+        case ir.Apply(op="mod" | "div" | "min" | "max"):
+            return Role.COMPOUND
+    return None
+
+
+def _of_term(term: TermTemplate, model: Model) -> Iterator[Quantity]:
+    def about(text: str, *more: str) -> Pattern:
+        return Pattern(text, (*term.slots, *more))
+
+    new_slot = f"${len(term.slots)}"
+    match term.type:
+        case types.Int():
+            yield Quantity(about(term.text), Role.STORED)
+            yield from _aggregate(about(term.text), model, SUM)
+        case types.Bool():
+            yield from _count(about(term.text), model)
+            yield from _count(about(f"not {term.text}"), model)
+        case types.Enum(_, members):
+            for member in members:
+                yield from _count(about(f"{term.text} == {member}"), model)
+        case types.Option(elem):
+            yield from _count(about(f"{term.text} != none"), model)
+            if term.slots and isinstance(elem, types.Sort):
+                yield from _count(about(f"{term.text} == {new_slot}", elem.name), model, 1)
+        case types.Set(elem) | types.BagOf(elem):
+            yield Quantity(about(f"len({term.text})"), Role.SIZE)
+            if term.slots and (kind := type_text(elem)):
+                yield from _count(about(f"{new_slot} in {term.text}", kind), model, 1)
+
+
+def _unwrap_options(terms: list[TermTemplate]) -> Iterator[TermTemplate]:
+    for term in terms:
+        if isinstance(term.type, types.Option) and isinstance(term.type.elem, types.Int):
+            guard = f"{term.guard}{term.text} != none and "
+            yield replace(term, text=f"the({term.text})", guard=guard, type=term.type.elem)
+
+
+def _selected_sums(number: TermTemplate, vocabulary: Vocabulary) -> Iterator[Quantity]:
+    """The sums of a number where it is defined, or where a test of the same key holds."""
+    conditions = [Pattern(number.guard.removesuffix(" and "), number.slots)]
+    if not number.guard:
+        conditions = _list_filters(vocabulary, number.slots)
+        conditions += [x for x in _list_groups(vocabulary) if x.slots[:1] == number.slots]
+    for condition in conditions:
+        summand = Pattern(f"({number.text} if {condition.text} else 0)", condition.slots)
+        if not number.slots:
+            yield Quantity(summand, Role.AGGREGATE)
+        yield from _aggregate(
+            summand, vocabulary.model, SUM, len(condition.slots) - len(number.slots)
+        )
+
+
+def _list_numbers(vocabulary: Vocabulary) -> list[TermTemplate]:
+    return [t for t in vocabulary.terms if isinstance(t.type, types.Int) and not t.guard]
+
+
+def _list_filters(vocabulary: Vocabulary, slots: tuple[str, ...]) -> list[Pattern]:
+    """The simplest tests with these slots, such as `status[$0] == open`."""
+    others = (t for t in vocabulary.terms if not isinstance(t.type, types.Int))
+    tests = (test for t in others for test in vocabulary.list_tests(t))
+    return [with_guard(test) for test in tests if test.cost == 1 and test.slots == slots]
+
+
+def _list_groups(vocabulary: Vocabulary) -> Iterator[Pattern]:
+    """Yields the conditions that `$0` belongs to `$1`, which has a counter.
+
+    An example is `host[$0] == $1 and running[$0]`, beside a variable `load[$1]`.
+    """
+    keys = {t.slots[0] for t in _list_numbers(vocabulary) if len(t.slots) == 1}
+    for test in chain(*map(vocabulary.list_tests, vocabulary.terms), vocabulary.list_messages()):
+        is_plain = test.cost == 1 and not test.guard and not re.search(" [<>] ", test.text)
+        if not (is_plain and len(test.slots) == len(set(test.slots)) == 2):
+            continue
+        for group in (test, Pattern(test.fill(["$1", "$0"]), test.slots[::-1])):
+            if group.slots[1] in keys and group.slots[0] in vocabulary.model.sorts:
+                yield group
+                for other in _list_filters(vocabulary, group.slots[:1]):
+                    yield Pattern(f"{group.text} and {other.text}", group.slots)
+
+
+def _of_elements(
+    term: TermTemplate, vocabulary: Vocabulary, has_amounts: bool
+) -> Iterator[Quantity]:
+    """How many items of a sequence pass a test, and sums of their numbers; also from a cursor."""
+    if not isinstance(term.type, types.Seq):
+        return
+    name = fresh_name("x", declared_names(vocabulary.model))
+    parts = list(vocabulary.list_parts(TermTemplate(name, (), 0, type=term.type.elem)))
+    numbers = [x for x in parts if isinstance(x.type, types.Int) and not x.slots]
+    tests = [test for x in parts if x not in numbers for test in vocabulary.list_tests(x)]
+    tests = [test for test in tests if not test.text.endswith(")")]  # not whole records
+    cursors = _list_cursors(vocabulary)
+    # A count for each key is of use only beside a stored number for each key.
+    keys = {kind for t in _list_numbers(vocabulary) for kind in t.slots}
+    tests = [test for test in tests if keys.issuperset(test.slots)]
+    for number, test in product(
+        [*numbers * has_amounts, Pattern("1")], [Pattern("", (), 0), *tests]
+    ):
+        shifted = test.shift_slots(len(term.slots))
+        condition = (number.guard + shifted.guard + shifted.text).removesuffix(" and ")
+        summand = f"({number.text} if {condition} else 0)" if condition else number.text
+        if summand == "1":
+            continue
+        slots = term.slots + test.slots
+        if not (cursors and condition):  # the fewer sums a lemma has, the sooner it is proved
+            yield Quantity(Pattern(f"sum({summand} for {name} in {term.text})", slots), Role.TOTAL)
+        for cursor in cursors:
+            by_position = NAME.sub(
+                lambda x: f"{term.text}[{name}]" if x[0] == name else x[0], summand
+            )
+            is_unread = f"{name} >= {cursor.shift_slots(len(slots)).text}"
+            text = f"sum({by_position} for {name} in indices({term.text}) if {is_unread})"
+            yield Quantity(Pattern(text, slots + cursor.slots), Role.TOTAL)
+
+
+def _list_cursors(vocabulary: Vocabulary) -> list[TermTemplate]:
+    """The stored numbers that the actions use as positions in a sequence."""
+    used: set[str] = set()
+    for node in walk_with_definitions(vocabulary.model, *vocabulary.model.actions):
+        match node:
+            case ir.Apply(op="index", args=(ir.Expr(type=types.Seq()), position)):
+                used |= reads(position)
+    return [t for t in _list_numbers(vocabulary) if t.text.partition("[")[0] in used]
+
+
+def _count(condition: Pattern, model: Model, kept: int = 0) -> Iterator[Quantity]:
+    """For how many values of a slot a condition holds; without slots, 1 or 0."""
+    if not condition.slots:
+        yield Quantity(Pattern(f"(1 if {condition.text} else 0)"), Role.AGGREGATE)
+    yield from _aggregate(condition, model, "len({{{name} for {name} in {kind} if {body}}})", kept)
+
+
+def _aggregate(body: Pattern, model: Model, form: str, kept: int = 0) -> Iterator[Quantity]:
+    """Yields the form over each slot of the body, except the last `kept`."""
+    for bound, kind in enumerate(body.slots[: len(body.slots) - kept]):
+        if kind == ANY_INT:
+            continue
+        name = fresh_name(kind, declared_names(model))
+        others = (*body.slots[:bound], *body.slots[bound + 1 :])
+        names = [f"${i}" for i in range(len(others))]
+        names.insert(bound, name)
+        text = form.format(body=body.fill(names), name=name, kind=kind)
+        yield Quantity(Pattern(text, others), Role.AGGREGATE)

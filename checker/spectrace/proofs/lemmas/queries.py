@@ -1,0 +1,176 @@
+"""The solver's part of the lemma search: queries about one instance, with clauses as hypotheses."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+import numpy as np
+import z3
+from z3 import z3core
+
+from spectrace.core.base.deadline import seconds_left
+from spectrace.proofs.lemmas.circuit import Flags
+from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.instances import SmallInstance
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.bits import all_of, negation
+from spectrace.proofs.smt.direct import CONTEXT, TRUE_ADDRESS, variable
+from spectrace.proofs.smt.interrupts import run_solver
+from spectrace.proofs.smt.plan import Query
+from spectrace.proofs.smt.timeouts import NO_TIMEOUT, why_stopped
+
+MAX_INITIAL_STATES = 48  # that are sampled
+
+# What must be proved: a clause, or the queries of the plan of one kind and property.
+Target = Clause | Query
+
+
+class TooHard(Exception):
+    """The solver has given up a query at the limit on conflicts."""
+
+    def __init__(self, queries: InstanceQueries) -> None:
+        super().__init__()
+        self.queries = queries
+
+
+@dataclass(frozen=True)
+class Counterexample:
+    """A step that refutes a target. Each array has one state."""
+
+    before: Flags
+    after: Flags
+
+
+class InstanceQueries:
+    """Incremental solvers for the initial states and for the steps of one instance."""
+
+    def __init__(self, small: SmallInstance) -> None:
+        self.small = small
+        self.goals: dict[Query, list[Query]] = {}
+        induction = small.induction
+        for query in induction.plan.rest(frozenset()):
+            is_about_step = query.kind not in (p.POSSIBLE, p.START, p.INITIALLY)
+            if is_about_step and not induction.is_trivial(query):
+                self.goals.setdefault(Query(query.kind, query.target), []).append(query)
+
+        template = small.template
+        self._steps = induction.make_solver()
+        self._steps.add(induction.hypothesis)
+        self._start = z3.SolverFor("QF_FD")
+        conditions = [template.is_state, template.is_initial, template.inside]
+        self._start.add(template.at(all_of(conditions), 0))
+        self._declarations = [[bit.decl() for bit in template.row(n)] for n in (0, 1)]
+        self._assumed: dict[Clause, z3.BoolRef] = {}
+        self._refuted: dict[Target, z3.BoolRef] = {}
+        self._switches = 0
+        self._has_all_initial_states = False
+
+    def limit_conflicts(self, conflicts: int) -> None:
+        """Makes harder queries about steps raise TooHard."""
+        self._steps.set("max_conflicts", conflicts)
+
+    def sample_initial_states(self) -> Flags:
+        """All initial states, or random ones if there are many."""
+        bits = self.small.template.row(0)
+        random = np.random.default_rng(0)
+        states: list[Flags] = []
+        is_new = self._switch(self._start, z3.BoolVal(True))
+        impossible: dict[int, z3.BoolRef] = {}  # most bits are the same in all initial states
+        while len(states) < MAX_INITIAL_STATES:
+            wishes = []
+            if len(states) > 1:
+                wishes = _cube(bits, random.random(len(bits)) < random.random())
+                wishes = [bit for bit in wishes if bit.get_id() not in impossible]
+            while not (exists := self._check(self._start, [is_new, *wishes])) and wishes:
+                conflict = [bit for bit in self._start.unsat_core() if not bit.eq(is_new)]
+                if len(conflict) == 1:
+                    impossible[conflict[0].get_id()] = conflict[0]  # this keeps the id in use
+                dropped = {bit.get_id() for bit in conflict[len(conflict) // 2 :]}
+                wishes = [bit for bit in wishes if dropped and bit.get_id() not in dropped]
+            if not exists:
+                self._has_all_initial_states = True
+                break
+            states.append(self._read_state(self._start.model(), 0))
+            self._start.add(z3.Not(z3.And(is_new, *_cube(bits, states[-1][0]))))
+        return np.concatenate([np.empty((0, len(bits)), np.uint8), *states])
+
+    def refute_initially(self, clause: Clause) -> Flags | None:
+        """An initial state in which a clause is false, given that it holds in the sampled ones."""
+        if self._has_all_initial_states:
+            return None
+        violated = self.small.template.at(negation(self.small.encode_clause(clause)), 0)
+        if self._check(self._start, [self._switch(self._start, violated)]):
+            return self._read_state(self._start.model(), 0)
+        return None
+
+    def prove(self, target: Target, given: Iterable[Clause]) -> frozenset[Clause] | None:
+        """The given clauses that the proof has used; None if there is a counterexample."""
+        switches = {clause: self._assume(clause) for clause in given}
+        if self._check(self._steps, [self._refute(target), *switches.values()]):
+            return None
+        core = {switch.ast.value for switch in self._steps.unsat_core()}
+        return frozenset(clause for clause, switch in switches.items() if switch.ast.value in core)
+
+    def follows(self, clause: Clause, given: Iterable[Clause]) -> bool:
+        """Is the clause true wherever the given ones and the invariants are?"""
+        violated = self.small.template.at(negation(self.small.encode_clause(clause)), 0)
+        switches = [self._switch(self._steps, violated), *map(self._assume, given)]
+        return not self._check(self._steps, switches)
+
+    def counterexample(self) -> Counterexample:
+        """The counterexample that the last call of `prove` has found."""
+        model = self._steps.model()
+        return Counterexample(self._read_state(model, 0), self._read_state(model, 1))
+
+    def _assume(self, clause: Clause) -> z3.BoolRef:
+        """A switch for the clause in the state before the step."""
+        if clause not in self._assumed:
+            holds = self.small.template.at(self.small.encode_clause(clause), 0)
+            self._assumed[clause] = self._switch(self._steps, holds)
+        return self._assumed[clause]
+
+    def _refute(self, target: Target) -> z3.BoolRef:
+        """A switch for a step that refutes the target."""
+        if target not in self._refuted:
+            template = self.small.template
+            if isinstance(target, Clause):
+                violated = all_of([template.inside, negation(self.small.encode_clause(target))])
+                condition = z3.And(self._assume(target), template.at(violated, 1))
+            else:
+                condition = z3.Or(
+                    [self.small.induction.bare_condition(q) for q in self.goals[target]]
+                )
+            self._refuted[target] = self._switch(self._steps, condition)
+        return self._refuted[target]
+
+    def _switch(self, solver: z3.Solver, condition: z3.BoolRef) -> z3.BoolRef:
+        """A new variable that implies the condition."""
+        self._switches += 1
+        switch = variable(f"switch {self._switches}")
+        solver.add(z3.Implies(switch, condition))
+        return switch
+
+    def _check(self, solver: z3.Solver, assumed: Sequence[z3.BoolRef]) -> bool:
+        """Is there a model? Uses the C interface, as z3py's checks take longer than a query."""
+        milliseconds = min(1 + int(1000 * seconds_left(self.small.end)), NO_TIMEOUT)
+        terms = (z3.Ast * len(assumed))(*(term.ast for term in assumed))
+        call = CONTEXT.ref(), solver.solver, len(terms), terms
+        answer = run_solver(solver, milliseconds, lambda: z3core.Z3_solver_check_assumptions(*call))
+        if answer == z3.Z3_L_UNDEF:
+            raise TooHard(self) if "conflicts" in solver.reason_unknown() else why_stopped(solver)
+        return bool(answer == z3.Z3_L_TRUE)
+
+    def _read_state(self, model: z3.ModelRef, step: int) -> Flags:
+        """The bits of a state. Those that the model leaves open are false."""
+        context = CONTEXT.ref()
+        values = (
+            z3core.Z3_model_get_const_interp(context, model.model, declaration.ast)
+            for declaration in self._declarations[step]
+        )
+        return np.array([[value.value == TRUE_ADDRESS for value in values]], np.uint8)
+
+
+def _cube(bits: Sequence[z3.BoolRef], values: Iterable[object]) -> list[z3.BoolRef]:
+    """The literals that give the bits these values."""
+    return [bit if value else z3.Not(bit) for bit, value in zip(bits, values, strict=True)]

@@ -1,0 +1,106 @@
+"""The report of a lemma search, as text that can be pasted into the spec, and as JSON."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from rich.text import Text
+
+from spectrace.core.report.text import BOLD, Lines, format_count, format_seconds
+from spectrace.proofs.lemmas.saving import format_lemmas
+
+if TYPE_CHECKING:  # importing it creates Z3 terms, and a report is written without the lock on Z3
+    from spectrace.proofs.lemmas.find import FoundLemmas
+
+MAX_OPEN = 5  # obligations that are named
+MAX_GAPS = 4
+NEXT_STEP = "add a lemma or a `def` that excludes the first state above, and search again"
+MORE_TIME = "the search may succeed with more time, or with some of the lemmas written by hand"
+NOT_WRITTEN = (
+    "they cannot be added to the spec, which cannot quantify over `int` or `seq[T]`; "
+    "to keep them, give these a size in messages and collections, as in `0..n` or `seq[T, n]`"
+)
+
+
+def format_report(search: FoundLemmas, verbose: bool) -> Lines:
+    """The lemmas, or why there is no proof and how to go on."""
+    count = format_count(len(search.lemmas), "lemma")
+    if search.proof is not None and not search.lemmas:
+        return [Text(""), Text("no further lemma is needed")]
+    if search.proof is not None:
+        heading = f"{count} found in {format_seconds(search.seconds)}"
+        if verbose:
+            heading += f" ({_format_statistics(search)})"
+        return [Text(""), *_format_lemmas(search, heading)]
+    lines = [
+        Text(""),
+        Text.assemble(("no proof found", BOLD), f": {search.failure}"),
+        Text("  tried: " + _format_statistics(search)),
+    ]
+    lines += [Text(f"  open: {obligation}") for obligation in search.open[:MAX_OPEN]]
+    if len(search.open) > MAX_OPEN:
+        lines.append(Text(f"  open: {len(search.open) - MAX_OPEN} more, marked in the table above"))
+    lines += [Text(f"  cannot express: {gap}") for gap in search.gaps[:MAX_GAPS]]
+    if search.suspects:
+        names = ", ".join(f"`{name}`" for name in search.suspects)
+        lines.append(
+            Text(f"  look at {names}: there the first state above differs from every sampled one")
+        )
+    if search.is_out_of_time:
+        lines.append(Text(f"  {MORE_TIME}"))
+    elif search.open:
+        lines.append(Text(f"  {NEXT_STEP}"))
+    if search.lemmas:
+        heading = f"{count} found so far"
+        if search.are_assumed:
+            heading += ", which the result above assumes"
+        lines += [Text(""), *_format_lemmas(search, heading)]
+    return lines
+
+
+def _format_lemmas(search: FoundLemmas, heading: str) -> Lines:
+    advice = f"added to {search.written_to}" if search.written_to else "add to the spec"
+    if not search.can_be_written:
+        advice = NOT_WRITTEN
+    return [
+        Text.assemble((f"{heading}; {advice}", BOLD), ":"),
+        Text(""),
+        *map(Text, format_lemmas(search.lemmas)),
+    ]
+
+
+def _format_statistics(search: FoundLemmas) -> str:
+    statistics = search.statistics
+    states = format_count(statistics.states, "reachable state")
+    if search.sizes:
+        states += f" of instances near {search.sizes}"
+    parts = [
+        states,
+        format_count(statistics.atoms, "atom"),
+        format_count(statistics.counterexamples, "counterexample"),
+    ]
+    if statistics.banned:
+        parts.append(f"{format_count(statistics.banned, 'lemma')} discarded")
+    return ", ".join(parts)
+
+
+def to_json(search: FoundLemmas) -> dict[str, Any]:
+    """The report as JSON."""
+    statistics = search.statistics
+    return {
+        "found_lemmas": search.lemmas if search.proof else [],
+        "partial_lemmas": [] if search.proof else search.lemmas,
+        "open": search.open,
+        "suspects": search.suspects,
+        "cannot_express": search.gaps,
+        "written_to": search.written_to,
+        "not_found": search.failure,
+        "tried": {
+            "sizes": search.sizes,
+            "states": statistics.states,
+            "atoms": statistics.atoms,
+            "counterexamples": statistics.counterexamples,
+            "given_up": statistics.banned,
+            "seconds": search.seconds,
+        },
+    }

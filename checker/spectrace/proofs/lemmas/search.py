@@ -1,0 +1,322 @@
+"""Sets up the small instances, their samples and the atoms, and searches ever larger languages."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import suppress
+from math import prod
+
+import numpy as np
+
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline, seconds_left
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.types import Sort, Type
+from spectrace.proofs.lemmas import derived
+from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, read_atoms, type_check
+from spectrace.proofs.lemmas.backward import Backward, Statistics
+from spectrace.proofs.lemmas.circuit import slice_states
+from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.families import find_thresholds, list_declared
+from spectrace.proofs.lemmas.instances import SmallInstance, bind_types, list_values
+from spectrace.proofs.lemmas.integers import can_be_written
+from spectrace.proofs.lemmas.patterns import Pattern
+from spectrace.proofs.lemmas.pool import ClausePool, Language, StateSets
+from spectrace.proofs.lemmas.quantities import Role, list_quantities
+from spectrace.proofs.lemmas.queries import InstanceQueries, TooHard
+from spectrace.proofs.lemmas.relations import (
+    AGGREGATE_COST,
+    COUNT_COSTS,
+    find_relations,
+    to_comparison,
+)
+from spectrace.proofs.lemmas.vocabulary import Vocabulary
+from spectrace.proofs.lemmas.walks import MAX_STEPS, Sample
+from spectrace.proofs.smt.induction import Induction
+from spectrace.proofs.smt.terms import TooLarge
+
+MAX_STATES = 30_000  # sampled from each instance
+# The instances after the first only make a proof for any size likelier, so they get limited effort.
+FIRST_CONFLICTS = 3000  # in one query
+PATIENCE = 8  # the factor by which that grows
+BRIEF_STEPS = 100  # of the walks, with counters: these yield new states long after new behaviour
+MAX_TERMS = 30_000  # of one atom
+SETUP_SHARE = 0.2  # of the remaining time, for encoding and sampling one
+
+# A small language comes first: it is quicker to search, and fewer of its clauses hold by accident.
+LANGUAGES = (
+    Language(cost=10, variables=4, literals=4, wide=2),
+    Language(cost=14, variables=5, literals=5, wide=3, cyclic_exists=True),
+    Language(cost=17, variables=6, literals=6, cyclic=True, joins=True),
+)
+# From this language on, thresholds of `len` are quorums. Most specs that count keep the counted set
+# in a variable, and need no such atoms.
+THRESHOLD_LEVEL = 1
+SHORT = 2  # literals
+
+
+class Violated(Exception):
+    """A sampled state violates a property, so no lemma can help."""
+
+    def __init__(self, instance: Instance) -> None:
+        super().__init__()
+        self.instance = instance
+
+
+class ClauseSearch:
+    """Finds clauses that complete the proofs of a growing list of instances.
+
+    keep_usable: selects the atoms that the proof can use.
+    encode: builds the queries of an instance.
+    """
+
+    def __init__(
+        self,
+        vocabulary: Vocabulary,
+        keep_usable: Callable[[list[Atom]], list[Atom]],
+        encode: Callable[[Instance], Induction],
+        statistics: Statistics,
+        end: float,
+    ) -> None:
+        self.vocabulary = vocabulary
+        self.keep_usable = keep_usable
+        self.atoms = keep_usable(read_atoms(vocabulary))
+        self.encode = encode
+        self.statistics = statistics
+        self.end = end
+        self.instances: list[InstanceQueries] = []
+        self.level = 0  # an index into LANGUAGES
+        self._plain_atoms: list[Atom] = []  # the first ones, without quorums
+        self._lacks_aggregates = vocabulary.counts  # the relations with sizes of sets and sums
+        self._equations: list[Pattern] = []  # those of them that are equations
+        self._samples: list[Sample] = []
+        self._slot_types: dict[str, Type] = {
+            kind: slot_type
+            for atom in self.atoms
+            if isinstance(atom.meaning, Expression)
+            for kind, (_, slot_type) in zip(atom.types, atom.meaning.slots, strict=True)
+        }
+        self._banned: set[Clause] = set()
+        self._max_conflicts = FIRST_CONFLICTS
+        self._too_hard: list[InstanceQueries] = []
+        self._backward: Backward | None = None
+
+    def add_instances(self, instances: Iterable[Instance], count: int | None = None) -> bool:
+        """Samples the new ones, or the first `count` of these. False if there is none.
+
+        Those that are too large or have no initial state are left out. Raises Violated.
+        """
+        before = len(self.instances)
+        for instance in instances:
+            known = (queries.small.instance for queries in self.instances)
+            if _shape(instance) not in map(_shape, known):
+                with suppress(TooLarge):
+                    self._add_instance(instance)
+            if len(self.instances) - before == count:
+                break
+        return len(self.instances) > before
+
+    def _add_instance(self, instance: Instance) -> None:
+        share = SETUP_SHARE if self.instances else 1.0
+        try:
+            with enforce_deadline(self.end - seconds_left(self.end) * (1 - share)):
+                prepared = self._prepare(instance)
+        except TimeLimitExceeded:
+            seconds_left(self.end)
+            return
+        if prepared is None:
+            return
+        queries, sample = prepared
+        self.instances.append(queries)
+        self._samples.append(sample)
+        self.statistics.states += len(sample.states)
+        if self._backward is not None:
+            table = queries.small.tabulate(sample.states)
+            self._backward.pool.samples.add(table)
+            self._backward.keep_true(StateSets([table]))
+
+    def _prepare(self, instance: Instance) -> tuple[InstanceQueries, Sample] | None:
+        """Encodes and samples an instance; None if it has no initial state, or is of no use."""
+        slot_types = {name: Sort(name) for name in instance.model.sorts} | self._slot_types
+        sizes = {kind: len(list_values(t)) for kind, t in bind_types(instance, slot_types).items()}
+        counts = (prod(sizes[kind] for kind in atom.types) for atom in self.atoms)
+        if self.instances and not all(0 < count <= MAX_TERMS for count in counts):
+            return None
+        small = SmallInstance(self.encode(instance), slot_types, self.end)
+        queries = InstanceQueries(small)
+        initial = queries.sample_initial_states()
+        if not len(initial):
+            return None
+        is_brief = self.instances and self.vocabulary.counts and not instance.model.quorums
+        sample = small.walker.sample(initial, MAX_STATES, BRIEF_STEPS if is_brief else MAX_STEPS)
+        if small.has_violation(sample.states):
+            raise Violated(instance)
+        if not self.instances:
+            self._complete_atoms(small, sample)
+        small.encode_atoms(self.atoms)
+        return queries, sample
+
+    def _complete_atoms(self, small: SmallInstance, sample: Sample) -> None:
+        """Adds the atoms with quantifiers, and drops those that are of no use."""
+        states = slice_states(sample.states)
+        atoms = [atom for atom in self.atoms if small.can_evaluate(atom, states)]
+        # Phrases come last, so that no index changes when some are dropped.
+        phrases = [atom for atom in atoms if atom.is_phrase]
+        atoms = [atom for atom in atoms if not atom.is_phrase]
+        atoms += derived.project(atoms)
+        atoms += phrases
+        small.encode_atoms(atoms)
+        kept = derived.find_distinct(atoms, small, sample)
+        small.keep_atoms(kept)
+        self.atoms = [atoms[i] for i in kept]
+        self._plain_atoms = list(self.atoms)
+        self._add_quorum_atoms(list_declared(small.instance.model), small, sample)
+
+    def _add_quorum_atoms(
+        self, families: list[Family], small: SmallInstance, sample: Sample
+    ) -> None:
+        # An upper limit on a size makes the empty set a quorum.
+        families = [family for family in families if any(small.list_quorums(family))]
+        if families:
+            first = len(self.atoms)
+            self.atoms += derived.QuorumAtoms(self._plain_atoms, small, sample).build(families)
+            self.atoms += derived.project_quorums(self.atoms, first)
+
+    def _add_relations(self, with_aggregates: bool) -> bool:
+        """Adds the linear relations that hold in the samples so far. False if there are none."""
+        model = self.vocabulary.model
+        quantities = {
+            to_comparison(x.pattern): x
+            for x in list_quantities(self.vocabulary)
+            if with_aggregates or x.role not in (Role.SORT, Role.SIZE, Role.AGGREGATE)
+        }
+        measurable = {
+            quantities[atom.meaning.pattern]: atom
+            for atom in self._read(list(quantities))
+            if isinstance(atom.meaning, Expression)
+        }
+        samples = [
+            (queries.small, sample.states)
+            for queries, sample in zip(self.instances, self._samples, strict=True)
+        ]
+        patterns = find_relations(measurable, self.atoms, samples, model)
+        added = self._read([x for x in patterns if with_aggregates or x.cost < AGGREGATE_COST])
+        self.atoms += added
+        self._lacks_aggregates = not with_aggregates
+        self._equations = [x for x in patterns if x.cost in COUNT_COSTS]
+        return bool(added)
+
+    def _read(self, patterns: list[Pattern]) -> list[Atom]:
+        small = self.instances[0].small
+        known = [pattern for pattern in patterns if small.domains.keys() >= set(pattern.slots)]
+        atoms = self.keep_usable(type_check(self.vocabulary.model, known))
+        states = slice_states(self._samples[0].states)
+        return [atom for atom in atoms if small.can_evaluate(atom, states)]
+
+    def _is_allowed(self, clause: Clause) -> bool:
+        if clause in self._banned:
+            return False
+        return self.vocabulary.needs_any_int or can_be_written(clause, self.atoms)
+
+    def find(self) -> list[Clause]:
+        """Clauses of the current language that complete the proofs. Raises Inexpressible."""
+        if self._backward is None:
+            if self.vocabulary.counts:
+                self._add_relations(with_aggregates=False)
+            self._backward = Backward(self._make_pool(), self.statistics)
+        while True:
+            for queries in self.instances[1:]:
+                queries.limit_conflicts(self._max_conflicts)
+            try:
+                return self._backward.run(self._solvable())
+            except TooHard as error:
+                self._too_hard.append(error.queries)
+
+    def _solvable(self) -> list[InstanceQueries]:
+        return [queries for queries in self.instances if queries not in self._too_hard]
+
+    def allow_more_conflicts(self) -> bool:
+        """Gives the solver more time for the instances that were too hard. False if none was."""
+        if not self._too_hard:
+            return False
+        self._too_hard = []
+        self._max_conflicts *= PATIENCE
+        return True
+
+    def enlarge_language(self) -> bool:
+        """Moves on to the next language; False if there is none."""
+        if not (self._lacks_aggregates and self._add_relations(with_aggregates=True)):
+            if self.level + 1 == len(LANGUAGES):
+                return False
+            self._raise_level()
+        assert self._backward is not None
+        self._backward.pool = self._make_pool()
+        return True
+
+    def _raise_level(self) -> None:
+        self.level += 1
+        if self.level == THRESHOLD_LEVEL:
+            small = self.instances[0].small
+            self._add_quorum_atoms(find_thresholds(small.instance.model), small, self._samples[0])
+        if LANGUAGES[self.level].joins and not LANGUAGES[self.level - 1].joins:
+            self.atoms += derived.join(self.atoms)
+
+    def _make_pool(self) -> ClausePool:
+        """A pool with only the reachable samples: a larger language may exclude the others."""
+        language = LANGUAGES[self.level]
+        smalls = [queries.small for queries in self.instances]
+        pool = ClausePool(self.atoms, smalls, language, self._is_allowed)
+        for small, sample in zip(smalls, self._samples, strict=True):
+            small.encode_atoms(self.atoms)
+            # in random order, so that a false clause is refuted in the first words
+            pool.samples.add(small.tabulate(np.random.default_rng(0).permutation(sample.states)))
+        self.statistics.atoms = len(self.atoms)
+        self.statistics.variables = language.variables
+        self.statistics.literals = language.literals
+        return pool
+
+    def add_equations(self) -> bool:
+        """Adds the equations for counters to the clauses, once. False if there is none to add.
+
+        Small instances can do without some, as the solver counts exactly there.
+        """
+        assert self._backward is not None
+        if self._lacks_aggregates and self._add_relations(with_aggregates=True):
+            self._backward.pool = self._make_pool()
+        clauses = [
+            Clause(atom.types, ((i, tuple(range(len(atom.types))), True),)).normalise()
+            for i, atom in enumerate(self.atoms)
+            if isinstance(atom.meaning, Expression) and atom.meaning.pattern in self._equations
+        ]
+        self._equations = []
+        if clauses:
+            self._backward.want(list(filter(self._is_allowed, clauses)))
+        return bool(clauses)
+
+    def ban(self, clauses: Collection[Clause]) -> None:
+        """Keeps clauses out of all further proofs."""
+        assert self._backward is not None
+        self._banned.update(clauses)
+        self._backward.give_up(clauses)
+
+    def salvage(self, only_short: bool) -> Iterator[list[Clause]]:
+        """After a failure, yields the clauses that are proved, each time more carefully.
+
+        The first instance has most proofs already, so that result comes in time.
+        only_short: leaves out long clauses, which may be accidents that slow the report down.
+        """
+        if self._backward is None:
+            return
+        if only_short:
+            self._backward.give_up([x for x in self._backward.clauses if len(x.literals) > SHORT])
+        yield from self._backward.salvage(self.instances[:1])
+        while True:
+            try:
+                yield from self._backward.salvage(self._solvable())
+                return
+            except TooHard as error:
+                self._too_hard.append(error.queries)
+
+
+def _shape(instance: Instance) -> tuple[object, ...]:
+    """What tells the instances of one search apart."""
+    return instance.sizes, [var.type for var in instance.vars.values()]

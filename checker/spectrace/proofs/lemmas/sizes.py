@@ -1,0 +1,244 @@
+"""The sizes of the instances in which lemmas are searched for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import replace
+from itertools import chain, combinations_with_replacement, islice
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, Capacity, OpenSize
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.traversal import parts
+from spectrace.proofs.lemmas.families import find_thresholds, list_declared
+from spectrace.proofs.lemmas.instances import list_values
+from spectrace.proofs.lemmas.integers import ANY_LENGTH, INNER_INT
+from spectrace.proofs.lemmas.patterns import ANY_INT, is_unbounded
+from spectrace.proofs.lemmas.quantities import adds_amounts, list_literals
+from spectrace.proofs.lemmas.vocabulary import Vocabulary
+from spectrace.proofs.sizes import Sizes, open_sizes
+
+LEAST_SIZE = 2  # of a sort or the bound of a range, in the main instance
+MOST_SIZE = 3
+QUORUM_SIZE = 5  # of a quorum's sort in one more instance: counting arguments end about there
+MAX_ADJUSTED = 3  # how many sizes may be changed together so that the assumptions hold
+MAX_TRIES = 80  # for one instance
+
+# For what the spec leaves unbounded. A step that exceeds these is not taken.
+LEAST_NUMBER = -2
+MAGNITUDE = 7  # of numbers
+FEW_NUMBERS = (-1, 4)  # if a message has several, since each combination takes a bit and a rule
+STEPS = 3  # or the largest number in the spec and so many steps of that size
+MAX_STEP = 10
+MAX_MAGNITUDE = 128
+ELEMENTS = 3  # of sequences, bags and sets of large values
+MAX_MASK_BITS = 2048
+
+
+class SizeChooser:
+    """Binds instances with the switches and faults of a given one."""
+
+    def __init__(self, given: Instance, unbounded: bool) -> None:
+        self.given = given
+        self.unbounded = unbounded
+        self.model = given.model
+        self._most = _magnitude(list_literals(self.model))
+        # Those in messages and collections are listed for each variable of a lemma.
+        self._most_listed = _magnitude(list_literals(self.model, stored=True))
+        self._most_inner = max([ELEMENTS, *list_literals(self.model, stored=True)])
+        self._least = LEAST_NUMBER
+        if self._most == MAGNITUDE and _has_pairs_of_numbers(self.model):
+            self._least, self._most = FEW_NUMBERS
+            self._most_listed = self._most
+        # A few comparisons tell a few positions apart, so lemmas about them need more.
+        vocabulary = Vocabulary(self.model)
+        self._has_offsets = vocabulary.has_positions
+        self._has_sums = adds_amounts(self.model)
+        self._collections = list(vocabulary.collections.values())
+        self._extents = {*self.model.sorts, *_bounds_of_ranges(self.model)}
+        families = [*list_declared(self.model), *find_thresholds(self.model)]
+        self._quorum_sorts = dict.fromkeys(family.sort for family in families)
+        # With counters, enough long clauses can list the reachable states of a small instance.
+        self.may_overfit = vocabulary.counts and not families
+        # Limits, durations and the like, as opposed to the thresholds of quorums.
+        numbers = [name for name in open_sizes(given) if name not in self._extents]
+        self._amounts = numbers if vocabulary.counts else []
+
+    def main_instances(self) -> Iterator[Instance]:
+        """Yields an instance in which most lemmas are needed, then smaller ones and the given."""
+        sizes = open_sizes(self.given)
+        for name, size in sizes.items():
+            most = MOST_SIZE if name in self._extents else LEAST_SIZE
+            sizes[name] = max(LEAST_SIZE, min(size, most))
+        for sort in self.model.sorts:
+            if self._has_sums and sort not in self._quorum_sorts:
+                sizes[sort] = LEAST_SIZE  # a SAT solver takes seconds to add three numbers
+            elif len(self.model.sorts) == 1 or sort in self._quorum_sorts:
+                sizes[sort] = MOST_SIZE
+        if self._has_offsets:
+            ranges = self._extents.difference(self.model.sorts)
+            sizes |= {name: MOST_SIZE for name in sizes if name in ranges}
+        if self._collections and not self._quorum_sorts:
+            fewer = {name: min(size, LEAST_SIZE) for name, size in sizes.items()}
+            yield from filter(self._can_list, chain(self._nearest(sizes), self._nearest(fewer)))
+        for most in range(MOST_SIZE, 0, -1):
+            yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
+        yield self.given
+
+    def _can_list(self, instance: Instance) -> bool:
+        """Can lemmas quantify over the collections inside its messages and sets?"""
+        binder = Binder(instance.model, instance.sizes)
+        return all(list_values(binder.type(t)) for t in self._collections)
+
+    def neighbours(self, main: Instance) -> Iterator[Instance]:
+        """Yields instances with one size changed, with large quorums, and with small sizes."""
+        sizes = open_sizes(main)
+        for name in self._amounts:
+            # With a limit of 2, "no three clients at once" would pass for a lemma.
+            lower = {other: sizes[other] - 1 for other in self._amounts}
+            yield from self._nearest(sizes | lower | {name: sizes[name] + 2}, name)
+        for name, size in sizes.items():
+            if len(self._amounts) > 1 and name in self._amounts:
+                continue
+            if self._has_offsets and self._extents == {name}:
+                continue
+            # A lower threshold is the harder case: quorums of that size need not meet any more.
+            step = 1 if name in self._extents else -1
+            yield from self._nearest(sizes | {name: size + step}, name)
+        for sort in self._quorum_sorts:
+            small = {name: min(size, LEAST_SIZE) for name, size in sizes.items()}
+            yield from self._nearest(small | {sort: QUORUM_SIZE}, sort)
+        if self._has_offsets or self._amounts:
+            yield from islice(self.larger(main, 1), 1)
+        for most in (2, 1):
+            yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
+
+    def larger(self, main: Instance, step: int) -> Iterator[Instance]:
+        """Yields instances in which all sorts and ranges have grown, and then each alone."""
+        sizes = open_sizes(main)
+        extents = [name for name in sizes if name in self._extents]
+        amounts = [] if self._quorum_sorts else self._amounts
+        grown = sizes | {name: sizes[name] + step for name in (*extents, *amounts)}
+        yield from self._nearest(grown, None, ELEMENTS + step * self._has_offsets)
+        for name in extents:
+            yield from self._nearest(sizes | {name: sizes[name] + step + 1}, name)
+
+    def _nearest(
+        self, sizes: Sizes, fixed: str | None = None, elements: int = ELEMENTS
+    ) -> Iterator[Instance]:
+        """Yields the nearest instance in which the assumptions hold, if there is one."""
+        for changed in islice(self._adjustments(sizes, fixed), MAX_TRIES):
+            with suppress(BindError, TypeMismatch, types.Infinite):
+                instance = bind(self.model, self.given.name, self.given.sizes | changed)
+                instance = self.narrow(instance, elements)
+                break
+        else:
+            return
+        # A proof for any size ignores the bound, so a lemma must not depend on it.
+        yield replace(instance, bound=None) if self.unbounded else instance
+
+    def narrow(self, instance: Instance, elements: int = ELEMENTS) -> Instance:
+        """The instance with inferred capacities that suit the solver."""
+        # Whether a set fits into a bit mask depends on the narrowed numbers in its elements.
+        narrowed = self._narrow_once(instance, elements, {})
+        stored = (t for var in narrowed.vars.values() for t in types.walk_type(var.type))
+        if not any(isinstance(t, types.Set) and isinstance(t.cap, Capacity) for t in stored):
+            return narrowed
+        return self._narrow_once(narrowed, elements, dict(narrowed.model.capacities))
+
+    def _narrow_once(self, instance: Instance, elements: int, known: dict[str, int]) -> Instance:
+        capacities = known | dict(
+            entry
+            for var in instance.vars.values()
+            for entry in self._capacities(var.type, self._most, elements)
+        )
+        if not capacities:
+            return instance
+        capacities |= {
+            LOWER_PREFIX + ANY_INT: self._least,
+            UPPER_PREFIX + ANY_INT: self._most_listed,
+            ANY_LENGTH: elements,
+        }
+        # A lemma about a collection of numbers lists all such collections, so they get few numbers.
+        ends = [(LOWER_PREFIX + INNER_INT, UPPER_PREFIX + INNER_INT)]
+        for t in chain.from_iterable(map(types.walk_type, self._collections)):
+            match t:
+                case types.Int(OpenSize(name=lower), OpenSize(name=upper)):
+                    ends.append((lower, upper))
+        for lower, upper in ends:
+            capacities |= {lower: 0, upper: self._most_inner}
+        return bind(replace(self.model, capacities=capacities), self.given.name, instance.sizes)
+
+    def _adjustments(self, sizes: Sizes, fixed: str | None) -> Iterator[Sizes]:
+        """Yields the sizes with more and more changes. Sorts and ranges only grow."""
+        yield sizes
+        names = sorted((name for name in sizes if name != fixed), key=self._extents.__contains__)
+        moves = [(name, 1) for name in names]
+        moves += [(name, -1) for name in names if name not in self._extents]
+        seen = [sizes]
+        for count in range(1, MAX_ADJUSTED + 1):
+            choices = combinations_with_replacement(moves, count)
+            for chosen in sorted(choices, key=lambda chosen: -len(set(chosen))):
+                changed = dict(sizes)
+                for name, step in chosen:
+                    changed[name] += step
+                if changed not in seen:
+                    seen.append(changed)
+                    yield changed
+
+    def _capacities(self, t: types.Type, most: int, elements: int) -> Iterator[tuple[str, int]]:
+        """Yields small capacities for a type, but none for a set that can be a bit mask."""
+        for capacity in (getattr(t, name, None) for name in ("cap", "lo", "hi")):
+            if not isinstance(capacity, Capacity):
+                continue
+            if capacity.name.startswith(LOWER_PREFIX):
+                yield capacity.name, self._least
+            elif capacity.name.startswith(UPPER_PREFIX):
+                yield capacity.name, most
+            elif isinstance(t, types.Set) and types.card(t.elem) <= MAX_MASK_BITS:
+                yield capacity.name, MAX_MASK_BITS
+            else:
+                yield capacity.name, elements
+        if isinstance(t, types.Set | types.Seq | types.BagOf | types.Option):
+            is_nested = any(isinstance(x, types.Set | types.Seq) for x in types.walk_type(t.elem))
+            most = min(most, self._most_inner + 1 if is_nested else self._most_listed)
+        for part in types.children(t):
+            yield from self._capacities(part, most, elements)
+
+
+def _has_pairs_of_numbers(model: Model) -> bool:
+    """Has a message, or an element of a set, more than one `int`?"""
+    stored = (t for var in model.vars.values() for t in types.walk_type(var.type))
+    elements = [t.elem for t in stored if isinstance(t, types.Set)]
+    elements += [message.payload for message in model.messages.values()]
+    cases = (x for t in elements for x in (t.variants if isinstance(t, types.Union) else [t]))
+    return any(sum(map(is_unbounded, types.walk_type(t))) > 1 for t in cases)
+
+
+def _magnitude(literals: set[int]) -> int:
+    """The largest number in an instance of a spec with these literals."""
+    largest = max(literals, default=1)
+    return min(max(MAGNITUDE, largest + STEPS * min(largest, MAX_STEP)), MAX_MAGNITUDE)
+
+
+def _bounds_of_ranges(model: Model) -> set[str]:
+    """The parameters in the bounds of the ranges that types and variables declare."""
+    todo: list[object] = [*model.types.values(), *(var.type for var in model.vars.values())]
+    todo += [message.payload for message in model.messages.values()]
+    names = set()
+    for node in todo:
+        if isinstance(node, types.Int):
+            todo += [node.lo, node.hi]
+        elif isinstance(node, types.Type):
+            todo += types.children(node)
+        elif isinstance(node, ir.Param):
+            names.add(node.name)
+        elif isinstance(node, ir.Expr):
+            todo += parts(node)
+    return names

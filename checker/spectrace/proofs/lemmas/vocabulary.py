@@ -1,0 +1,459 @@
+"""Candidate atoms for lemmas: what can be said about each term, and about any two.
+
+The terms are the parts of the variables, of what the spec computes (terms.py), and of a collection
+that a lemma quantifies over because it occurs inside a message or set.
+
+Atoms are total: one about a partial term, such as an item of a sequence, also says that the term is
+defined. Atoms that do not type check are discarded later (atoms.py).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from itertools import chain, product
+
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.traversal import expressions_of, free_names, statements
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.proofs.lemmas.patterns import (
+    ANY_INT,
+    Pattern,
+    TermTemplate,
+    combine,
+    compose,
+    declared_names,
+    followed_by,
+    fresh_name,
+    is_collection,
+    is_unbounded,
+    join,
+    slot_text,
+    type_text,
+    with_guard,
+)
+from spectrace.proofs.lemmas.terms import find_terms
+
+COMPUTED = re.compile(r"^\(| [<>]=? ")  # a sum, or a comparison with one
+SMALL_NUMBERS = ("< 0", "== 0", "> 0", "== 1", "> 1")
+MAX_ATOMS = 400
+MAX_PATTERNS = 24  # `sent` atoms for one kind of message
+MAX_ENUM_KEYS = 4  # in a map over an enum with at most so many members, each is tried as a key
+
+
+class Vocabulary:
+    """The atoms of one model."""
+
+    def __init__(self, model: Model, byzantine: Iterable[str] = ()) -> None:
+        self.model = model
+        self.byzantine = byzantine
+        stored = [var.type for var in model.vars.values()]
+        parts = [part for t in stored for part in types.walk_type(t)]
+        self._keys = {t.key for t in parts if isinstance(t, types.MapOf)}
+        # The collections inside messages, elements and options, by their text.
+        holders = [t.elem for t in parts if isinstance(t, types.Set | types.BagOf | types.Option)]
+        holders += [message.payload for message in model.messages.values()]
+        nested = {slot_text(t) or "": t for whole in holders for t in types.walk_type(whole)}
+        self.collections = {kind: t for kind, t in nested.items() if is_collection(kind)}
+        self._sent = [t for x in model.messages.values() for t in _scalar_types(x.payload)]
+        has_sequences = any(isinstance(t, types.Seq) for t in parts)
+        has_int_sets = any(isinstance(t, types.Set) and is_unbounded(t.elem) for t in parts)
+        has_int_keys = any(isinstance(t, types.MapOf) and _is_int(t.key) for t in parts)
+
+        # Has the spec counters or offsets, and not just numbers that it compares?
+        self.counts = has_sequences or any(map(is_unbounded, parts)) or _does_arithmetic(model)
+        self.has_positions = has_sequences or (self.counts and has_int_keys)
+        # Are there numbers without bounds that no set in a lemma could list?
+        self.needs_any_int = any(map(_hides_integers, stored)) or any(map(is_unbounded, self._sent))
+        self._has_int_slots = self.needs_any_int or has_sequences or has_int_sets
+
+        # The types of the offsets that a lemma may have to quantify over.
+        numbers = [*(t for whole in stored for t in _element_types(whole)), *self._sent]
+        kinds = [*map(type_text, filter(_is_int, numbers)), *[ANY_INT] * self._has_int_slots]
+        self.number_types = [kind for kind in dict.fromkeys(kinds) if kind and self.counts]
+        distinct: dict[tuple[str, tuple[str, ...]], TermTemplate] = {}
+        for term in self._terms():
+            distinct.setdefault((term.text, term.slots), term)
+        self.sums = [term for term in distinct.values() if COMPUTED.search(term.text)]
+        self.terms = [term for term in distinct.values() if term not in self.sums]
+
+    def can_quantify(self, pattern: Pattern) -> bool:
+        if not self.collections.keys() >= set(filter(is_collection, pattern.slots)):
+            return False
+        return self._has_int_slots or ANY_INT not in pattern.slots
+
+    def has_values(self, t: types.Type) -> bool:
+        """Can an atom name the values of a type?"""
+        return any(self._values(t))
+
+    def atoms(self) -> list[Pattern]:
+        """The atoms, the simplest first."""
+        terms = self.terms
+        patterns = dict.fromkeys(
+            [
+                *self._of_slots(),
+                *(a for t in terms for a in self.list_tests(t)),
+                *self.list_messages(),
+                *self._definitions(),
+                *self._pairs([t for t in terms if " - 1 in " not in t.guard]),
+                *(a for t in terms if isinstance(t.type, types.Seq) for a in self._of_suffixes(t)),
+                *self._of_numbers(),
+            ]
+        )
+        total = [with_guard(pattern) for pattern in patterns if self.can_quantify(pattern)]
+        return sorted(total, key=_rank)[:MAX_ATOMS]
+
+    # terms
+
+    def _terms(self) -> Iterator[TermTemplate]:
+        for v in self.model.vars.values():
+            yield from self.list_parts(TermTemplate(v.name, (), 0, type=v.type))
+        for p in self.byzantine:
+            ident = self.model.processes[p].ident
+            if ident is not None:
+                yield TermTemplate(f"byzantine({p})", (), 0, type=types.Set(ident))
+        for kind, t in self.collections.items():
+            yield from self.list_parts(TermTemplate("$0", (kind,), 0, type=t))
+        known = {*map(type_text, self._slot_types([])), *self.number_types}
+        for term in find_terms(self.model):
+            if known.issuperset(term.slots):
+                yield from self.list_parts(term)
+
+    def list_parts(self, t: TermTemplate) -> Iterator[TermTemplate]:
+        """The components of a term: map cells, record fields, items and lengths, recursively."""
+        match t.type:
+            case types.MapOf(k, e):
+                is_large = isinstance(k, types.Enum) and len(k.members) > MAX_ENUM_KEYS
+                for key in [Pattern("$0", (types.show(k),), 0)] if is_large else self._values(k):
+                    cell = join(t, "[", key, 0)
+                    yield from self.list_parts(
+                        replace(t, text=f"{cell.text}]", slots=cell.slots, type=e)
+                    )
+            case types.BagOf(e):
+                yield t
+                for element in self._values(e):
+                    both = join(t, ", ", element, 0)
+                    yield replace(t, text=f"count({both.text})", slots=both.slots, type=types.INT)
+            case types.Union(records):
+                yield t
+                common = [x for x in records[0].fields if all(x in r.fields for r in records)]
+                yield from self.list_parts(replace(t, type=types.Record("", tuple(common))))
+                for record in records:
+                    guard = f"{t.guard}{t.text} in {record.name} and "
+                    own = types.Record("", tuple(x for x in record.fields if x not in common))
+                    yield from self.list_parts(replace(t, guard=guard, type=own))
+            case types.Seq(e):
+                yield t
+                yield replace(t, text=f"len({t.text})", type=types.INT)
+                for item in self._items(t, e):
+                    yield from self.list_parts(item)
+            case types.Record(_, fs):
+                for f, e in fs:
+                    yield from self.list_parts(replace(t, text=f"{t.text}.{f}", type=e))
+            case types.Tuple(es):
+                for i, e in enumerate(es):
+                    yield from self.list_parts(replace(t, text=f"{t.text}[{i}]", type=e))
+            case _:
+                yield t
+
+    def _items(self, t: TermTemplate, e: types.Type) -> Iterator[TermTemplate]:
+        """The item of a sequence at a slot. Offsets in messages may also count from 1."""
+        sets = [x.cell for x in self.model.vars.values() if isinstance(x.cell, types.Set)]
+        sent = set(map(type_text, chain(self._sent, *map(_scalar_types, sets))))
+        slot = f"${len(t.slots)}"
+        positions = [(slot, kind, 0) for kind in self.number_types]
+        positions += [(f"{slot} - 1", kind, 1) for kind in self.number_types if kind in sent]
+        for position, kind, cost in positions:
+            guard = f"{t.guard}{position} in indices({t.text}) and "
+            yield TermTemplate(f"{t.text}[{position}]", (*t.slots, kind), t.cost + cost, guard, e)
+
+    # atoms
+
+    def _of_numbers(self) -> Iterator[Pattern]:
+        """Comparisons of counters and offsets with 0 and 1, and with slots of other types."""
+        if not self.counts:
+            return
+        slots = [TermTemplate("$0", (kind,), 0) for kind in self.number_types]
+        numbers = [t for t in self.terms if isinstance(t.type, types.Int)]
+        for t in numbers:
+            tests = ("== 1", "> 1") if t.text.startswith("len(") else SMALL_NUMBERS
+            yield from (followed_by(t, test) for test in tests)
+        yield from (a for t in self.sums if not _is_int(t.type) for a in self.list_tests(t))
+        for total, t in product(self.sums, [*slots, *numbers]):
+            if _is_int(total.type) and (t.slots or t.text not in total.text):
+                bare = replace(total, text=total.text[1:-1])
+                yield from (join(t, relation, bare, 1) for relation in (" < ", " > "))
+        sets = [t for t in self.terms if isinstance(t.type, types.Set) and _is_int(t.type.elem)]
+        yield from (join(t, " in ", s, 2) for t in numbers for s in sets if not t.guard)
+        for slot in slots:
+            yield from (followed_by(slot, x) for x in ("< 0", "== 0"))
+            for t in (t for t in numbers if not t.guard):
+                yield from (join(t, relation, slot, 1) for relation in (" == ", " < ", " > "))
+            for other in slots:
+                yield join(slot, " + 1 == ", other, 2)
+                if slot != other:
+                    yield join(slot, " < ", other, 1)
+                if slot.slots < other.slots:
+                    yield join(slot, " == ", other, 1)
+
+    def _of_slots(self) -> Iterator[Pattern]:
+        """Comparisons of quantified variables."""
+        seen = dict.fromkeys(
+            t for t in self._slot_types(self.terms) if not isinstance(t, types.Enum)
+        )
+        for t in seen:
+            name = type_text(t)
+            if name:
+                yield Pattern("$0 == $1", (name, name), 0)
+                if isinstance(t, types.Int):
+                    yield Pattern("$0 < $1", (name, name), 0)
+
+    def _slot_types(self, terms: list[TermTemplate]) -> Iterator[types.Type]:
+        for t in (
+            *(x.type for x in terms if not x.cost),
+            *(x.type for x in self.model.vars.values()),
+        ):
+            yield from _scalar_types(t)
+        yield from self._sent
+        yield from map(types.Sort, self.model.sorts)
+
+    def list_tests(self, t: TermTemplate) -> Iterator[Pattern]:
+        """The atoms about one term."""
+        match t.type:
+            case types.Bool():
+                yield Pattern(t.text, t.slots, t.cost + 1, t.guard)
+            case types.Option():
+                yield followed_by(t, "== none")
+                yield from self._equal(t, t.type.elem)
+            case types.Set(e) | types.Seq(e) | types.BagOf(e):
+                yield followed_by(t, "== []" if isinstance(t.type, types.Seq) else "== {}")
+                for x in self._values(e):
+                    yield join(x, " in ", t, 1)
+                yield from self._whole(t, e)
+            case types.Union(records):
+                yield from (
+                    followed_by(t, f"in {record.name}") for record in records if record.fields
+                )
+                yield from self._equal(t, t.type)
+            case _:
+                yield from self._equal(t, t.type)
+
+    def _whole(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
+        """The atoms that a set is its whole type, or is a quorum."""
+        if isinstance(t.type, types.Set) and (name := type_text(e)) and name != ANY_INT:
+            yield followed_by(t, f"== {name}")
+            for q in self.model.quorums.values():
+                if isinstance(e, types.Sort) and q.sort == e.name:
+                    yield followed_by(t, f"in {q.name}")
+
+    def _equal(self, t: TermTemplate, e: types.Type) -> Iterator[Pattern]:
+        """Comparisons of a term of type e (or an option of e) with each candidate value."""
+        values = list(self._values(e))
+        if isinstance(t.type, types.Enum) and len(values) == 2:
+            del values[1]  # that atom would be the negation of the other
+        for x in values:
+            yield join(t, " == ", x, 1)
+        if isinstance(e, types.Int) and (name := type_text(e)):
+            yield join(t, " < ", Pattern("$0", (name,), 0), 1)
+            yield join(t, " > ", Pattern("$0", (name,), 0), 1)
+            if isinstance(e.lo, int) and not isinstance(t.type, types.Option):
+                yield followed_by(t, f"== {e.lo}")
+
+    def _values(self, t: types.Type) -> Iterator[Pattern]:
+        """Values to compare with: enum members, a slot, or records and tuples of these."""
+        match t:
+            case types.Bool():
+                yield from (Pattern(value, (), 0) for value in ("true", "false"))
+            case types.Enum(_, ms):
+                yield from (Pattern(m, (), 0) for m in ms)
+            case types.Record(name, fs):
+                yield from combine(name + "(", [list(self._values(f)) for _, f in fs])
+            case types.Union(variants=records):
+                yield from chain.from_iterable(map(self._values, records))
+            case types.Tuple(es):
+                yield from combine("(", [list(self._values(e)) for e in es])
+            case types.Option(e):
+                yield Pattern("none", (), 0)
+                yield from self._values(e)
+            case _:
+                kind = slot_text(t)
+                if kind and (kind in self.collections or not is_collection(kind)):
+                    yield Pattern("$0", (kind,), 0)
+
+    def _pairs(self, terms: list[TermTemplate]) -> Iterator[Pattern]:
+        """Comparisons of two terms of the same kind of type."""
+        for i, a in enumerate(terms):
+            for b in terms[i:]:
+                t, u = (x.type.elem if isinstance(x.type, types.Option) else x.type for x in (a, b))
+                comparable = isinstance(t, types.Sort | types.Int) and type(t) is type(u)
+                trivial = a == b and not a.slots
+                if isinstance(t, types.Seq) and isinstance(u, types.Seq) and not trivial:
+                    for whole, prefix in ((a, b), (b, a)):
+                        both = join(whole, ", ", prefix, 2)
+                        yield replace(both, text=f"starts_with({both.text})")
+                if isinstance(t, types.Set) and isinstance(u, types.Set) and _has_collection(b):
+                    yield from (join(a, " subset ", b, 1), join(b, " subset ", a, 1))
+                if trivial or not comparable:
+                    continue
+                if a.guard or b.guard:
+                    if a.text.startswith("len(") or b.text.startswith("len("):
+                        continue
+                    yield join(a, " != ", b, 2)  # with a guard, this is not the negation of `==`
+                yield join(a, " == ", b, 2)
+                if isinstance(t, types.Int):
+                    yield join(a, " < ", b, 2)
+                    if a != b:
+                        yield join(b, " < ", a, 2)
+
+    def _of_suffixes(self, log: TermTemplate) -> Iterator[Pattern]:
+        """What a sequence has from a counter on: another sequence, or an entry for some key."""
+        assert isinstance(log.type, types.Seq)
+        plain = [t for t in self.terms if not (t.guard or t.cost or _has_collection(t))]
+        if log not in plain:
+            return
+        starts = [t for t in plain if _is_int(t.type) and t.text != f"len({log.text})"]
+        others = [t for t in plain if isinstance(t.type, types.Seq) and t != log]
+        for other in (t for t in others if types.show(t.type) == types.show(log.type)):
+            ends_with = "{0}[len({0}) - len({1}):] == {1}"
+            yield compose(ends_with, "len({1}) <= len({0}) and ", log, other)
+            for start in (t for t in starts if t.text != f"len({other.text})"):
+                form = "starts_with({0}[{1}:], {2})"
+                yield compose(form, "0 <= {1} and {1} <= len({0}) and ", log, start, other)
+
+        j = fresh_name("j", declared_names(self.model))
+        position = Pattern("$0", (ANY_INT,), 0)
+        for field in self.list_parts(TermTemplate("", (), 0, type=log.type.elem)):
+            if field.type not in self._keys or field.slots or not field.text or field.guard:
+                continue
+            has_key = f"{{0}}[{j}]{field.text} == {{1}}"
+            exists = f"exists {j} in indices({{0}}). {has_key}"
+            for key in self._values(field.type):
+                yield compose(f"({exists})", "", log, key)
+                for start in starts:
+                    yield compose(f"({exists} and {j} >= {{2}})", "", log, key, start)
+                is_last = f"{{0}}[{{2}}]{field.text} == {{1}} and not ({exists} and {j} > {{2}})"
+                yield compose(is_last, "{2} in indices({0}) and ", log, key, position)
+
+    def list_messages(self) -> Iterator[Pattern]:
+        """The cheapest `sent` atoms for each kind of message."""
+        terms = [t for t in self.terms if not (t.guard or t.cost or _has_collection(t))]
+        for message in self.model.messages.values():
+            wildcard = Pattern("_", (), 0)
+            fields = [[*self._arguments(t, terms), wildcard] for _, t in message.payload.fields]
+            if fields:
+                atoms = list(combine(f"sent {message.name}(", fields))
+            else:
+                atoms = [Pattern(f"sent {message.name}", (), 0)]
+            for keyword, address_type in (("to", message.to), ("from", message.sender)):
+                if address_type is not None:
+                    atoms = list(self._with_address(atoms, keyword, address_type))
+            atoms.sort(key=_rank)
+            for atom in atoms[:MAX_PATTERNS]:
+                yield replace(atom, cost=atom.cost + 1)
+
+    def _with_address(self, atoms: list[Pattern], keyword: str, t: types.Type) -> Iterator[Pattern]:
+        """Each atom with every possible `to` or `from` clause at no extra cost, and without one."""
+        for atom in atoms:
+            for address in self._values(t):
+                yield replace(join(atom, f" {keyword} ", address, 0), cost=atom.cost)
+            yield atom
+
+    def _arguments(self, t: types.Type, terms: list[TermTemplate]) -> Iterator[Pattern]:
+        """The candidate arguments for a field in `sent`."""
+        yield from self._values(t)
+        for x in terms:
+            if isinstance(t, types.Sort | types.Int) and x.type == t:
+                yield replace(x, cost=x.cost + 1)
+
+    def _definitions(self) -> Iterator[Pattern]:
+        """Calls of the spec's Boolean definitions, with slots or a quorum as arguments."""
+        quorum = fresh_name("q", declared_names(self.model))
+        for definition in self.model.defs.values():
+            if (
+                definition.process is not None
+                or definition.name in self.model.quorums
+                or not isinstance(definition.body.type, types.Bool)
+            ):
+                continue
+            slots: list[str] = []
+            args: list[str] = []
+            member_sort: types.Sort | None = None
+            for _, t in definition.params:
+                kind = type_text(t)
+                if (
+                    isinstance(t, types.Set)
+                    and isinstance(t.elem, types.Sort)
+                    and member_sort is None
+                ):
+                    member_sort = t.elem
+                    args.append(quorum)
+                elif kind is not None:
+                    args.append(f"${len(slots)}")
+                    slots.append(kind)
+            if len(args) < len(definition.params):
+                continue
+            call = f"{definition.name}({', '.join(args)})" if args else definition.name
+            if member_sort is None:
+                yield Pattern(call, tuple(slots), 1)
+            else:
+                for family in self.model.quorums.values():
+                    if family.sort == member_sort.name:
+                        text = f"(exists {quorum}: {family.name}. {call})"
+                        yield Pattern(text, tuple(slots), 3)
+
+
+def _scalar_types(t: types.Type) -> Iterator[types.Type]:
+    """The scalar types that occur in a type, as keys or values."""
+    if isinstance(t, types.Sort | types.Int | types.Enum):
+        yield t
+    else:
+        for part in types.children(t):
+            yield from _scalar_types(part)
+
+
+def _element_types(t: types.Type) -> Iterator[types.Type]:
+    """The scalar types in the keys of maps, in the elements of collections, and in options."""
+    for part in types.walk_type(t):
+        if isinstance(part, types.MapOf):
+            yield from _scalar_types(part.key)
+        elif isinstance(part, types.Set | types.Seq | types.BagOf | types.Option):
+            yield from _scalar_types(part.elem)
+
+
+def _hides_integers(t: types.Type) -> bool:
+    """Has it an `int` in an option, or inside the elements of a collection?"""
+    return any(
+        is_unbounded(inner) and (inner is not part.elem or isinstance(part, types.Option))
+        for part in types.walk_type(t)
+        if isinstance(part, types.Set | types.Seq | types.BagOf | types.Option)
+        for inner in _scalar_types(part.elem)
+    )
+
+
+def _does_arithmetic(model: Model) -> bool:
+    """Do the actions add or subtract, other than to draw the next ballot, term or token?"""
+    sent = {t for message in model.messages.values() for t in _scalar_types(message.payload)}
+    targets = set()
+    for step in (s for action in model.actions for s in statements(action.body)):
+        stores = isinstance(step, ir.Assign) and isinstance(step.value.type, types.Int)
+        operators = ("add", "sub", "len") if stores else ("add", "sub")
+        for x in walk_with_definitions(model, *expressions_of(step)):
+            if isinstance(x, ir.Apply) and x.op in operators and _is_int(x.type) and free_names(x):
+                targets.add(step.var if isinstance(step, ir.Assign) else "")
+    ballots = {name for name, var in model.vars.items() if var.cell in sent}
+    return len(targets) > 1 or not targets <= ballots
+
+
+def _rank(pattern: Pattern) -> tuple[int, bool]:
+    """A collection may have too many values to be a slot, so it displaces no atom of equal cost."""
+    return pattern.cost, _has_collection(pattern)
+
+
+def _has_collection(pattern: Pattern) -> bool:
+    return any(map(is_collection, pattern.slots))
+
+
+def _is_int(t: types.Type) -> bool:
+    return isinstance(t, types.Int)

@@ -1,0 +1,157 @@
+"""Writes clauses in the spec's language, as a person would."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from spectrace.core.spec.typed.model import Model
+from spectrace.proofs.lemmas.atoms import Atom, Expression, Literal, Quantified
+from spectrace.proofs.lemmas.clauses import Clause
+from spectrace.proofs.lemmas.integers import find_domains
+from spectrace.proofs.lemmas.patterns import (
+    ANY_INT,
+    Pattern,
+    declared_names,
+    fresh_name,
+)
+from spectrace.proofs.lemmas.phrases import NAME
+
+OPPOSITES = {"==": "!=", "!=": "==", "<": ">=", ">=": "<", ">": "<=", "<=": ">"}
+OPPOSITES |= {"in": "not in", "not in": "in"}
+RELATION = re.compile(rf" ({'|'.join(sorted(OPPOSITES, key=len, reverse=True))}) ")
+
+
+def write_clause(
+    clause: Clause, atoms: Sequence[Atom], model: Model, integers: str = ANY_INT
+) -> str:
+    """A clause as a formula. `integers`: the type for integer variables that have no set."""
+    return _Writer(atoms, declared_names(model)).clause(clause, integers)
+
+
+class _Writer:
+    """Writes one clause. `taken`: the names that a new variable must not have."""
+
+    def __init__(self, atoms: Sequence[Atom], taken: set[str]) -> None:
+        self.atoms = atoms
+        self.taken = taken
+        self.ranges: list[str] = []  # such as `i in indices(log)`, which no guard need repeat
+
+    def clause(self, clause: Clause, integers: str) -> str:
+        self._reserve_names(clause.literals)
+        clause = self._without_negated_exists(clause)
+        literals = sorted(
+            clause.literals, key=lambda literal: (literal[2], self._is_comparison(literal))
+        )
+        order = dict.fromkeys(v for _, variables, _ in literals for v in variables)
+        names = {v: self._new_name(clause.types[v]) for v in order}
+        by_number = [names[v] for v in range(len(clause.types))]
+        domains = find_domains(clause, self.atoms)
+        replaced = [literal for _, literal in domains.values()]
+        self.ranges = [
+            f"{names[v]} in {Pattern(text).fill(by_number)}" for v, (text, _) in domains.items()
+        ]
+        body = self._disjunction([x for x in literals if x not in replaced] or literals, by_number)
+        if not names:
+            return body
+
+        typed = [v for v in order if v not in domains]
+        kinds = [integers if clause.types[v] == ANY_INT else clause.types[v] for v in typed]
+        heads = [_declare([names[v] for v in typed], kinds)] if typed else []
+        return f"forall {', '.join(heads + self.ranges)}. {body}"
+
+    def _reserve_names(self, literals: Sequence[Literal]) -> None:
+        """Keeps variables from being captured by the quantifiers inside atoms."""
+        for atom, _, _ in literals:
+            meaning = self.atoms[atom].meaning
+            if isinstance(meaning, Expression):
+                self.taken.update(NAME.findall(meaning.pattern.text))
+            else:
+                self._reserve_names(meaning.literals)
+
+    def _without_negated_exists(self, clause: Clause) -> Clause:
+        """Turns `(exists x. A) implies B` into `forall x. A implies B`."""
+        types = list(clause.types)
+        literals: list[Literal] = []
+        for atom, variables, sign in clause.literals:
+            meaning = self.atoms[atom].meaning
+            if sign or isinstance(meaning, Expression) or meaning.family:
+                literals.append((atom, variables, sign))
+                continue
+            scope = [*variables, *range(len(types), len(types) + len(meaning.bound))]
+            types += meaning.bound
+            for inner, slots, inner_sign in meaning.literals:
+                literals.append((inner, tuple(scope[slot] for slot in slots), not inner_sign))
+        return Clause(tuple(types), tuple(literals))
+
+    def _new_name(self, kind: str) -> str:
+        name = fresh_name(kind, self.taken)
+        self.taken.add(name)
+        return name
+
+    def _is_comparison(self, literal: Literal) -> bool:
+        return self.atoms[literal[0]].compares_slots
+
+    def _disjunction(self, literals: Sequence[Literal], names: Sequence[str]) -> str:
+        """Negated literals become premises, and so do comparisons beside other conclusions."""
+        conclusions = [literal for literal in literals if literal[2]]
+        conclusions = [x for x in conclusions if not self._is_comparison(x)] or conclusions[-1:]
+        conclusions = conclusions or [literals[-1]]
+        premises = [literal for literal in literals if literal not in conclusions]
+        premise = " and ".join(
+            self._literal((atom, variables, not sign), names) for atom, variables, sign in premises
+        )
+        conclusion = " or ".join(self._literal(literal, names) for literal in conclusions)
+        return f"{premise} implies {conclusion}" if premises else conclusion
+
+    def _literal(self, literal: Literal, names: Sequence[str]) -> str:
+        atom, variables, sign = literal
+        meaning = self.atoms[atom].meaning
+        arguments = [names[v] for v in variables]
+        if isinstance(meaning, Quantified):
+            text = self._quantified(meaning, arguments)
+        else:
+            text = meaning.pattern.fill(arguments)
+            if guard := Pattern(meaning.pattern.guard).fill(arguments):
+                needed = [x for x in dict.fromkeys(guard.split(" and ")) if x not in self.ranges]
+                text = " and ".join(needed) + text[1 + len(guard) : -1]
+                text = f"({text})" if " and " in text else text
+        return text if sign else _negate(text)
+
+    def _quantified(self, meaning: Quantified, arguments: list[str]) -> str:
+        bound = [self._new_name(kind) for kind in meaning.bound]
+        names = [*arguments, *bound]
+        if meaning.conjunctive:
+            body = " and ".join(self._literal(literal, names) for literal in meaning.literals)
+        else:
+            body = self._disjunction(meaning.literals, names)
+        self.taken.difference_update(bound)
+        if meaning.family is None:
+            return f"(exists {_declare(bound, meaning.bound)}. {body})"
+        family = meaning.family
+        if isinstance(family.test, Expression):
+            members = f"{{{bound[0]} for {bound[0]} in {family.sort} if {body}}}"
+            return f"({family.test.pattern.fill([members])})"
+        quorum = fresh_name("q", {*self.taken, *bound})
+        return f"(exists {quorum}: {family.test}. forall {bound[0]} in {quorum}. {body})"
+
+
+def _declare(names: Sequence[str], types: Sequence[str]) -> str:
+    """`a, b: Node, v: Value`."""
+    by_type: dict[str, list[str]] = {}
+    for name, kind in zip(names, types, strict=True):
+        by_type.setdefault(kind, []).append(name)
+    return ", ".join(f"{', '.join(group)}: {kind}" for kind, group in by_type.items())
+
+
+def _negate(text: str) -> str:
+    """The negation of an atom, with the opposite operator if it is a single comparison."""
+    relations = [x for x in RELATION.finditer(text) if _is_balanced(text[: x.start()])]
+    if len(relations) == 1:
+        (relation,) = relations
+        return f"{text[: relation.start()]} {OPPOSITES[relation[1]]} {text[relation.end() :]}"
+    return f"not {text}"
+
+
+def _is_balanced(text: str) -> bool:
+    return sum(map(text.count, "([{")) == sum(map(text.count, ")]}"))

@@ -1,0 +1,186 @@
+"""The state of a proof by induction: its settings, the solver's answers, and the verdict."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from operator import attrgetter
+from typing import Any
+
+from spectrace.core.engines.results import Verdict
+from spectrace.core.report.spec import SpecReport
+from spectrace.core.spec.instantiate.switches import find_disabled_actions
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.types import Bool, Enum
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.cti import Cti
+from spectrace.proofs.smt.plan import Answered, ProofPlan, Query
+
+
+@dataclass(frozen=True)
+class Settings:
+    """How to run a proof by induction."""
+
+    k: int = 1
+    """The number of states in the induction hypothesis."""
+    jobs: int = 1
+    """The number of solver processes."""
+    timeout: float | None = None
+    """Seconds for each query."""
+    deadlock: bool = True
+    """Whether a deadlock is a violation."""
+    max_states: int = 1_000_000
+    """Limits the search for a reachable counterexample."""
+    end: float | None = None
+    """The deadline, by `perf_counter`."""
+    memory: int | None = None
+    """How many additional bytes may be used."""
+    finds_dead_actions: bool = True
+    """Whether to ask if each action can be enabled."""
+
+
+@dataclass(frozen=True)
+class Reachability:
+    """Whether the first state of a counterexample to induction is reachable."""
+
+    reachable: bool | None
+    """None if the search was incomplete and did not find the state."""
+    states: int = 0
+    """How many states were explored."""
+    depth: int = 0
+    """To which depth they were explored."""
+    symmetry: bool = False
+    """Whether they are counted up to symmetry."""
+    cut: bool = False
+    """Whether the instance's bound excluded states."""
+    why_not: str = ""
+    """The reason, if there was no search."""
+
+
+@dataclass
+class Proof:
+    """The answers to the queries, and the counterexample."""
+
+    instance: Instance
+    settings: Settings
+    plan: ProofPlan
+    actions: list[str]
+    """A unique name for each action of the plan."""
+    answered: list[Answered]
+    """The queries that have an answer so far."""
+    cti: Cti | None = None
+    """The counterexample to induction."""
+    reachability: Reachability | None = None
+    """Whether its first state is reachable."""
+    counterexample: SpecReport | None = None
+    """A real counterexample, which starts in an initial state."""
+    cti_report: SpecReport | None = None
+    """The counterexample to induction, with its explanation."""
+    scope: tuple[str, ...] | None = None
+    """What a proof for any size covers, in words; None for a proof of one instance."""
+    small_instance: Instance | None = None
+    """The instance of the counterexample to induction, if it is not `instance`."""
+    confirmed: set[Query] = field(default_factory=set)
+    """In a proof for any size, the queries that a small instance refutes."""
+    largest_proved: Instance | None = None
+    """The largest small instance up to which all undecided queries were proved."""
+    seconds: dict[str, float] = field(default_factory=dict)
+    """The duration of each stage."""
+    stopped: bool = False
+    """Whether a limit ended the proof."""
+    vacuous: str = ""
+    """The reason, if there is no initial state to prove anything about."""
+    unencoded: tuple[str, ...] = ()
+    """In a proof for any size, the expressions that are not proved free of evaluation errors."""
+    assumed: list[str] = field(default_factory=list)
+    """Inferred capacities that are only assumed to suffice."""
+    encoding: Any = field(default=None, repr=False, compare=False)
+    """The formulas of a proof for any size (`Encoding`), until they have been audited."""
+    interrupted: bool = False
+    """Whether Ctrl-C ended the proof, the search for lemmas, or the audit."""
+
+    # Former names.
+    found = property(attrgetter("counterexample"))
+    label = property(attrgetter("reachability"))
+    step = property(attrgetter("cti_report"))
+    shown = property(attrgetter("small_instance"))
+    tried = property(attrgetter("largest_proved"))
+    late = property(attrgetter("stopped"))
+    unread = property(attrgetter("unencoded"))
+    where = property(attrgetter("cti_instance"))
+
+    def status(self, status: str) -> list[Answered]:
+        """The obligations with this status."""
+        return [answer for answer in self.obligations if answer.status == status]
+
+    @property
+    def obligations(self) -> list[Answered]:
+        """The answers, without those to POSSIBLE and IMPLIED queries."""
+        return [a for a in self.answered if a.query.kind not in (p.POSSIBLE, p.IMPLIED)]
+
+    @property
+    def implied(self) -> frozenset[str]:
+        """The invariants that the others and the lemmas imply in one state."""
+        return frozenset(
+            a.query.target or ""
+            for a in self.answered
+            if a.query.kind == p.IMPLIED and a.status == "proved"
+        )
+
+    @property
+    def switches(self) -> dict[str, Any]:
+        """The parameters whose values a proof for any size keeps."""
+        return find_switches(self.instance)
+
+    def cut_short(self) -> None:
+        """Ends the proof at a limit: unanswered queries become unknown.
+
+        A counterexample whose reachability was not checked is dropped.
+        """
+        self.stopped = True
+        answered = {a.query for a in self.answered}
+        self.answered += [
+            Answered(q, "unknown", 0.0) for q in self.plan.rest(self.implied) if q not in answered
+        ]
+        # the first k states are checked last
+        if self.settings.k > 1 and self.verdict is Verdict.HOLDS:
+            self.answered.append(Answered(Query(p.INITIALLY), "unknown", 0.0))
+        if self.reachability is None:
+            self.cti = None
+            self.cti_report = None
+            self.small_instance = None
+
+    @property
+    def cti_instance(self) -> Instance:
+        """The instance of the counterexample to induction."""
+        return self.small_instance or self.instance
+
+    @property
+    def verdict(self) -> Verdict:
+        if self.counterexample:
+            return self.counterexample.result.verdict
+        if self.status("refuted"):
+            return Verdict.NOT_INDUCTIVE
+        if self.status("unknown") or self.vacuous or self.assumed:
+            return Verdict.UNKNOWN
+        return Verdict.HOLDS
+
+    @property
+    def impossible(self) -> list[str]:
+        """The actions that are never enabled where the lemmas and invariants hold.
+
+        Those that a parameter switches off are left out.
+        """
+        disabled = [
+            answer.query.action
+            for answer in self.answered
+            if answer.query.kind == p.POSSIBLE and answer.status == "proved"
+        ]
+        names = [self.actions[i] for i in disabled if i is not None]
+        switched_off = find_disabled_actions(self.instance, names) if names else {}
+        return [name for name in names if name not in switched_off]
+
+
+def find_switches(instance: Instance) -> dict[str, Any]:
+    """The values of the bool and enum parameters."""
+    params = instance.model.params
+    return {n: instance.sizes[n] for n, d in params.items() if isinstance(d.type, Bool | Enum)}

@@ -1,0 +1,138 @@
+"""Uses the explicit-state search to tell whether a counterexample to induction is reachable."""
+
+from __future__ import annotations
+
+from spectrace.core.base.deadline import cap_timeout, seconds_left, suspend_limits
+from spectrace.core.base.errors import UnsupportedError
+from spectrace.core.base.workers import can_fork, run_in_workers
+from spectrace.core.engines.replay import evaluate_property
+from spectrace.core.engines.results import Limits, LocatedError, Result, Trace, Verdict
+from spectrace.core.report.spec import SpecReport
+from spectrace.core.sizing.exploring import explore_with
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import ErrorKind
+from spectrace.core.system.clocks import perf_counter
+from spectrace.proofs.proof import Proof, Reachability, Settings
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.cti import Cti, find_property
+
+KILLABLE_FROM = 20.0  # with fewer seconds left, compilation runs in a process that can be killed
+
+
+def examine_counterexample(proof: Proof) -> None:
+    """Explains the counterexample to induction, and checks whether it is reachable."""
+    assert proof.cti
+    settings = proof.settings
+    result = _to_result(proof.cti_instance, proof.cti)
+    proof.cti_report = _explain(proof, result)
+    if proof.cti.query.kind == p.INITIALLY:
+        proof.counterexample = proof.cti_report
+        proof.reachability = Reachability(True, 1)
+        return
+    reachability, counterexample = _search_for_cti(
+        proof.cti_instance, proof.cti, settings, proof.scope is None
+    )
+    if (
+        proof.small_instance
+        and counterexample
+        and counterexample.error_kind is ErrorKind.NETWORK_FULL
+    ):
+        counterexample = None  # proofs for any size ignore full networks
+    if counterexample:
+        proof.counterexample = _explain(proof, counterexample)
+    proof.reachability = reachability
+
+
+def _to_result(instance: Instance, cti: Cti) -> Result:
+    """A counterexample to induction as a Result, like those of `check`."""
+    if cti.query.kind == p.DEADLOCK:
+        return Result(Verdict.DEADLOCK, engine="smt", trace=cti.trace)
+    error = cti.fault or LocatedError("", None, None)
+    prop = find_property(instance, cti.query.target)
+    if prop:
+        states = cti.trace.states[-2 if prop.kind == "step" else -1 :]
+        value = evaluate_property(instance, prop, *states)
+        if isinstance(value, bool):
+            return Result(Verdict.VIOLATED, prop.name, engine="smt", trace=cti.trace)
+        error = LocatedError(
+            f"{prop.name}: {value.text}", instance.model.place(value.node), value.kind
+        )
+    return Result(Verdict.SPEC_FAULT, engine="smt").with_error(error, cti.trace)
+
+
+def _explain(proof: Proof, result: Result) -> SpecReport:
+    return SpecReport(proof.cti_instance, result, proof.settings.deadlock).explain()
+
+
+def precompile(instance: Instance, settings: Settings) -> None:
+    """If little time is left, fills the code cache in a process that can be killed.
+
+    Compilation cannot be interrupted otherwise. Raises TimeLimitExceeded.
+    """
+    if settings.end is None or settings.end - perf_counter() > KILLABLE_FROM or not can_fork():
+        return
+    import spectrace.core.engines.native.run  # noqa: F401  imported once, not in every child
+
+    def compile_search(_: None) -> None:
+        with explore_with(instance, Limits(max_states=1), settings.deadlock):
+            pass
+
+    left = seconds_left(settings.end)
+    with suspend_limits():
+        # The parent repeats the work, and reports any error properly.
+        list(run_in_workers(compile_search, [None], 1, timeout=lambda _: left))
+    seconds_left(settings.end)
+
+
+def search_counterexample(instance: Instance, settings: Settings) -> SpecReport | None:
+    """A counterexample in an instance, by native search."""
+    try:
+        precompile(instance, settings)
+        with explore_with(instance, _limits(settings), settings.deadlock) as (_, result):
+            if result.trace is None:
+                return None
+            return SpecReport(instance, result, settings.deadlock).explain()
+    except UnsupportedError:
+        return None
+
+
+def _limits(settings: Settings) -> Limits:
+    return Limits(
+        max_states=settings.max_states,
+        max_memory=settings.memory,
+        time_limit=cap_timeout(settings.end, None),
+    )
+
+
+def _search_for_cti(
+    instance: Instance, cti: Cti, settings: Settings, within_bound: bool
+) -> tuple[Reachability, Result | None]:
+    """Searches for the counterexample to induction among the reachable states.
+
+    Also returns a counterexample from an initial state, if the search finds one.
+
+    within_bound: whether only the states within the instance's bound matter.
+    """
+    try:
+        precompile(instance, settings)
+        with explore_with(instance, _limits(settings), settings.deadlock) as (search, result):
+            # A search with larger capacities may not have begun, though a smaller one has states.
+            if result.stopped_by and (search.search is None or not result.distinct_states):
+                return Reachability(None, why_not="the time or memory limit was reached"), None
+            trace = search.trace_through(cti.trace.states)
+            reachable = None
+            if trace is not None:
+                reachable = True
+            elif result.stopped_by is None and (within_bound or not result.cut):
+                reachable = False
+            reachability = Reachability(
+                reachable, result.distinct_states, result.depth, result.symmetry, result.cut > 0
+            )
+            if result.trace is not None:
+                return reachability, result
+            if trace is None:
+                return reachability, None
+            trace = Trace(trace.initial, trace.steps, cti.trace.fault)
+            return reachability, _to_result(instance, Cti(cti.query, trace, False, cti.fault))
+    except UnsupportedError as error:
+        return Reachability(None, why_not=str(error)), None

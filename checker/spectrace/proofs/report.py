@@ -1,0 +1,385 @@
+"""The report of a proof by induction, as text and as JSON.
+
+The text is laid out like that of `check`. Below the verdict and its scope comes a table of the
+properties that are not proved, or with --verbose of all, and then the counterexample.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from rich.text import Text
+
+from spectrace.core.engines.results import Result, State, Verdict
+from spectrace.core.report import text
+from spectrace.core.report.explanations import liveness
+from spectrace.core.report.search import paragraph
+from spectrace.core.report.spec import SpecReport
+from spectrace.core.report.text.verdicts import join_properties
+from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Const
+from spectrace.core.spec.typed.values import Bag
+from spectrace.proofs.proof import Proof, Reachability
+from spectrace.proofs.sizes import format_sizes
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.plan import Answered, Query
+
+COPIES_HINT = (
+    "hint: a message is in the network more than once, and a lemma cannot count copies (only "
+    "`in_flight` can, and only in an instance); "
+    "number the messages, or let the receiver ignore duplicates"
+)
+MISSING_LEMMA = "a lemma that excludes it is missing"
+SEARCH_HINT = " (`--find-lemmas` searches for it)"
+STATUS_COLOURS = {"refuted": text.BAD, "unknown": text.DOUBT}
+# What a query without a target property establishes.
+GOALS = {p.START: "no spec fault", p.FAULT: "no spec fault", p.DEADLOCK: "no deadlock"}
+
+
+def format_report(
+    proof: Proof,
+    cost: Sequence[str],
+    warnings: Sequence[str],
+    lemma_report: text.Lines | None,
+    verbose: bool,
+) -> text.Lines:
+    """The report as text.
+
+    cost: the lines about the time and the audit.
+    lemma_report: that of the search for lemmas, if there was one.
+    """
+    lines = _format_heading(proof, verbose)
+    lines += [Text(f"  {line}") for line in (*_list_scope(proof, verbose), *cost)]
+    lines += text.format_warnings([*warnings, *_list_warnings(proof)])
+    counterexample = proof.counterexample
+    if not proof.vacuous and (verbose or not counterexample):
+        lines += paragraph(list(_format_table(proof, verbose)))
+    if counterexample:
+        lines += paragraph(counterexample.behaviour()) + counterexample.why()
+    elif proof.verdict is Verdict.NOT_INDUCTIVE:
+        lines += _format_cti(proof, MISSING_LEMMA + ("" if lemma_report else SEARCH_HINT))
+    return lines + (lemma_report or []) + _format_footer(proof)
+
+
+def _lemma_file(proof: Proof) -> str | None:
+    lemmas = proof.instance.model.source.lemmas
+    return lemmas.name if lemmas else None
+
+
+def _format_heading(proof: Proof, verbose: bool) -> text.Lines:
+    """The title and the verdict."""
+    headline = _with_verdict(proof, format_claim(proof))
+    if proof.scope is None:
+        return SpecReport(proof.instance, Result(proof.verdict)).format_heading(headline, verbose)
+    return [Text.assemble((proof.instance.model.name, text.BOLD), ", any sizes"), headline]
+
+
+def _with_verdict(proof: Proof, claim: str) -> Text:
+    word = proof.verdict.value.replace("_", " ")
+    return Text.assemble((f"{word}:", text.COLOURS.get(proof.verdict, text.BAD)), " ", claim)
+
+
+def format_claim(proof: Proof) -> str:
+    """The text after the verdict."""
+    if proof.counterexample:
+        claim = proof.counterexample.format_claim()
+        if proof.scope is not None:
+            claim += _format_sizes(", at ", proof, proof.counterexample.instance)
+        return claim
+    if proof.verdict is Verdict.HOLDS:
+        return _format_holds(proof)
+    if refuted := proof.status("refuted"):
+        goals = ", ".join(dict.fromkeys(name_goal(answer.query) for answer in refuted))
+        return f"{goals} ({len(refuted)} of {_count_queries(len(proof.obligations))} refuted)"
+    if proof.assumed:
+        return f"proved only as long as these sizes are enough: {', '.join(proof.assumed)}"
+    if proof.vacuous == p.NO_START_IN_BOUND:
+        return "no initial state is within the bound, so nothing is proved"
+    if proof.vacuous:
+        return f"{proof.vacuous}, so nothing is proved"
+    undecided = len(proof.status("unknown"))
+    return f"the solver left {undecided} of {_count_queries(len(proof.obligations))} undecided"
+
+
+def _format_holds(proof: Proof) -> str:
+    method = "induction" if proof.settings.k == 1 else f"{proof.settings.k}-induction"
+    if proof.plan.lemmas:
+        method += f" with {text.format_count(len(proof.plan.lemmas), 'lemma')}"
+    scope = "of this instance" if proof.instance.bound is None else "within the bound"
+    return f"in all reachable states {scope if proof.scope is None else 'at any size'}, by {method}"
+
+
+def _format_sizes(prefix: str, proof: Proof, instance: Instance) -> str:
+    """The sizes of an instance, if it has any. The switches have their own line."""
+    sizes = {name: value for name, value in instance.sizes.items() if name not in proof.switches}
+    return prefix + format_sizes(sizes) if sizes else ""
+
+
+def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
+    """What the verdict is about, what it depends on, and what it leaves out."""
+    if proof.verdict is Verdict.HOLDS:
+        line = _format_proved(proof, by_name=True)
+        yield line if verbose or _fits(line) else _format_proved(proof, by_name=False)
+    if proof.interrupted:
+        yield "stopped by Ctrl-C"
+    if proof.assumed:
+        yield "a lemma can limit them, and --unbounded needs none"
+    if lemma_file := _lemma_file(proof):
+        yield f"with the lemmas in {lemma_file}, which have to be proved too"
+    if proof.scope is None:
+        if conditions := text.format_conditions(proof.instance):
+            yield conditions
+        if not proof.settings.deadlock:
+            yield "deadlocks were not checked (--no-deadlock)"
+    else:
+        if proof.switches:
+            yield _format_switches(proof, verbose)
+        yield from proof.scope
+        if proof.verdict is Verdict.UNKNOWN and not (proof.vacuous or proof.interrupted):
+            yield "the undecided queries may be an artefact of the encoding"
+            if largest := proof.largest_proved:
+                sizes = _format_sizes("at sizes up to ", proof, largest)
+                yield f"no counterexample {sizes or 'with small numbers and collections'}"
+            else:
+                yield "no small instance was checked"
+        yield "deadlocks were not checked: use `spectrace check`"
+    skipped = _reachability_properties(proof)
+    if skipped and not proof.counterexample:
+        yield f"not checked: {', '.join(skipped)} (induction cannot show reachability)"
+    yield from liveness.skipped_lines(proof.instance)
+
+
+def _fits(detail: str) -> bool:
+    return len(detail) + 2 <= text.COLUMNS
+
+
+def _format_proved(proof: Proof, by_name: bool) -> str:
+    properties = [*proof.plan.invariants, *proof.plan.steps]
+    parts = [join_properties(properties, by_name)] if properties else []
+    ignores_overflow = proof.scope is not None and proof.instance.model.limited
+    parts.append("no spec fault except network overflow" if ignores_overflow else "no spec fault")
+    if proof.plan.deadlock:
+        parts.append("no deadlock")
+    return f"proved: {'; '.join(parts)}"
+
+
+def _format_switches(proof: Proof, verbose: bool) -> str:
+    """`with eager = false`. If they do not fit into a line, the defaults are only counted."""
+    params = proof.instance.model.params
+    line = f"with {format_sizes(proof.switches)}"
+    changed = {
+        name: value
+        for name, value in proof.switches.items()
+        if not (isinstance(default := params[name].default, Const) and default.value == value)
+    }
+    defaults = len(proof.switches) - len(changed)
+    if verbose or _fits(line) or not defaults:
+        return line
+    rest = f"the defaults of {text.format_count(defaults, 'parameter')} (see -v)"
+    return f"with {format_sizes(changed)}, and {rest}" if changed else f"with {rest}"
+
+
+def _format_footer(proof: Proof) -> text.Lines:
+    """`lock.spec:16: not inductive: Mutex`, which editors can follow."""
+    if proof.counterexample:
+        return proof.counterexample.format_footer()
+    if proof.cti is None or proof.cti_report is None:
+        return []
+    file, line = proof.cti_report.locate()
+    location = Text(f"{file}:{line}: " if line else f"{file}: ")
+    return paragraph([location + _with_verdict(proof, name_goal(proof.cti.query))])
+
+
+def _count_queries(count: int) -> str:
+    return text.format_count(count, "query", "queries")
+
+
+def _reachability_properties(proof: Proof) -> list[str]:
+    return [prop.name for prop in proof.instance.properties if prop.kind == "reachable"]
+
+
+def _list_warnings(proof: Proof) -> list[str]:
+    return [
+        f"action {name} cannot happen where the lemmas and invariants hold"
+        for name in proof.impossible
+    ]
+
+
+# The table
+
+
+def name_goal(query: Query) -> str:
+    """What the query helps to establish, which is the name of its row."""
+    if query.kind == p.DEFINED:
+        return f"no spec fault in {query.target}"
+    return query.target or GOALS.get(query.kind, query.kind)
+
+
+def _format_table(proof: Proof, verbose: bool) -> Iterator[Text]:
+    """A row for each property that is not proved. verbose: for all, with their times."""
+    rows: dict[str, list[Answered]] = {}
+    implied = [x for x in proof.answered if x.query.kind == p.IMPLIED and x.status == "proved"]
+    for answer in (*implied, *proof.obligations):
+        rows.setdefault(name_goal(answer.query), []).append(answer)
+    kinds = {prop.name: prop.kind for prop in proof.instance.properties}
+    labels = {
+        goal: f"{kinds[goal]} {goal}" if goal in kinds else goal
+        for goal, answers in rows.items()
+        if verbose or any(answer.status != "proved" for answer in answers)
+    }
+    width = max(map(len, labels.values()), default=0)
+    for goal, label in labels.items():
+        seconds = text.format_seconds(sum(answer.seconds for answer in rows[goal]))
+        start = f"  {label:<{width}}  {seconds:>8}  " if verbose else f"  {label:<{width}}  "
+        yield Text(start) + _summarise(proof, rows[goal])
+
+
+def _summarise(proof: Proof, answers: list[Answered]) -> Text:
+    """`refuted: initially, Grant; unknown: Release`, or how the property was proved."""
+    parts = []
+    for status, colour in STATUS_COLOURS.items():
+        steps = [name_step(proof, answer) for answer in answers if answer.status == status]
+        if steps:
+            names = ", ".join(dict.fromkeys(filter(None, steps)))
+            parts.append(Text.assemble((status, colour), f": {names}" if names else ""))
+    if parts:
+        return Text("; ").join(parts)
+    is_implied = answers[0].query.kind == p.IMPLIED
+    how = "implied by the others" if is_implied else _count_queries(len(answers))
+    return Text.assemble(("proved", text.GOOD), f": {how}")
+
+
+def name_step(proof: Proof, answer: Answered) -> str | None:
+    is_initial = answer.query.kind in (p.START, p.INITIALLY)
+    return "initially" if is_initial else _action_name(proof, answer)
+
+
+def _action_name(proof: Proof, answer: Answered) -> str | None:
+    return None if answer.query.action is None else proof.actions[answer.query.action]
+
+
+# The counterexample to induction
+
+
+def _format_cti(proof: Proof, advice: str) -> text.Lines:
+    if proof.cti_report is None or proof.cti is None or proof.reachability is None:
+        reason = "before Ctrl-C" if proof.interrupted else "in time: increase --timeout"
+        return paragraph([Text(f"no counterexample was constructed {reason}")])
+    trace = proof.cti_report.result.trace
+    assert trace is not None
+    article = "the smallest" if proof.cti.minimal else "a"
+    heading = f"{article} state in which all lemmas and invariants hold"
+    lines = [Text("")]
+    if proof.small_instance and (sizes := _format_sizes("at ", proof, proof.small_instance)):
+        lines.append(Text(sizes))
+    lines += text.format_trace(proof.cti_instance, trace, heading)
+    lines += proof.cti_report.why()
+    lines += paragraph([Text(format_reachability(proof.reachability), text.BOLD)])
+    if not proof.reachability.why_not:
+        condition = "" if proof.reachability.reachable is False else "if it is unreachable, "
+        lines.append(Text(f"hint: {condition}{advice}"))
+    if _has_duplicate_messages(proof.cti_instance, trace.initial):
+        lines.append(Text(COPIES_HINT))
+    return lines
+
+
+def _has_duplicate_messages(instance: Instance, state: State) -> bool:
+    scope = EvaluationScope(instance, state)
+    messages = [m for name in instance.messages for m in messages_in_network(scope, name)]
+    if len(set(messages)) < len(messages):
+        return True
+    for declaration in instance.messages.values():
+        content = state[declaration.var]
+        if isinstance(content, Bag) and any(content[message] > 1 for message in content):
+            return True
+    return False
+
+
+def format_reachability(reachability: Reachability) -> str:
+    if reachability.why_not:
+        return f"whether the first state is reachable was not checked: {reachability.why_not}"
+    states = text.format_count(reachability.states, "state")
+    if reachability.symmetry:
+        states += " up to symmetry"
+    within = " within the bound" if reachability.cut else ""
+    if reachability.reachable is False:
+        reason = "only the initial state is reachable"
+        if reachability.states > 1:
+            reason = f"the search covered all {states}"
+        return f"the first state is unreachable{within}: {reason}"
+    explored = f"{states} explored{within}, to depth {reachability.depth}"
+    return f"the first state is not among the {explored}"
+
+
+# JSON
+
+
+def to_json(proof: Proof, total: float, warnings: Sequence[str] = ()) -> dict[str, Any]:
+    """The report as JSON."""
+    counterexample = proof.counterexample
+    result = counterexample.result if counterexample else None
+    first_refuted = next((answer.query.target for answer in proof.status("refuted")), None)
+    data = {
+        "verdict": proof.verdict.value,
+        "property": result.property if result else first_refuted,
+        "message": result.message if result else proof.vacuous,
+        "place": result.place if result else None,
+        "k": proof.settings.k,
+        "jobs": proof.settings.jobs,
+        "timeout": proof.settings.timeout,
+        "deadlock_checked": proof.settings.deadlock,
+        "within_bound": proof.instance.bound is not None and proof.scope is None,
+        "unbounded": proof.scope is not None,
+        "assumed": proof.assumed,
+        "scope": list(_list_scope(proof, verbose=True)),
+        "interrupted": proof.interrupted,
+        "lemmas": list(proof.plan.lemmas),
+        "lemma_file": _lemma_file(proof),
+        "implied": sorted(proof.implied),
+        "not_asked": _reachability_properties(proof),
+        "queries": [_query_to_json(proof, answer) for answer in proof.answered],
+        "warnings": [*warnings, *_list_warnings(proof)],
+        "seconds": {**proof.seconds, "total": total},
+        "cti": _cti_to_json(proof),
+        "trace_sizes": None,
+        "trace": None,
+        "reason": None,
+    }
+    if counterexample:
+        data["trace_sizes"] = counterexample.sizes_data()
+        data["trace"] = JsonEncoder(counterexample.instance).trace(counterexample.result.trace)
+        data["reason"] = counterexample.reason_data()
+    return data
+
+
+def _query_to_json(proof: Proof, answer: Answered) -> dict[str, Any]:
+    return {
+        "kind": answer.query.kind,
+        "target": answer.query.target,
+        "action": _action_name(proof, answer),
+        "status": answer.status,
+        "seconds": answer.seconds,
+    }
+
+
+def _cti_to_json(proof: Proof) -> dict[str, Any] | None:
+    if proof.cti_report is None or proof.cti is None or proof.reachability is None:
+        return None
+    return {
+        "kind": proof.cti.query.kind,
+        "property": proof.cti.query.target,
+        "minimal": proof.cti.minimal,
+        "sizes": proof.cti_report.sizes_data(),
+        "reachable": proof.reachability.reachable,
+        "explored": {
+            "states": proof.reachability.states,
+            "depth": proof.reachability.depth,
+            "symmetry": proof.reachability.symmetry,
+            "cut": proof.reachability.cut,
+        },
+        "trace": JsonEncoder(proof.cti_instance).trace(proof.cti_report.result.trace),
+        "reason": proof.cti_report.reason_data(),
+    }

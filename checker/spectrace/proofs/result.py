@@ -1,0 +1,243 @@
+"""The results of `prove`. Their text and JSON are written by `report` and `bmc_report`."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, dataclass
+from functools import cached_property
+from operator import attrgetter
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.exits import VERDICTS, Exit
+from spectrace.core.base.stops import format_bugs
+from spectrace.core.engines.results import Trace, Verdict
+from spectrace.core.report.names import TraceNamer
+from spectrace.core.report.spec import SpecReport
+from spectrace.core.report.text import (
+    Lines,
+    format_bound,
+    format_count,
+    format_faults,
+    format_seconds,
+)
+from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.proofs import bmc_report
+from spectrace.proofs.options import ProveArguments
+
+if TYPE_CHECKING:
+    from spectrace.proofs.audit import ProofAudit
+    from spectrace.proofs.lemmas.find import FoundLemmas
+    from spectrace.proofs.proof import Proof
+
+
+class ProofResult(CommandResult):
+    """What the results of all methods share."""
+
+    options: ProveArguments
+    audit: ProofAudit | None
+    is_prose = True
+
+    asked = property(attrgetter("options"))  # the former name
+
+    @property
+    def trace(self) -> Trace | None:
+        """The counterexample, or the counterexample to induction, which need not be reachable."""
+        report = self._shown
+        return TraceNamer(report.instance).trace(report.result.trace) if report else None
+
+    @property
+    def _shown(self) -> SpecReport | None:
+        """The report that has the trace."""
+        raise NotImplementedError
+
+    @cached_property
+    def audit_errors(self) -> dict[str, str]:
+        return {}
+
+    @property
+    def internal_errors(self) -> dict[str, str]:
+        """As in the result of `check`."""
+        return self.audit_errors | (self._shown.result.internal_errors if self._shown else {})
+
+    def pictured(self) -> bool:
+        return self.trace is not None
+
+    def lines(self) -> list[str]:
+        return to_lines(self._format(verbose=False))
+
+    def verbose(self) -> list[str]:
+        return to_lines(self._format(verbose=True))
+
+    def _format(self, verbose: bool) -> Lines:
+        raise NotImplementedError
+
+    def _format_cost(self, work: str, encoding: float, solving: float, verbose: bool) -> list[str]:
+        """`55 queries, 151 states audited, 0.9 s`, and what could not be audited."""
+        audit = self.audit
+        total = format_seconds(self.total)
+        bugs = format_bugs(self.internal_errors)
+        if verbose:
+            phases = f"encoded in {format_seconds(encoding)}, solved in {format_seconds(solving)}"
+            return [f"{work}, {total}: {phases}", *(audit.lines() if audit else []), *bugs]
+        if audit and audit.states:
+            work += f", {format_count(audit.states, 'state')} audited"
+        return [*(audit.list_gaps() if audit else []), f"{work}, {total}", *bugs]
+
+    def _common_data(self, instance: Instance) -> dict[str, Any]:
+        """The instance, the method and the audit, as JSON."""
+        encoder = JsonEncoder(instance)
+        data: dict[str, Any] = {
+            "spec": instance.model.name,
+            "file": instance.model.source.name,
+            "instance": instance.name,
+            "sizes": {name: encoder.value(value) for name, value in instance.sizes.items()},
+            "method": self.options.method,
+            "audit": asdict(self.audit) if self.audit else None,
+            "internal_errors": self.internal_errors,
+        }
+        if not self.options.unbounded:
+            data["faults"] = format_faults(instance)
+            data["bound"] = format_bound(instance)
+        return data
+
+
+@dataclass
+class Bounded(ProofResult):
+    """The result of bounded model checking."""
+
+    options: ProveArguments
+    """The request."""
+    report: SpecReport
+    """The verdict and the counterexample, in the form that `check` uses."""
+    audit: ProofAudit | None = None
+    """What the reference interpreter has confirmed."""
+
+    @property
+    def verdict(self) -> Verdict:  # type: ignore[override]
+        return self.report.result.verdict
+
+    @property
+    def _shown(self) -> SpecReport:
+        return self.report
+
+    def mark_interrupted(self) -> None:
+        self.report.result = self.report.result.with_(
+            verdict=Verdict.UNKNOWN, stopped_by="interrupt", exhaustive=False
+        )
+
+    @property
+    def exhaustive(self) -> bool:
+        """Whether all behaviours were covered."""
+        return self.report.result.exhaustive
+
+    @property
+    def verdict_exit(self) -> int:
+        return Exit.BUG if self.internal_errors else self.report.exit
+
+    def draw(self, form: str = "html") -> str:
+        return _draw(self, self.report, form)
+
+    def claim(self) -> str:
+        """The text after the verdict."""
+        return bmc_report.format_claim(self.report)
+
+    def _format(self, verbose: bool) -> Lines:
+        seconds = self.report.result.seconds
+        cost = self._format_cost("bounded search", seconds["compile"], seconds["explore"], verbose)
+        return bmc_report.format_report(self.report, cost, self.options.warnings, verbose)
+
+    def data(self) -> dict[str, Any]:
+        return {
+            **self._common_data(self.report.instance),
+            **bmc_report.to_json(self.report, self.total),
+            "warnings": list(self.options.warnings),
+        }
+
+
+@dataclass
+class Inductive(ProofResult):
+    """The result of a proof by induction."""
+
+    options: ProveArguments
+    """The request."""
+    proof: Proof
+    """The proof obligations, their status, and any counterexample."""
+    lemma_search: FoundLemmas | None = None
+    """With `find_lemmas`, the result of the lemma search."""
+    audit: ProofAudit | None = None
+    """What the reference interpreter has confirmed, if the verdict is `holds`."""
+
+    found = property(attrgetter("lemma_search"))  # the former name
+
+    @property
+    def verdict(self) -> Verdict:  # type: ignore[override]
+        return self.proof.verdict
+
+    @property
+    def _shown(self) -> SpecReport | None:
+        return self.proof.counterexample or self.proof.cti_report
+
+    @property
+    def verdict_exit(self) -> int:
+        if self.internal_errors:
+            return Exit.BUG
+        is_cut_short = self.proof.interrupted and not self.proof.counterexample
+        return Exit.INTERRUPTED if is_cut_short else VERDICTS[self.verdict]
+
+    def mark_interrupted(self) -> None:
+        self.proof.interrupted = True
+
+    def draw(self, form: str = "html") -> str:
+        if self.proof.counterexample:
+            return _draw(self, self.proof.counterexample, form)
+        begin = "in a state in which all lemmas and invariants hold"
+        return _draw(self, self.proof.cti_report, form, begin)
+
+    @property
+    def is_prose(self) -> bool:  # type: ignore[override]
+        return not (self.lemma_search and self.lemma_search.lemmas)  # these are to be pasted
+
+    def _format(self, verbose: bool) -> Lines:
+        from spectrace.proofs import report
+        from spectrace.proofs.lemmas import report as lemma_report
+
+        proof = self.proof
+        queries = format_count(len(proof.obligations), "query", "queries")
+        cost = self._format_cost(queries, proof.seconds["encode"], proof.seconds["solve"], verbose)
+        search = self.lemma_search
+        lemmas = lemma_report.format_report(search, verbose) if search else None
+        return report.format_report(proof, cost, self.options.warnings, lemmas, verbose)
+
+    def data(self) -> dict[str, Any]:
+        from spectrace.proofs import report
+        from spectrace.proofs.lemmas import report as lemma_report
+
+        return {
+            **self._common_data(self.proof.instance),
+            **report.to_json(self.proof, self.total, self.options.warnings),
+            **(lemma_report.to_json(self.lemma_search) if self.lemma_search else {}),
+        }
+
+
+def _draw(
+    result: CommandResult, report: SpecReport | None, form: str, begin: str = "initially"
+) -> str:
+    """Draws the counterexample of `report`, or only the verdict if there is none."""
+    from spectrace.core.report.diagrams.diagram import Diagram, diagram_from_trace
+    from spectrace.core.report.diagrams.formats import render_diagram
+
+    title, claim, *_ = map(str, result.lines())
+    if report is None or report.result.trace is None:
+        failed = result.verdict not in (Verdict.HOLDS, Verdict.UNKNOWN)
+        return render_diagram(Diagram(title, claim, failed), form)
+    diagram = diagram_from_trace(
+        report.instance,
+        report.result.trace,
+        title=title,
+        claim=claim,
+        wrong=True,
+        why=[line.plain for line in report.why()[1:]],
+        begin=begin,
+    )
+    return render_diagram(diagram, form)

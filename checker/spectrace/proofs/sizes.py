@@ -1,0 +1,158 @@
+"""Chooses small sizes at which a claim about all sizes can be tested."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.models.search import search_breadth_first
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.sizes import used_sizes
+from spectrace.core.spec.semantics.initial import NoInitialValue
+from spectrace.core.spec.semantics.interpreter import render
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.types import Infinite, Int
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.spec.typed.values import Value
+
+Sizes = dict[str, Value]
+Ranks = tuple[int, ...]  # for each size, an index into its candidates
+
+SORT_SIZES = (1, 2, 3, 4)
+NUMBERS = (0, 1, 2, 3, -1)
+MAX_SORT_SIZE = 16  # of those that a number in the spec suggests
+MAX_NUMBER = 10_000  # likewise for a parameter
+GROWTH = (1, 2, 3, 5, 100)  # what `vary_sizes` adds
+LEVELS = 3  # how many instances come first in which all sizes grow together
+MAX_TRIES = 200  # combinations of sizes in one search for a valid one
+
+
+def small_instances(model: Model, given: Instance) -> Iterator[Instance]:
+    """Instances of `model` with the switches and faults of `given` in which the assumptions hold.
+
+    First come the smallest sizes, the second smallest and the third smallest, then those of
+    `given`, then other combinations. Raises NoInitialValue, with a hint that names the sizes."""
+    numbers = [name for name, param in model.params.items() if isinstance(param.type, Int)]
+    candidates = {name: _candidates(given, name) for name in (*model.sorts, *numbers)}
+    tried: list[Sizes] = []
+
+    def bind_new(sizes: Sizes) -> Iterator[Instance]:
+        if sizes not in tried:
+            tried.append(sizes)
+            yield from _bind_if_valid(model, given, sizes)
+
+    def near(level: int) -> Iterator[Instance]:
+        counts = [len(values) for values in candidates.values()]
+        for ranks in islice(_nearest_first(level, counts), MAX_TRIES):
+            chosen = zip(candidates.items(), ranks, strict=True)
+            yield from bind_new({name: values[rank] for (name, values), rank in chosen})
+
+    for level in range(LEVELS):
+        yield from islice(near(level), 1)
+    yield from bind_new({name: given.sizes[name] for name in candidates})
+    yield from near(0)
+
+
+def vary_sizes(given: Instance) -> Iterator[Instance]:
+    """Instances with one size or all changed: to just above a number of the spec, or further up."""
+    model = given.model
+    sizes = open_sizes(given)
+    roots: list[ir.Node] = [statement for action in model.actions for statement in action.body]
+    roots += [*(x.init for x in model.vars.values()), *(x.expr for x in model.properties)]
+    named = {x.value for x in walk_with_definitions(model, *roots) if _is_number(x)}  # type: ignore[attr-defined]
+    values = [n + step for n in sorted(named) if n >= SORT_SIZES[-1] for step in (0, 1)]
+    ones = dict.fromkeys(sizes, 1)  # with these, a short search gets deep
+    rows = [ones | {name: size + 1} for name, size in sizes.items()]
+    rows += [{name: n} for n in values for name in sizes]
+    for step in GROWTH:
+        larger = {name: size + step for name, size in sizes.items()}
+        rows += [{name: n} for name, n in larger.items()] + [larger]
+    rows += [{name: 1} for name in sizes]
+    for row in map(dict, dict.fromkeys(tuple(row.items()) for row in rows if row)):
+        if all(n <= (MAX_SORT_SIZE if x in model.sorts else MAX_NUMBER) for x, n in row.items()):
+            yield from _bind_if_valid(model, given, row)
+
+
+def open_sizes(instance: Instance) -> Sizes:
+    """The sizes of sorts and the values of numeric parameters, without the switches."""
+    params = instance.model.params
+    return {
+        name: value
+        for name, value in instance.sizes.items()
+        if name not in params or isinstance(params[name].type, Int)
+    }
+
+
+def format_sizes(sizes: Sizes) -> str:
+    """`Node = 3, eager = false`"""
+    return ", ".join(f"{name} = {render(value)}" for name, value in sizes.items())
+
+
+def name_sizes(error: NoInitialValue, model: Model, sizes: Sizes) -> None:
+    """Adds to an error the sizes at which it occurs, since the user has not chosen them."""
+    error.source = model.source
+    if sizes:
+        error.hint = f"this happens at {format_sizes(sizes)}; an `assume` can exclude such sizes"
+
+
+def _bind_if_valid(model: Model, given: Instance, sizes: Sizes) -> Iterator[Instance]:
+    try:
+        instance = bind(model, given.name, {**given.sizes, **sizes})
+    except NoInitialValue as error:
+        name_sizes(error, model, sizes)
+        raise
+    except (BindError, TypeMismatch, Infinite):
+        return
+    yield instance
+
+
+def _candidates(given: Instance, name: str) -> list[int]:
+    """Values for one size: small ones, then those next to the numbers that restrict it."""
+    model = given.model
+    assumptions = [a.expr for a in model.assumes if name in used_sizes(a.expr)]
+    limits = {x.value for x in walk_with_definitions(model, *assumptions) if _is_number(x)}  # type: ignore[attr-defined]
+    declared = model.params[name].type if name in model.params else Int(1, MAX_SORT_SIZE)
+    assert isinstance(declared, Int)
+    allowed = None
+    if isinstance(declared.lo, int) and isinstance(declared.hi, int):
+        allowed = range(declared.lo, declared.hi + 1)
+        limits.add(declared.lo + 1)
+    small = NUMBERS if name in model.params else SORT_SIZES
+    beside_limits = sorted({limit + step for limit in limits for step in (-1, 0, 1)}, key=abs)
+    own = [expr for expr in assumptions if used_sizes(expr) == {name}]
+    values = [
+        value
+        for value in (*small, *beside_limits)
+        if (allowed is None or value in allowed) and _satisfies(given, name, value, own)
+    ]
+    return list(dict.fromkeys([*values, given.sizes[name]]))
+
+
+def _is_number(node: ir.Node) -> bool:
+    return isinstance(node, ir.Const) and type(node.value) is int
+
+
+def _satisfies(given: Instance, name: str, value: int, assumptions: list[ir.Expr]) -> bool:
+    binder = Binder(given.model, {**given.sizes, name: value})
+    try:
+        return all(binder.evaluate_constant(expr) for expr in assumptions)
+    except (BindError, TypeMismatch, Infinite):
+        return False
+
+
+def _nearest_first(level: int, counts: list[int]) -> Iterator[Ranks]:
+    """All combinations of ranks below `counts`, by their distance from (level, level, …)."""
+
+    def list_neighbours(ranks: Ranks) -> Iterator[Ranks]:
+        for position, count in enumerate(counts):
+            for rank in (ranks[position] + 1, ranks[position] - 1):
+                if 0 <= rank < count:
+                    yield (*ranks[:position], rank, *ranks[position + 1 :])
+
+    start = tuple(min(level, count - 1) for count in counts)
+    return search_breadth_first([start], list_neighbours)

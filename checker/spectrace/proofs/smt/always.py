@@ -1,0 +1,101 @@
+"""Invariants that every instance has by construction.
+
+Variables that no action writes keep their initial value, a message is in the channel from its
+sender to its receiver, and no more processes have stopped than the faults allow. A spec cannot
+state these as lemmas, so they are part of every induction hypothesis.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.lower.program import Program
+from spectrace.core.spec.typed.instance import Instance, sort_by_dependency
+from spectrace.core.spec.typed.ir import Assign, Check, Choose, Require, Send
+from spectrace.core.spec.typed.traversal import free_names, reads, statements
+from spectrace.core.spec.typed.types import MapOf
+from spectrace.proofs.smt.bits import Bit, both, either, negation
+from spectrace.proofs.smt.rules import run_initial
+from spectrace.proofs.smt.terms import (
+    FiniteMap,
+    FiniteUnion,
+    Mask,
+    Product,
+    Sym,
+    at_most,
+    equal,
+    is_value,
+)
+
+
+def list_builtin_invariants(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
+    """These invariants, as conditions on a state."""
+    yield from _unwritten(program, state)
+    yield from _channels(program.instance, state)
+    yield from _budgets(program.instance, state)
+
+
+def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
+    """Variables that no action writes keep their initial value. This includes unused channels."""
+    executed = [s for a in program.instance.actions for s in statements(a.body)]
+    written = {s.var for s in executed if isinstance(s, Assign)}
+    written |= {program.instance.messages[s.message].var for s in executed if isinstance(s, Send)}
+    constant: list[str] = []
+    for var in sort_by_dependency(program.instance.vars.values()):
+        if var.name not in written and reads(var.init) <= set(constant):
+            constant.append(var.name)
+    if not constant:
+        return
+    start, conditions = run_initial(
+        program, [s for s in program.initial if _variable_of(s) in constant]
+    )
+    yield from conditions
+    yield from (equal(state[v], start[v]) for v in constant)
+
+
+def _variable_of(s: object) -> str:
+    """The variable that an initial statement is about."""
+    if isinstance(s, Assign):
+        return s.var
+    if isinstance(s, Choose):
+        return s.name.partition("#")[0]
+    if isinstance(s, Require | Check):  # a condition on its chosen initial value
+        for name in sorted(free_names(s.cond)):
+            if "#init" in name:
+                return name.partition("#")[0]
+    return ""
+
+
+def _channels(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
+    """Every message in a channel has the channel's sender and receiver."""
+    for name, var in instance.vars.items():
+        if not (var.hidden == "network" and isinstance(var.type, MapOf)):
+            continue
+        channels = state[name]
+        assert isinstance(channels, FiniteMap)
+        for sender, outgoing in channels.cells.items():
+            for receiver, queue in outgoing.cells.items():
+                for i, message in enumerate(queue.items):
+                    yield _is_addressed(queue.longer(i), message, sender, receiver)
+
+
+def _is_addressed(present: Bit, message: Sym, sender: object, receiver: object) -> Bit:
+    variants = message.variants.values() if isinstance(message, FiniteUnion) else [(True, message)]
+    is_addressed: Bit = True
+    for tag, record in variants:
+        assert isinstance(record, Product)
+        to, origin = record.parts[-2:]
+        matches = both(is_value(to, receiver), is_value(origin, sender))
+        is_addressed = both(is_addressed, either(negation(both(present, tag)), matches))
+    return is_addressed
+
+
+def _budgets(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
+    """No more processes have stopped than the faults allow."""
+    decl = instance.model.instances.get(instance.name)
+    for fault in decl.faults if decl else ():
+        stopped = state.get(f"stopped {fault.target}")
+        if fault.kind == "stop" and isinstance(stopped, Mask):
+            budget = Binder(instance.model, instance.sizes).evaluate_constant(fault.budget)
+            yield at_most(budget, stopped.bits.values())

@@ -1,0 +1,182 @@
+"""Evaluates total core expressions to symbolic values.
+
+Quantifiers are expanded over the possible elements of their domain, and constants are folded. The
+rules of operators are in the operator table. Where an expression is undefined, its value is
+arbitrary: spec/lower/lowering.py has put a Check before it.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.operators import TABLE
+from spectrace.core.spec.typed.traversal import free_names
+from spectrace.core.spec.typed.types import MapOf, Seq, Type, values
+from spectrace.core.spec.typed.values import Value
+from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, negation
+from spectrace.proofs.smt.terms import FiniteMap, Mask, OneHot, Sym, arbitrary, constant_value
+from spectrace.proofs.smt.values import SymbolicOperations
+
+Env = dict[str, Sym]
+
+
+class FiniteExpressions(SymbolicOperations):
+    """Evaluates expressions in a state. Primed variables are read from `after`."""
+
+    def __init__(self, state: dict[str, Sym], after: dict[str, Sym] | None = None) -> None:
+        self.state = state
+        self.after = after or {}
+
+    def value(self, e: ir.Expr, env: Env) -> Any:
+        """The value of a total expression, its free names in `env`."""
+        match e:
+            case ir.Const():
+                return self.constant(e.type, e.value)
+            case ir.Local():
+                return env[e.name]
+            case ir.Read():
+                return (self.after if e.primed else self.state)[e.var]
+            case ir.Apply():
+                smt = TABLE[e.op].smt
+                assert smt, e.op
+                return smt(self, e, *(self.value(a, env) for a in e.args))
+            case ir.If():
+                return self._if(e, env)
+            case ir.Quant() | ir.SetOf():
+                return self._binder(e, env)
+            case ir.Fold():
+                return self._fold(e, env)
+            case ir.Mapping():
+                assert isinstance(e.type, MapOf)
+                cells = {}
+                for key in values(e.type.key):
+                    cells[key] = self.value(e.body, {**env, e.name: self.constant(e.type.key, key)})
+                return FiniteMap(cells)
+            case ir.Let():
+                return self.value(e.body, {**env, e.name: self.value(e.value, env)})
+            case ir.Fit():
+                return self.convert(self.value(e.value, env), e.type)
+        raise AssertionError(e)
+
+    def _if(self, e: ir.If, env: Env) -> Any:
+        c: Bit = self.value(e.cond, env)
+        if isinstance(c, bool):
+            return self.value(e.then if c else e.orelse, env)
+        return self.choose(c, self.value(e.then, env), self.value(e.orelse, env))
+
+    def _binder(self, e: ir.Quant | ir.SetOf, env: Env) -> Sym:
+        if isinstance(e, ir.SetOf):
+            return self.set_of(e.type, self._guarded_bodies(e, env))
+        domain = self.each(e.domain.type, self.value(e.domain, env))
+        bodies = (
+            (guard, self.value(e.body, {**env, e.name: x}))
+            for guard, x in domain
+            if guard is not False
+        )
+        if e.kind == "forall":
+            return all_of(either(negation(guard), b) for guard, b in bodies if b is not True)
+        return any_of(both(guard, b) for guard, b in bodies)
+
+    def _guarded_bodies(self, e: ir.SetOf | ir.Fold, env: Env) -> list[tuple[Bit, Sym]]:
+        """(guard, body) for every element that may be in the domain and satisfy `where`."""
+        bodies = []
+        domain = self.each(e.domain.type, self.value(e.domain, env))
+        if isinstance(e, ir.Fold) and e.kind == "concat":
+            domain.sort(key=lambda pair: constant_value(pair[1]))
+        for guard, x in domain:
+            if guard is False:
+                continue
+            inner = {**env, e.name: x}
+            kept = both(guard, self.value(e.where, inner))
+            if kept is not False:
+                bodies.append((kept, self.value(e.body, inner)))
+        return bodies
+
+    def _fold(self, e: ir.Fold, env: Env) -> Any:
+        match e.kind:
+            case "sum":
+                return self._sum(e, env)
+            case "union":
+                bodies = self._guarded_bodies(e, env)
+                return self.set_of(
+                    e.type,
+                    (
+                        (both(guard, h), x)
+                        for guard, s in bodies
+                        for h, x in self.each(e.body.type, s)
+                    ),
+                )
+            case "concat":
+                assert isinstance(e.type, Seq)
+                bodies = self._guarded_bodies(e, env)
+                if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1:
+                    return self.seq_of(e.type, [(guard, s.items[0]) for guard, s in bodies])
+                joined = self.constant(e.type, ())
+                for guard, s in bodies:
+                    joined = self.choose(guard, self.seq_concat(e.type, joined, s), joined)
+                return joined
+        return self._extreme(e, env)
+
+    def _sum(self, e: ir.Fold, env: Env) -> OneHot:
+        zero = OneHot({0: True})
+        total = zero
+        for guard, x in self._guarded_bodies(e, env):
+            total = self.arith("add", total, self.choose(guard, x, zero))
+        return total
+
+    def _extreme(self, e: ir.Fold, env: Env) -> Sym:
+        t: Type = e.type
+        best: Sym = arbitrary(t)
+        nonempty: Bit = False
+        for guard, x in self._guarded_bodies(e, env):
+            better: Bit = True  # for "only"
+            if e.kind == "min":
+                better = self.less(t, x, best)
+            elif e.kind == "max":
+                better = self.less(t, best, x)
+            best = self.choose(both(guard, either(negation(nonempty), better)), x, best)
+            nonempty = either(nonempty, guard)
+        return best
+
+
+class SharedQuantifiers(FiniteExpressions):
+    """Builds a quantifier, comprehension or sum once for the same values of its free names."""
+
+    def __init__(self, state: dict[str, Sym]) -> None:
+        super().__init__(state)
+        # Keys contain ids, so each entry keeps its expression and the values alive.
+        self._terms: dict[tuple[Value, ...], tuple[Sym, ir.Expr, list[Sym]]] = {}
+        self._elements: dict[Type, dict[Value, Sym]] = {}
+        self._sums: dict[tuple[str, int, int], tuple[OneHot, ...]] = {}
+
+    def arith(self, op: str, a: OneHot, b: OneHot) -> OneHot:
+        if len(a.cases) == 1 or len(b.cases) == 1:
+            return super().arith(op, a, b)
+        key = op, id(a), id(b)
+        if key not in self._sums:
+            self._sums[key] = super().arith(op, a, b), a, b
+        return self._sums[key][0]
+
+    def each(self, t: Type, v: Any) -> list[tuple[Bit, Sym]]:
+        if not isinstance(v, Mask):
+            return super().each(t, v)
+        known = self._elements.setdefault(t, {})
+        if not known.keys() >= v.bits.keys():
+            known.update(zip(v.bits, (x for _, x in super().each(t, v)), strict=True))
+        return [(bit, known[element]) for element, bit in v.bits.items()]
+
+    def _binder(self, e: ir.Quant | ir.SetOf, env: Env) -> Sym:
+        free = [env[name] for name in free_names(e) if name]
+        key = (id(e), *map(_identify, free))
+        if key not in self._terms:
+            self._terms[key] = super()._binder(e, env), e, free
+        return self._terms[key][0]
+
+
+def _identify(v: Sym) -> tuple[bool, Value]:
+    """Whether it is a constant, and its plain value or else its id."""
+    try:
+        return True, constant_value(v)
+    except ValueError:
+        return False, id(v)

@@ -1,0 +1,68 @@
+"""Makes Ctrl-C reach Python while Z3 is solving.
+
+Z3's own handler swallows the signal, and often reports it as "canceled", just like a time-out. So
+it is switched off. Python's handler cannot run before the solver returns, but the signal also
+writes to a pipe, which wakes a thread that interrupts the solver.
+"""
+
+from __future__ import annotations
+
+import os
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from contextvars import ContextVar
+from typing import Any, TypeVar
+
+from spectrace.core.base.deadline import DEFERRED_INTERRUPTS, interruptible
+from spectrace.core.base.threads import start_thread
+from spectrace.core.system.files import make_pipe
+from spectrace.core.system.signals import SIGINT, reporting_signals
+
+T = TypeVar("T")
+
+_IS_WATCHED = ContextVar("is_watched", default=False)
+_RUNNING: list[Any] = []  # the solver that is at work, if one is
+_LOCK = threading.Lock()  # keeps it alive while it is interrupted
+
+
+@contextmanager
+def interrupting_solvers() -> Iterator[None]:
+    """Like `interruptible`, and Ctrl-C also ends `run_solver`."""
+    with interruptible(), ExitStack() as stack:
+        if threading.current_thread() is threading.main_thread():
+            reader, writer = make_pipe()
+            stack.callback(os.close, reader)
+            stack.callback(os.close, writer)
+            watcher = start_thread(_watch, reader)
+            stack.callback(watcher.join)
+            stack.callback(os.write, writer, b"\0")  # no signal has this number
+            stack.enter_context(reporting_signals(writer))
+            stack.callback(_IS_WATCHED.reset, _IS_WATCHED.set(True))
+        yield
+
+
+def _watch(reader: int) -> None:
+    while b"\0" not in (signals := os.read(reader, 64)):
+        if SIGINT in signals or DEFERRED_INTERRUPTS:
+            with _LOCK:
+                if _RUNNING:
+                    _RUNNING[0].interrupt()
+
+
+def run_solver(solver: Any, milliseconds: int, check: Callable[[], T]) -> T:
+    """Calls `check`, which runs this solver, with a time-out. Raises KeyboardInterrupt."""
+    is_watched = _IS_WATCHED.get()
+    solver.set("timeout", milliseconds, "ctrl_c", not is_watched)
+    if not is_watched:
+        return check()
+    try:
+        _RUNNING[:] = [solver]
+        answer = check()
+    finally:
+        with _LOCK:
+            _RUNNING.clear()
+    if DEFERRED_INTERRUPTS:  # now, before the answer is taken for a limit
+        DEFERRED_INTERRUPTS.clear()
+        raise KeyboardInterrupt
+    return answer

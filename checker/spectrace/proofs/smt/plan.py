@@ -1,0 +1,137 @@
+"""The queries of a proof by induction: one for each action and lemma.
+
+A query states what must be impossible, in no particular encoding. Its hypothesis is all lemmas and
+invariants together, except for START and INITIALLY (none) and IMPLIED (those in `given`).
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from typing import Protocol
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.lower.program import Program
+from spectrace.core.spec.typed.ir import Check
+
+# The kinds of queries. Each asks whether something can happen.
+START = "start"  # an initial value has an evaluation error
+INITIALLY = "initially"  # a lemma or invariant is false in an initial state
+IMPLIED = "implied"  # an invariant is false where the others and the lemmas hold
+PRESERVED = "preserved"  # an action makes a lemma or invariant false
+STEP = "step"  # an action violates a step property
+FAULT = "fault"  # an action has an evaluation error
+DEFINED = "defined"  # a `reachable` property, the bound or `terminal` has an evaluation error
+DEADLOCK = "deadlock"  # all actions are disabled
+POSSIBLE = "possible"  # an action is enabled; the only query that should be satisfiable
+
+STEP_BOUND = "the bound of steps"  # the name of a bound with primes, which is not a property
+
+# Why a proof is vacuous, in the words of `check`.
+NO_START = "there is no initial state"
+NO_START_IN_BOUND = "the bound excludes every initial state"
+
+
+@dataclass(frozen=True)
+class Query:
+    """A proof obligation, or an auxiliary query (IMPLIED, POSSIBLE)."""
+
+    kind: str
+    target: str | None = None  # the name of a property
+    action: int | None = None  # an index into the program's actions
+    given: tuple[str, ...] = ()  # the hypotheses, if they are not all lemmas and invariants
+
+
+@dataclass(frozen=True)
+class Answered:
+    """A query with the solver's answer."""
+
+    query: Query
+    status: str  # "proved" (unsatisfiable), "refuted" (satisfiable) or "unknown"
+    seconds: float
+
+
+@dataclass(frozen=True)
+class ProofPlan:
+    """The queries of one program."""
+
+    lemmas: tuple[str, ...]
+    invariants: tuple[str, ...]
+    steps: tuple[str, ...]  # the names of the step properties
+    partial: tuple[str, ...]  # the names of other predicates that can have an evaluation error
+    actions: tuple[int, ...]  # indices into the program's actions
+    deadlock: bool  # whether to check for deadlocks
+    start: bool = False  # whether an initial value has a partial operation
+    derived: tuple[str, ...] = ()  # the lemmas that are expected to follow from others
+
+    @property
+    def maybe_implied(self) -> tuple[str, ...]:
+        """The properties that get an IMPLIED query. Each can follow from those after it."""
+        return (*self.invariants, *reversed(self.derived))
+
+    def implied(self, invariant: str, before: frozenset[str]) -> Query:
+        """The query whether an invariant follows from the other lemmas and invariants.
+
+        If so, it needs no further queries. Those in `before` are implied themselves and
+        are not assumed.
+
+        This is not circular: taken in reverse order, each implied invariant follows from those that
+        remain.
+        """
+        given = tuple(
+            n for n in (*self.lemmas, *self.invariants) if n != invariant and n not in before
+        )
+        return Query(IMPLIED, invariant, None, given)
+
+    def rest(self, implied: frozenset[str]) -> list[Query]:
+        """All queries except the IMPLIED ones, given the invariants that are implied."""
+        names = [n for n in (*self.lemmas, *self.invariants) if n not in implied]
+        queries = [Query(START)] if self.start else []
+        queries += [Query(INITIALLY, name) for name in names]
+        queries += [Query(PRESERVED, name, action) for name in names for action in self.actions]
+        queries += [Query(STEP, name, action) for name in self.steps for action in self.actions]
+        queries += [Query(FAULT, None, action) for action in self.actions]
+        queries += [Query(DEFINED, name) for name in self.partial]
+        if self.deadlock:
+            queries.append(Query(DEADLOCK))
+        return queries + [Query(POSSIBLE, None, action) for action in self.actions]
+
+
+class Named(Protocol):
+    """An action with its name and process."""
+
+    @property
+    def name(self) -> str: ...
+    @property
+    def process(self) -> str | None: ...
+
+
+def name_actions(actions: Sequence[Named]) -> list[str]:
+    """A unique name for each action: several handlers of a message have the same name."""
+    counts = Counter(a.name for a in actions)
+    names = [
+        f"{a.process}: {a.name}" if counts[a.name] > 1 and a.process else a.name for a in actions
+    ]
+    counts = Counter(names)
+    seen = Counter[str]()
+    for i, n in enumerate(names):
+        if counts[n] > 1:
+            seen[n] += 1
+            names[i] = f"{n} ({seen[n]})"
+    return names
+
+
+def make_plan(program: Program, deadlock: bool) -> ProofPlan:
+    """The plan for a program."""
+
+    def names(kind: str) -> tuple[str, ...]:
+        return tuple(p.name for p in program.instance.properties if p.kind == kind)
+
+    assumed = {*names("lemma"), *names("invariant")}
+    faulting = [p.name for p in program.predicates if p.kind == "fault" and p.name not in assumed]
+    partial = tuple(dict.fromkeys(faulting))  # a refinement has a predicate for each variable
+    actions = tuple(range(len(program.actions)))
+    start = any(isinstance(s, Check) for s in program.initial)
+    return ProofPlan(
+        names("lemma"), names("invariant"), names("step"), partial, actions, deadlock, start
+    )

@@ -1,0 +1,300 @@
+"""Translates actions into rules by symbolic execution.
+
+Each combination of choices (parameters, the message, `choose`) gives a rule: a guard, and new
+values for the variables that it writes. The program must be total (spec/lower/lowering.py): a
+failing Check gives a fault, with the condition under which it is reached.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import field, replace
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.lower.program import ErrorSite, Program
+from spectrace.core.spec.typed.ir import (
+    Apply,
+    Assign,
+    Check,
+    Choose,
+    Const,
+    Expr,
+    Fit,
+    ForAll,
+    IfStmt,
+    LetStmt,
+    Require,
+    Stmt,
+)
+from spectrace.core.spec.typed.types import MapOf, Record, Seq, Set, Type, card
+from spectrace.core.spec.typed.values import Id, Rec, Value
+from spectrace.proofs.smt.bits import Bit, all_of, both, either, negation
+from spectrace.proofs.smt.cells import declare_value
+from spectrace.proofs.smt.expr import Env, FiniteExpressions, SharedQuantifiers
+from spectrace.proofs.smt.terms import (
+    Mask,
+    Sym,
+    TooLarge,
+    arbitrary,
+    constant_value,
+    is_flat,
+    merge,
+)
+
+MAX_RULES = 1 << 13
+
+
+@dataclass(frozen=True)
+class Rule:
+    """One path through an action."""
+
+    action: int
+    guard: Bit
+    after: dict[str, Sym]  # the new values of the variables that it writes
+    chosen: tuple[Id, ...] = ()  # the identities among its choices
+
+
+@dataclass(frozen=True)
+class FaultRule:
+    """A path on which an action has an evaluation error."""
+
+    action: int
+    guard: Bit
+    site: ErrorSite
+
+
+@dataclass(frozen=True)
+class ExecutionPath:
+    """A partial run: its condition, the current state, and the values of names."""
+
+    guard: Bit
+    state: dict[str, Sym]
+    env: Env
+    written: frozenset[str] = frozenset()
+    chosen: tuple[Id, ...] = ()
+
+
+@dataclass
+class RuleBuilder:
+    """Runs statements over a symbolic state.
+
+    `faults`: collects the faults of all runs, with their conditions.
+    """
+
+    vars: dict[str, Type]
+    faults: list[tuple[Bit, ErrorSite]] = field(default_factory=list)
+    start: FiniteExpressions | None = None  # for what all paths evaluate before they write
+
+    def run(self, body: tuple[Stmt, ...], path: ExecutionPath) -> Iterator[ExecutionPath]:
+        """Every path through a block."""
+        if path.guard is False:
+            return
+        if not body:
+            yield path
+            return
+        for following in self._step(body[0], path):
+            yield from self.run(body[1:], following)
+
+    def _step(self, s: Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
+        here = self.start
+        if here is None or here.state is not path.state:
+            here = FiniteExpressions(path.state)
+        match s:
+            case Require():
+                yield replace(path, guard=both(path.guard, here.value(s.cond, path.env)))
+            case Check():
+                cond = here.value(s.cond, path.env)
+                self._fault(both(path.guard, negation(cond)), s)
+                yield replace(path, guard=both(path.guard, cond))
+            case LetStmt():
+                yield replace(path, env={**path.env, s.name: here.value(s.value, path.env)})
+            case Assign():
+                yield self._assign(s, path, here)
+            case IfStmt():
+                yield from self._if(s, path, here)
+            case ForAll():
+                yield self._for_all(s, path, here)
+            case Choose():
+                yield from self._choose(s, path, here)
+            case _:
+                raise AssertionError(s)
+
+    def _choose(
+        self, s: Choose, path: ExecutionPath, here: FiniteExpressions
+    ) -> Iterator[ExecutionPath]:
+        domain = here.value(s.domain, path.env)
+        flat = isinstance(domain, Mask) and is_flat(s.domain.type)  # then each choice is a constant
+        for in_domain, x in here.each(s.domain.type, domain):
+            chosen = (*path.chosen, *_find_identities(constant_value(x))) if flat else path.chosen
+            yield replace(
+                path, guard=both(path.guard, in_domain), env={**path.env, s.name: x}, chosen=chosen
+            )
+
+    def _fault(self, guard: Bit, s: Check) -> None:
+        if guard is not False:
+            self.faults.append((guard, ErrorSite.of(s)))
+
+    def _assign(self, s: Assign, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
+        value = here.value(s.value, path.env)
+
+        def put(old: Sym, t: Type, rest: tuple[Expr | str, ...]) -> Sym:
+            if not rest:
+                return value if s.value.type == t else here.convert(value, t)
+            at = rest[0]
+            if isinstance(at, str):
+                assert isinstance(t, Record)
+                i = t.index(at)
+                return here.with_part(old, i, put(here.part(old, i), t.fields[i][1], rest[1:]))
+            assert isinstance(t, MapOf | Seq)
+            key = here.value(at, path.env)
+            item_type = t.val if isinstance(t, MapOf) else t.elem
+            return here.with_index(old, key, put(here.index(old, key), item_type, rest[1:]))
+
+        new = put(path.state[s.var], self.vars[s.var], s.path)
+        return replace(path, state={**path.state, s.var: new}, written=path.written | {s.var})
+
+    def _if(
+        self, s: IfStmt, path: ExecutionPath, here: FiniteExpressions
+    ) -> Iterator[ExecutionPath]:
+        """Runs an `if`. Its branches are merged, unless one has a `choose` or a `require`."""
+        condition: Bit = here.value(s.cond, path.env)
+        if isinstance(condition, bool):
+            yield from self.run(s.then if condition else s.orelse, path)
+            return
+        then_path = replace(path, guard=both(path.guard, condition))
+        else_path = replace(path, guard=both(path.guard, negation(condition)))
+        if not (_has_single_path(s.then) and _has_single_path(s.orelse)):
+            yield from self.run(s.then, then_path)
+            yield from self.run(s.orelse, else_path)
+            return
+        ends = [*self.run(s.then, then_path), *self.run(s.orelse, else_path)]
+        if len(ends) < 2:
+            yield from ends
+            return
+        a, b = ends
+        written = a.written | b.written
+        merged = {v: merge(condition, a.state[v], b.state[v]) for v in sorted(written)}
+        state = {**path.state, **merged}
+        yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
+
+    def _for_all(self, s: ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
+        """Unrolls the loop. The front end has checked that the body has a single path."""
+        for in_domain, x in here.each(s.domain.type, here.value(s.domain, path.env)):
+            if in_domain is False or path.guard is False:
+                continue
+            inner = replace(path, guard=both(path.guard, in_domain), env={**path.env, s.name: x})
+            ends = list(self.run(s.body, inner))
+            skipped = both(path.guard, negation(in_domain))
+            if not ends:
+                path = replace(path, guard=skipped)
+                continue
+            (end,) = ends
+            state = {
+                v: merge(in_domain, end.state[v], x) if v in end.written else x
+                for v, x in path.state.items()
+            }
+            path = ExecutionPath(
+                either(end.guard, skipped), state, path.env, end.written, path.chosen
+            )
+        return path
+
+
+def _find_identities(v: Value) -> Iterator[Id]:
+    """The identities in a value by position, so that the order does not depend on their names.
+
+    Skips sets and maps.
+    """
+    if isinstance(v, Id):
+        yield v
+    elif isinstance(v, Rec | tuple):
+        for part in v.values if isinstance(v, Rec) else v:
+            yield from _find_identities(part)
+
+
+def _has_single_path(body: tuple[Stmt, ...]) -> bool:
+    """Is the block free of `require` and `choose`, so that it has a single path?"""
+    for s in body:
+        if isinstance(s, Require | Choose):
+            return False
+        if isinstance(s, IfStmt) and not _has_single_path((*s.then, *s.orelse)):
+            return False
+    return True
+
+
+def build_rules(program: Program, state: dict[str, Sym]) -> tuple[list[Rule], list[FaultRule]]:
+    """All rules of a program over a state, and all its faults."""
+    all_rules: list[Rule] = []
+    faults: list[FaultRule] = []
+    for i, action in enumerate(program.actions):
+        runner = RuleBuilder(program.vars, start=SharedQuantifiers(state))
+        for end in runner.run(action.body, ExecutionPath(True, state, {})):
+            if len(all_rules) == MAX_RULES:
+                raise TooLarge(f"there are more than {MAX_RULES:,} paths through the actions")
+            after = {v: end.state[v] for v in program.vars if v in end.written}
+            all_rules.append(Rule(i, end.guard, after, end.chosen))
+        faults += [FaultRule(i, g, site) for g, site in runner.faults]
+    return all_rules, faults
+
+
+class _InitialBuilder(RuleBuilder):
+    """Runs the initial statements.
+
+    A choice becomes a solver variable instead of a fork, since processes choose independently.
+    """
+
+    def __init__(self, vars: dict[str, Type], prefix: str = "start") -> None:
+        super().__init__(vars)
+        self.prefix = prefix  # of the solver's variables
+        self.rules: list[Bit] = []
+        self.failed: list[ExecutionPath] = []  # the paths up to a Check that fails
+
+    def _step(self, s: Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
+        if isinstance(s, Check):
+            fails = negation(FiniteExpressions(path.state).value(s.cond, path.env))
+            self.failed.append(replace(path, guard=all_of([path.guard, *self.rules, fails])))
+        if not isinstance(s, Choose):
+            yield from super()._step(s, path)
+            return
+        here = FiniteExpressions(path.state)
+        unknown, rule = declare_value(s.type, f"{self.prefix}.{s.name}")
+        self.rules.append(rule)
+        if not _has_all_values(s.domain, s.type):
+            self.rules.append(here.set_member(unknown, here.value(s.domain, path.env)))
+        yield replace(path, env={**path.env, s.name: unknown})
+
+
+def _has_all_values(domain: Expr, t: Type) -> bool:
+    if isinstance(domain, Fit) and domain.type == domain.value.type:
+        domain = domain.value
+    if isinstance(domain, Const) and isinstance(domain.type, Set):
+        return domain.type.elem == t and len(domain.value) == card(t)
+    return isinstance(domain, Apply) and domain.op == "all" and domain.attr == t
+
+
+def run_initial(
+    program: Program, body: Sequence[Stmt] | None = None
+) -> tuple[dict[str, Sym], list[Bit]]:
+    """The initial state, and the constraints on its choices.
+
+    body: if given, only these initial statements are run.
+    """
+    runner = _InitialBuilder(program.vars)
+    start = _start_path(program)
+    ends = list(runner.run(program.initial if body is None else tuple(body), start))
+    if not ends:
+        return start.state, [False]
+    (end,) = ends
+    return end.state, [end.guard, *runner.rules]
+
+
+def _start_path(program: Program) -> ExecutionPath:
+    return ExecutionPath(True, {name: arbitrary(t) for name, t in program.vars.items()}, {})
+
+
+def initial_faults(program: Program) -> list[ExecutionPath]:
+    """The paths on which an initial value has an error, each with the values chosen before it."""
+    if not any(isinstance(s, Check) for s in program.initial):
+        return []
+    runner = _InitialBuilder(program.vars, "before a fault")
+    list(runner.run(program.initial, _start_path(program)))
+    return [path for path in runner.failed if path.guard is not False]

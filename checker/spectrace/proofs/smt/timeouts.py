@@ -1,0 +1,77 @@
+"""Time-outs of a solver in processor time.
+
+Solvers measure elapsed time. On a busy machine a query could time out after little processor time;
+it is then repeated with a longer time-out.
+"""
+
+from __future__ import annotations
+
+import time
+from typing import Any
+
+import z3
+
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, cap_timeout
+from spectrace.core.system.clocks import perf_counter
+from spectrace.proofs.smt.interrupts import run_solver
+
+# a query that got less than this share of its time-out as processor time is repeated
+MIN_SHARE = 0.7
+MAX_FACTOR = 4.0  # the elapsed time of both attempts is at most this multiple of the time-out
+NO_TIMEOUT = 4294967295  # milliseconds
+
+
+def check(
+    solver: z3.Solver, seconds: float | None, *assumed: Any, end: float | None = None
+) -> z3.CheckSatResult:
+    """The answer within `seconds` of processor time, and before `end` (of perf_counter).
+
+    Raises KeyboardInterrupt.
+    """
+    answer, spent = _check_once(solver, seconds, assumed)
+    if answer != z3.unknown or seconds is None or spent >= MIN_SHARE * seconds:
+        return answer
+    longer = seconds * min(MAX_FACTOR - 1, seconds / max(spent, seconds / MAX_FACTOR))
+    left = longer if end is None else min(longer, end - perf_counter())
+    return _check_once(solver, left, assumed)[0] if left > seconds / 2 else answer
+
+
+def is_satisfiable(solver: z3.Solver, end: float | None, *assumed: Any) -> bool:
+    """For a decidable query. Raises TimeLimitExceeded at `end`, and MemoryLimitExceeded."""
+    answer = check(solver, cap_timeout(end, None), *assumed, end=end)
+    if answer == z3.unknown:
+        raise why_stopped(solver)
+    return bool(answer == z3.sat)
+
+
+def why_stopped(solver: z3.Solver) -> BaseException:
+    """The exception for a decidable query that has got no answer."""
+    reason = solver.reason_unknown()
+    if "keyboard" in reason:
+        return KeyboardInterrupt()
+    # Only the watcher of the memory limit (solve.py) interrupts the solver.
+    return MemoryLimitExceeded() if reason == "interrupted" else TimeLimitExceeded()
+
+
+def _check_once(
+    solver: z3.Solver, seconds: float | None, assumed: tuple[Any, ...]
+) -> tuple[z3.CheckSatResult, float]:
+    """The answer, and the processor time that it took."""
+    milliseconds = NO_TIMEOUT if seconds is None else max(1, int(1000 * seconds))
+    started = time.process_time()
+    answer = run_solver(solver, milliseconds, lambda: solver.check(*assumed))
+    spent = time.process_time() - started
+    if answer == z3.unknown:
+        why = solver.reason_unknown()
+        if "keyboard" in why:
+            raise KeyboardInterrupt
+        if why not in ("timeout", "canceled"):  # the solver gave up for another reason
+            spent = float("inf")
+    return answer, spent
+
+
+def status_of(answer: z3.CheckSatResult) -> str:
+    """The status of a query, whose formula is the negation of what is to be proved."""
+    if answer == z3.unsat:
+        return "proved"
+    return "refuted" if answer == z3.sat else "unknown"

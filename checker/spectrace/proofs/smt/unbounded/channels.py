@@ -1,0 +1,57 @@
+"""Receiving in order, for a model whose lemma file has the channel ghosts.
+
+Invariant: the ghosts are used only where they mirror the channels
+(spec/language/composition/channel_ghosts.py).
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import z3
+
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.model import CHANNEL_HEAD, CHANNEL_LOG, InstanceDecl, Model, Receive
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.proofs.smt.unbounded.paths import ActionPath
+from spectrace.proofs.smt.unbounded.removal import MessageKind
+from spectrace.proofs.smt.unbounded.terms import sequences
+from spectrace.proofs.smt.unbounded.terms.formula import both, fresh_const, lift
+from spectrace.proofs.smt.unbounded.terms.shapes import case_of
+from spectrace.proofs.smt.unbounded.theories.theory import Theory
+
+ORDER_PRESERVING = ("crash", "stop")  # the faults that leave the channels alone
+
+
+def keeps_order(model: Model, decl: InstanceDecl) -> bool:
+    """Is the next message of each channel the one at the head of its log?"""
+    is_fifo = model.carried(decl).network.kind == "fifo"
+    is_reliable = all(fault.kind in ORDER_PRESERVING for fault in decl.faults)
+    return model.has_channel_ghosts and is_fifo and is_reliable
+
+
+def receive_next(theory: Theory, receive: Receive, path: ActionPath) -> ActionPath:
+    """The path on which `self` receives the next message from the sender, who is bound already."""
+    assert receive.sender is not None
+    sender = path.env[receive.sender]
+    receiver = path.env["self"]
+    log = path.state[CHANNEL_LOG].at(sender).at(receiver)
+    head = path.state[CHANNEL_HEAD].at(sender).at(receiver)
+    message = case_of(sequences.at(theory, log, head, log.elem), receive.message)
+    path = path.assume(both(sequences.has_index(theory, log, head), message.present))
+    for name, value in zip(receive.fields, message.value.values, strict=True):
+        path = path.bind(name, value)
+
+    # `sent` is about the set of messages, from which this may be the last copy.
+    kind = MessageKind(theory, receive.message)
+    is_received = kind.matcher([*message.value.values, receiver, sender])
+    if _is_tested(theory.model, receive.message):
+        path = path.assume(kind.exists(path.net, is_received))
+    is_last = lift(fresh_const(z3.BoolSort(), "last copy"))
+    return replace(path, net=kind.without(path.net, lambda x: both(is_last, is_received(x))))
+
+
+def _is_tested(model: Model, message: str) -> bool:
+    """Does a property have `sent` of this message? If not, knowing that it was sent is useless."""
+    nodes = walk_with_definitions(model, *(prop.expr for prop in model.properties))
+    return any(isinstance(node, ir.Sent) and node.message == message for node in nodes)

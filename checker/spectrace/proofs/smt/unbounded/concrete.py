@@ -1,0 +1,238 @@
+"""The sizes, values and states of a small instance, in the terms of an encoding for any size."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from functools import partial
+from itertools import combinations, pairwise
+from typing import Any
+
+import z3
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.semantics.interpreter import (
+    EvaluationScope,
+    State,
+    messages_in_network,
+    sort_elements,
+)
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.values import Rec, Sparse
+from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.unbounded.removal import MessageKind
+from spectrace.proofs.smt.unbounded.solving.expansion import Domain
+from spectrace.proofs.smt.unbounded.terms import names, sequences
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    FALSE,
+    TRUE,
+    Formula,
+    all_of,
+    any_of,
+    fresh_const,
+    negation,
+)
+from spectrace.proofs.smt.unbounded.terms.network import Net
+from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Members,
+    Numeral,
+    Opt,
+    Parts,
+    SymbolicMap,
+    Term,
+    Value,
+)
+from spectrace.proofs.smt.unbounded.theories.counting import CountedSets, add_up
+from spectrace.proofs.smt.unbounded.theories.quorums import Family
+from spectrace.proofs.smt.unbounded.theories.theory import Theory
+
+MAX_ELEMENTS = 12  # of a sort or an ordered type that get a constant
+MAX_KEYS = 64  # of a map
+MAX_QUORUM_MEMBERS = 5  # the quorums among more values are not listed
+MAX_COUNTED_MEMBERS = 2  # nor are the sets of more values than this
+
+
+class Concrete:
+    """Translates the values of one instance. Its methods raise TooLarge."""
+
+    def __init__(self, theory: Theory, instance: Instance) -> None:
+        self.theory = theory
+        self.model = theory.model
+        self.instance = instance
+        self.binder = Binder(instance.model, instance.sizes)
+        self.domains: dict[str, Domain] = {}  # by the name of the sort
+        self.facts: list[Any] = []  # about the sizes, and the elements of the domains
+        self._conditions: dict[tuple[Any, ...], Formula] = {}  # most parts of states recur
+        self._sizes = []
+        for name, n in instance.sizes.items():
+            if type(n) is int:
+                symbol = names.size(name) if name in instance.sorts else names.param(name)
+                self._sizes.append((z3.Int(symbol), z3.IntVal(n)))
+        self.facts += [size == n for size, n in self._sizes]
+        for name, n in instance.sorts.items():
+            self._add_domain(theory.sort(types.Sort(name)), n)
+        for t, sort in theory.ordered.values():
+            with suppress(BindError):  # a range in dead code may be empty
+                elements = self._add_domain(sort, types.card(self.binder.type(t)))
+                self.facts += [theory.order(sort)(x, y) for x, y in pairwise(elements)]
+                self.facts.append(theory.least(sort) == elements[0])
+        for name in sorted(theory.quorums.used):
+            with suppress(BindError, TooLarge):
+                self._add_quorums(theory.quorums.families[name])
+        for sets in theory.counting.by_type.values():
+            with suppress(BindError, TooLarge, types.Infinite):
+                self._add_counted_sets(sets)
+
+    def _add_domain(self, sort: Any, size: int) -> list[Any]:
+        """Declares constants for the first elements of a sort."""
+        elements = [fresh_const(sort, "element") for _ in range(min(size, MAX_ELEMENTS))]
+        self.domains[sort.name()] = Domain(elements, size <= MAX_ELEMENTS)
+        self.facts.append(z3.Distinct(elements))
+        if size <= MAX_ELEMENTS:
+            x = fresh_const(sort)
+            self.facts.append(z3.ForAll([x], z3.Or([x == element for element in elements])))
+        return elements
+
+    def _add_quorums(self, family: Family) -> None:
+        """Lists the real quorums, or the solver would choose some that satisfy the axioms."""
+        theory = self.theory
+        quorums = self._quorums(family)
+        has_some = theory.quorums.nonempty(family.name)
+        self.facts.append((has_some if quorums else negation(has_some)).pos)
+        if quorums:
+            elements = self._add_domain(theory.quorums.sort(family.name), len(quorums))
+            for element, quorum in zip(elements, quorums, strict=False):
+                members = self.value(types.Set(family.member), quorum)
+                self.facts.append(
+                    theory.equal(theory.quorums.members(family.name, element), members).pos
+                )
+
+    def _add_counted_sets(self, sets: CountedSets) -> None:
+        """Lists all sets with their real sizes."""
+        elem = self.binder.type(sets.elem)
+        if not sets.is_finite or types.card(elem) > MAX_COUNTED_MEMBERS:
+            raise TooLarge("too many sets")
+        subsets = list(types.values(types.Set(elem)))
+        listed = list(zip(self._add_domain(sets.sort, len(subsets)), subsets, strict=True))
+        for element, subset in listed:
+            members = self.value(types.Set(sets.elem), subset)
+            self.facts.append(self.theory.equal(sets.members(element), members).pos)
+            self.facts.append(sets.size(element) == len(subset))
+            self.facts += [sets.outside(element, x) == len(subset - other) for x, other in listed]
+
+    def _quorums(self, family: Family) -> list[Any]:
+        member = self.binder.type(family.member)
+        if types.card(member) > MAX_QUORUM_MEMBERS:
+            raise TooLarge("too many quorums")
+        if family.name in self.model.quorums:
+            call = ir.Call(types.Set(types.Set(family.member)), family.name, ())
+            return sorted(map(sorted, self.binder.evaluate_constant(call)))
+        values = list(types.values(member))
+        quorums: list[Any] = []
+        for size in range(len(values) + 1):
+            condition = z3.And(family.has_size(z3.IntVal(size)))
+            is_quorum = z3.simplify(z3.substitute(condition, *self._sizes))
+            if z3.is_true(is_quorum):
+                quorums += combinations(values, size)
+            elif not z3.is_false(is_quorum):
+                raise TooLarge("the size of a quorum is not linear")
+        return quorums
+
+    def value(self, t: types.Type, v: Any) -> Value:
+        """A value of the interpreter, which has the type t of the model."""
+        theory = self.theory
+        match t:
+            case types.Bool():
+                return TRUE if v else FALSE
+            case types.Int() if theory.numbers:
+                return Term(z3.IntVal(v))
+            case types.Int():
+                return self._element(t, v - self.binder.type(t).lo)  # type: ignore[attr-defined]
+            case types.Sort():
+                return self._element(t, v.index)
+            case types.Enum():
+                return Term(theory.member(t, v))
+            case types.Option(elem):
+                return Opt(FALSE, None) if v is None else Opt(TRUE, self.value(elem, v))
+            case types.Record():
+                return Parts(tuple(map(self.value, types.children(t), v.values)), t.name)
+            case types.Union(records):
+                return self.value(records[t.index(v.name)], v)
+            case types.Tuple(items):
+                return Parts(tuple(map(self.value, items, v)))
+            case types.Seq(elem):
+                return sequences.literal(theory, elem, tuple(self.value(elem, x) for x in v))
+            case types.MapOf():
+                return self._map(t, v)
+            case types.Set(elem):
+                elements = [self.value(elem, x) for x in sort_elements(v)]
+                return Members(elem, lambda x: any_of(theory.equal(x, y) for y in elements))
+            case types.BagOf(elem):
+                copies = [self.value(elem, x) for x, n in v.items() for _ in range(n)]
+
+                def count(x: Value) -> Value:
+                    return add_up(theory, copies, partial(theory.equal, x), lambda _: Numeral(1))
+
+                return theory.bag(elem, count)
+        raise AssertionError(t)
+
+    def _element(self, t: types.Type, index: int) -> Term:
+        if index >= MAX_ELEMENTS:
+            raise TooLarge(f"{types.show(t)} has too many values")
+        return Term(self.domains[self.theory.sort(t).name()].values[index])
+
+    def _map(self, t: types.MapOf, entries: Any) -> SymbolicMap:
+        if isinstance(entries, Sparse) or len(entries) > MAX_KEYS:
+            raise TooLarge(f"{types.show(t)} has too many keys")
+        *pairs, (_, last) = [
+            (self.value(t.key, key), self.value(t.val, value)) for key, value in entries.items()
+        ]
+
+        def at(x: Value) -> Value:
+            result = last
+            for key, value in pairs:
+                result = self.theory.merge(self.theory.equal(x, key), value, result)
+            return result
+
+        return SymbolicMap(t.key, at)
+
+    def equals_state(
+        self, variables: dict[str, Value], net: Net, state: State
+    ) -> Iterator[Formula]:
+        """Yields the conditions that symbolic variables and a network are those of a state."""
+        for name, value in variables.items():
+            yield self._equals(value, self.model.vars[name].type, state[name])
+        for process, faulty in self.theory.byzantine.values.items():
+            ident = self.model.processes[process].ident
+            t = types.BOOL if ident is None else types.Set(ident)
+            yield self._equals(faulty, t, state[f"byzantine {process}"])
+        for message in self.model.messages:
+            records = frozenset(messages_in_network(EvaluationScope(self.instance, state), message))
+            key = net, message, records
+            if key not in self._conditions:
+                self._conditions[key] = self._has_messages(net, message, records)
+            yield self._conditions[key]
+
+    def _equals(self, symbolic: Value, t: types.Type, v: Any) -> Formula:
+        if (symbolic, v) not in self._conditions:
+            self._conditions[symbolic, v] = self.theory.equal(symbolic, self.value(t, v))
+        return self._conditions[symbolic, v]
+
+    def _has_messages(self, net: Net, message: str, records: frozenset[Rec]) -> Formula:
+        """The condition that a network has exactly these messages of one kind."""
+        theory = self.theory
+        kind = MessageKind(theory, message)
+        full = self.instance.messages[message].full
+        rows = [
+            [self.value(t, record.values[full.index(name)]) for name, t in kind.fields]
+            for record in sort_elements(records)
+        ]
+        matchers = [kind.matcher(row) for row in rows]
+        conditions = [kind.equals(net, lambda fields: any_of(x(fields) for x in matchers))]
+        for row in rows:  # no axiom says that the collections in a message exist
+            for (_, t), value in zip(kind.fields, row, strict=True):
+                if not types.is_scalar(t):
+                    conditions.append(theory.exists(t, partial(theory.equal, value)))
+        return all_of(conditions)

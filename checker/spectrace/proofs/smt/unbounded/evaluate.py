@@ -1,0 +1,509 @@
+"""Evaluates expressions symbolically, for any size.
+
+Definitions are inlined, and each family of quorums is a sort of its own.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from typing import Any, Self
+
+import z3
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.operators import TABLE
+from spectrace.core.spec.typed.subtyping import variants
+from spectrace.core.spec.typed.values import Bag
+from spectrace.proofs.smt.unbounded.enabling import expand_enabled
+from spectrace.proofs.smt.unbounded.operators import UnboundedOperators, element_type
+from spectrace.proofs.smt.unbounded.recursion import encode_call
+from spectrace.proofs.smt.unbounded.terms import names, sequences
+from spectrace.proofs.smt.unbounded.terms.arithmetic import apply, multiply
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    FALSE,
+    TRUE,
+    Formula,
+    all_of,
+    any_of,
+    both,
+    every,
+    fresh_const,
+    implies,
+    is_false,
+    is_true,
+    some,
+)
+from spectrace.proofs.smt.unbounded.terms.network import WILDCARD, Net, Pattern
+from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Cut,
+    Env,
+    Members,
+    NeedsIntegers,
+    NotEncodable,
+    Numeral,
+    Opt,
+    SymbolicMap,
+    SymbolicSequence,
+    Term,
+    Value,
+    as_option,
+    case_of,
+    is_numeral,
+)
+from spectrace.proofs.smt.unbounded.theories import arranging
+from spectrace.proofs.smt.unbounded.theories.intervals import count_positions
+from spectrace.proofs.smt.unbounded.theories.ranges import is_always_valid
+from spectrace.proofs.smt.unbounded.theories.thresholds import compare_size
+
+
+def _is_filter(e: ir.SetOf) -> bool:
+    """Is it `{x for x in … if …}`?"""
+    return isinstance(e.body, ir.Local) and e.body.name == e.name
+
+
+def _is_image(e: ir.Expr) -> bool:
+    """Is it `{f(x) for x in …}`?"""
+    return isinstance(e, ir.SetOf) and not _is_filter(e)
+
+
+def _field_type(whole: types.Type | None, name: str) -> types.Type | None:
+    """The type of a field of a record, or of all records of a union that have it."""
+    records = variants(whole) if isinstance(whole, types.Record | types.Union) else ()
+    found = {t for record in records for field_name, t in record.fields if field_name == name}
+    return found.pop() if len(found) == 1 else None
+
+
+@dataclass(frozen=True)
+class Evaluator(UnboundedOperators):
+    """Evaluates expressions in one state, or over a step."""
+
+    state: dict[str, Value]
+    net: Net
+    after: tuple[dict[str, Value], Net] | None = None  # what primed expressions read
+
+    def evaluator_for(self, e: ir.Expr) -> Self:
+        """The evaluator of the state after the step if `e` is primed; otherwise this one."""
+        if self.after and getattr(e, "primed", False):
+            state, net = self.after
+            return replace(self, state=state, net=net)
+        return self
+
+    def value(self, e: ir.Expr, env: Env) -> Value:
+        """The value of an expression. Raises NotEncodable."""
+        try:
+            return self.evaluator_for(e)._value(e, env)
+        except NotEncodable as error:
+            error.node = error.node or (e if e.span else None)
+            raise
+
+    def formula(self, e: ir.Expr, env: Env) -> Formula:
+        """The value of a Boolean expression."""
+        value = self.value(e, env)
+        assert isinstance(value, Formula)
+        return value
+
+    def _value(self, e: ir.Expr, env: Env) -> Value:
+        match e:
+            case ir.Const():
+                return self.constant(e.type, e.value)
+            case ir.Param():
+                return self._param(e)
+            case ir.Local():
+                return env[e.name]
+            case ir.Read():
+                return self.state[e.var]
+            case ir.If():
+                condition = self.formula(e.cond, env)
+                if is_true(condition):
+                    return self.value(e.then, env)
+                if is_false(condition) and isinstance(e.type, types.Bool):
+                    return self.value(e.orelse, env)
+                return self.theory.merge(
+                    condition, self.value(e.then, env), self.value(e.orelse, env)
+                )
+            case ir.Let():
+                return self.value(e.body, {**env, e.name: self.value(e.value, env)})
+            case ir.Call():
+                return self._call(e, env)
+            case ir.Fit():
+                return self.fit(e.type, self.value(e.value, env))
+            case ir.Quant():
+                return self._quantify(e, env, partial(self.formula, e.body), e.kind)
+            case ir.SetOf():
+                return self._set_of(e, env)
+            case ir.Fold():
+                return self._fold(e, env)
+            case ir.Mapping():
+                assert isinstance(e.type, types.MapOf)
+                return SymbolicMap(e.type.key, lambda k: self.value(e.body, {**env, e.name: k}))
+            case ir.Sent():
+                return self._sent(e, env)
+            case ir.Apply():
+                return self._apply(e, env)
+            case ir.Byzantine():
+                return self.theory.byzantine.of(e.process)
+            case ir.Size():
+                if not self.theory.numbers:
+                    raise NeedsIntegers
+                return Term(z3.Int(names.size(e.sort)))
+            case ir.Enabled():
+                return self.value(expand_enabled(self.theory, e), env)
+            case ir.InFlight():
+                raise NotEncodable(
+                    "in_flight: message counts are not encoded",
+                    "test for individual messages: `sent M(…)`",
+                )
+        raise NotEncodable(f"`{type(e).__name__.lower()}` has no encoding for any size")
+
+    def constant(self, t: types.Type, v: Any) -> Value:
+        """A concrete value as a symbolic one."""
+        if isinstance(v, bool):
+            return TRUE if v else FALSE
+        if isinstance(v, int):
+            return Numeral(v)
+        if v is None:
+            return Opt(FALSE, None)
+        if isinstance(v, str) and isinstance(t, types.Enum):
+            return Term(self.theory.member(t, v))
+        if isinstance(v, frozenset) and isinstance(t, types.Set):
+            items = [self.constant(t.elem, x) for x in v]
+            return Members(t.elem, lambda x: any_of(self.theory.equal(x, y) for y in items))
+        if isinstance(v, Bag) and isinstance(t, types.BagOf) and not v:
+            return self.theory.bag(t.elem, lambda _: Numeral(0))
+        if isinstance(v, tuple) and isinstance(t, types.Seq):
+            return sequences.literal(
+                self.theory, t.elem, tuple(self.constant(t.elem, x) for x in v)
+            )
+        if isinstance(t, types.Option):
+            return Opt(TRUE, self.constant(t.elem, v))
+        raise NotEncodable(f"the value {v} of type {types.show(t)}")
+
+    def _param(self, e: ir.Param) -> Value:
+        if e.name in self.theory.params:
+            return self.constant(e.type, self.theory.params[e.name])
+        if self.theory.numbers:
+            return Term(z3.Int(names.param(e.name)))
+        for t, sort in self.theory.ordered.values():
+            is_top = isinstance(t.hi, ir.Param) and t.hi.name == e.name
+            if is_top and is_always_valid(self.theory.model, t):
+                return Term(self.theory.top(sort))
+        raise NeedsIntegers
+
+    def _call(self, e: ir.Call, env: Env) -> Value:
+        if e.name in self.theory.model.quorums:
+            raise NotEncodable(
+                f"the family {e.name} as a value", f"quantify over it: `exists q: {e.name}. …`"
+            )
+        definition = self.theory.model.defs[e.name]
+        args = self.arguments(e, env)
+        if e.name in find_recursive_definitions(self.theory.model.defs):
+            _, result = encode_call(self, definition, [*args.values()])
+            return result
+        return self.once(definition, args.values(), lambda: self.value(definition.body, args))
+
+    def arguments(self, e: ir.Call, env: Env) -> Env:
+        """The environment for the body of a call."""
+        pairs = zip(self.theory.model.defs[e.name].params, e.args, strict=True)
+        return {name: self.fit(t, self.value(arg, env)) for (name, t), arg in pairs}
+
+    def declared_type(self, e: ir.Expr) -> types.Type | None:
+        """The type that the value has wherever the expression is defined, if that is known."""
+        match e:
+            case ir.Fit():
+                return e.type
+            case ir.Read():
+                return self.theory.model.vars[e.var].type
+            case ir.Apply(op="all"):
+                return types.Set(e.attr)
+            case ir.SetOf() if _is_filter(e):
+                whole = self.declared_type(e.domain)
+                return whole if isinstance(whole, types.Set) else None
+            case ir.Apply(op="index", args=(collection, _)):
+                whole = self.declared_type(collection)
+                if isinstance(whole, types.Seq):
+                    return whole.elem
+                return whole.val if isinstance(whole, types.MapOf) else None
+            case ir.Apply(op="field" | "shape_field", args=(record,)):
+                return _field_type(self.declared_type(record), e.attr)
+            case ir.Call() if e.name not in find_recursive_definitions(self.theory.model.defs):
+                return self.declared_type(self.theory.model.defs[e.name].body)
+        return None
+
+    def is_variant(self, t: types.Type, e: ir.Expr) -> bool:
+        """Is the value known to be of a union that has the record t? Then its fields fit."""
+        union = self.declared_type(e)
+        return isinstance(union, types.Union) and t in union.variants
+
+    def quorum_family(self, e: ir.Expr) -> str | None:
+        """The name of the family of quorums that the expression refers to, if it does."""
+        if isinstance(e, ir.Call) and e.name in self.theory.model.quorums:
+            return e.name
+        return None
+
+    def _quantify(
+        self, e: ir.Quant | ir.Fold | ir.SetOf, env: Env, body: Callable[[Env], Formula], kind: str
+    ) -> Formula:
+        """Quantifies `body` over the domain of `e`. kind: "forall" or "exists"."""
+        is_universal = kind == "forall"
+        restrict = implies if is_universal else both
+        combine = all_of if is_universal else any_of
+        domain = e.domain
+
+        if family := self.quorum_family(domain):
+            quorum = fresh_const(self.theory.quorums.sort(family), family)
+            condition = body({**env, e.name: self.theory.quorums.members(family, quorum)})
+            quantifier = every if is_universal else some
+            return restrict(self.theory.quorums.nonempty(family), quantifier([quorum], condition))
+        if isinstance(domain, ir.Apply) and domain.op == "set":
+            return combine([body({**env, e.name: self.value(arg, env)}) for arg in domain.args])
+        elem = element_type(domain)
+        if isinstance(elem, types.Unknown):  # the domain is empty
+            return combine([])
+
+        # It ranges over what the elements are built from, as the solver cannot guess those.
+        if isinstance(domain, ir.Apply) and isinstance(elem, types.Set):
+            expand = TABLE[domain.op].expand
+            domain = expand(domain) if expand else domain
+        if (
+            isinstance(domain, ir.Apply)
+            and domain.op == "union"
+            and any(map(_is_image, domain.args))
+        ):
+            parts = [replace(e, domain=part) for part in domain.args]
+            return combine([self._quantify(part, env, body, kind) for part in parts])
+        if isinstance(domain, ir.SetOf) and (_is_image(domain) or isinstance(elem, types.Set)):
+            comprehension = domain
+
+            def holds_for_image(inner: Env) -> Formula:
+                selected = self.formula(comprehension.where, inner)
+                element = self.value(comprehension.body, inner)
+                return restrict(selected, body({**env, e.name: element}))
+
+            return self._quantify(comprehension, env, holds_for_image, kind)
+
+        in_domain = self.membership(domain, env)
+        over_type = self.theory.for_all if is_universal else self.theory.exists
+        return over_type(elem, lambda x: restrict(in_domain(x), body({**env, e.name: x})))
+
+    def membership(self, collection: ir.Expr, env: Env) -> Callable[[Value], Formula]:
+        """The predicate that a value is an element of a set or sequence."""
+        if family := self.quorum_family(collection):
+            return partial(self.theory.quorums.contains, family)
+        if isinstance(collection, ir.Apply) and collection.op == "all":
+            return partial(self.theory.has_type, collection.attr)
+        value = self.value(collection, env)
+        if isinstance(value, SymbolicSequence):
+            return partial(sequences.has, self.theory, value)
+        return partial(self.theory.contains, value)
+
+    def _set_of(self, e: ir.SetOf, env: Env) -> Value:
+        if _is_filter(e) and not self.quorum_family(e.domain):  # no quantifier is needed
+            in_domain = self.membership(e.domain, env)
+
+            def is_selected(x: Value) -> Formula:
+                return both(in_domain(x), self.formula(e.where, {**env, e.name: x}))
+
+            return Members(element_type(e), is_selected)
+
+        def has(x: Value) -> Formula:
+            return self._for_selected(e, env, "exists", partial(self.theory.equal, x))
+
+        return Members(element_type(e), has)
+
+    def _for_selected(
+        self, e: ir.SetOf | ir.Fold, env: Env, kind: str, test: Callable[[Value], Formula]
+    ) -> Formula:
+        """Quantifies `test` over the values of `e.body` for the elements that satisfy `e.where`."""
+        restrict = implies if kind == "forall" else both
+
+        def body(inner: Env) -> Formula:
+            return restrict(self.formula(e.where, inner), test(self.value(e.body, inner)))
+
+        return self._quantify(e, env, body, kind)
+
+    def _fold(self, e: ir.Fold, env: Env) -> Value:
+        """Encodes a union, a concatenation, a sum, or a minimum or maximum of numbers."""
+        if e.kind == "union":
+
+            def has(x: Value) -> Formula:
+                return self._for_selected(
+                    e, env, "exists", lambda part: self.theory.contains(part, x)
+                )
+
+            return Members(element_type(e), has)
+        if e.kind == "concat":
+            return self._comprehension(e, env)
+        if e.kind == "sum":
+            return self._sum(e, env)
+        number = e.type.elem if isinstance(e.type, types.Option) else e.type
+        if not isinstance(number, types.Int):
+            raise NotEncodable(
+                f"the {e.kind} of values of type {types.show(e.type)}",
+                "in an action, choose it: `choose x in S where forall y in S. y <= x`",
+            )
+
+        # A maximum exceeds x if some element does, and a minimum if all do.
+        kind = "exists" if e.kind == "max" else "forall"
+        sort = self.theory.sort(number)
+
+        def exceeds(compare: Callable[[Value, Any], Formula], x: Any) -> Formula:
+            def is_above(element: Value) -> Formula:
+                option = as_option(element)  # none is below every number
+                if option.value is None:
+                    return FALSE
+                return both(option.present, compare(self.theory.to_sort(option.value, sort), x))
+
+            return self._for_selected(e, env, kind, is_above)
+
+        extreme = Cut(sort, partial(exceeds, self.theory.ge), partial(exceeds, self.theory.gt))
+        if not isinstance(e.type, types.Option):
+            return extreme
+        return Opt(self._for_selected(e, env, kind, lambda v: as_option(v).present), extreme)
+
+    def _comprehension(self, e: ir.Fold, env: Env) -> SymbolicSequence:
+        """Encodes `[item for i in range if condition]`."""
+        if not (isinstance(e.body, ir.Apply) and e.body.op == "seq"):
+            raise NotEncodable(
+                "a sequence with several `for`", "quantify over elements or positions instead"
+            )
+        (item,) = e.body.args
+        first, length = self._range(e.domain, env)
+        if is_numeral(length, 0):
+            return SymbolicSequence(item.type, length, None)
+
+        def env_at(i: Any) -> Env:
+            return {**env, e.name: self._nth(first, i)}
+
+        def item_at(i: Any) -> Value:
+            return self.theory.to_sort(self.value(item, env_at(i)), sequences.POSITION)
+
+        unfiltered = SymbolicSequence(item.type, length, item_at)
+        return arranging.filter_sequence(
+            self.theory, unfiltered, lambda i: self.formula(e.where, env_at(i))
+        )
+
+    def _range(self, domain: ir.Expr, env: Env) -> tuple[Value, Value]:
+        """The first number of a range, and its length."""
+        assert isinstance(domain, ir.Apply)
+        theory = self.theory
+        if not theory.numbers:
+            raise NeedsIntegers
+        if domain.op == "indices":
+            return Numeral(0), self.value(domain.args[0], env).length
+        if domain.args:
+            low, high = (self.value(arg, env) for arg in domain.args)
+        else:  # all values of a type
+            low, high = (
+                Numeral(n) if type(n) is int else Term(n) for n in theory.bounds(domain.attr)
+            )
+        includes_high = domain.op != "range"
+        length = theory.plus(theory.minus(high, low), Numeral(int(includes_high)))
+        is_negative = theory.less(sequences.NUMBER, length, Numeral(0))
+        return low, theory.merge(is_negative, Numeral(0), length)
+
+    def _sent(self, e: ir.Sent, env: Env) -> Formula:
+        """Encodes `sent M(…)`: a disjunction over the alternatives that the arguments can take."""
+        message = self.theory.model.messages[e.message]
+        args = list(e.args)
+        if message.to:
+            args.append(e.to)
+        if message.sender:
+            args.append(e.sender)
+
+        # Each case has a condition, a pattern, and the scalars of the fields so far.
+        cases: list[tuple[Formula, Pattern, list[Value]]] = [(TRUE, (), [])]
+        for arg, (_, t) in zip(args, self.theory.relations.fields(e.message), strict=True):
+            if arg is None:
+                cases = [
+                    (guard, (*pattern, WILDCARD), scalars) for guard, pattern, scalars in cases
+                ]
+                continue
+            possible, value = self.theory.narrow(t, self.value(arg, env))
+            forms = [] if is_false(possible) else self.theory.decompose(t, value)
+            cases = [
+                (
+                    all_of((guard, possible, form.condition)),
+                    (*pattern, form.tag),
+                    scalars + form.scalars,
+                )
+                for guard, pattern, scalars in cases
+                for form in forms
+            ]
+        return any_of(
+            both(guard, self.theory.with_terms(scalars, partial(self.net, e.message, pattern)))
+            for guard, pattern, scalars in cases
+        )
+
+    def _apply(self, e: ir.Apply, env: Env) -> Value:
+        if (comparison := compare_size(self, e, env)) is not None:
+            return comparison
+        match e.op:
+            case "member" | "in_set":
+                element, collection = e.args
+                value = self.value(element, env)
+                match collection:
+                    case ir.Apply(op="all", attr=t) if self.is_variant(t, element):
+                        return case_of(value, t.name).present
+                return self._is_member(value, collection, env)
+            case "all":
+                return self.theory.all_values(e.attr)
+            case "len" if not isinstance(e.args[0].type, types.Seq):
+                return self._len(e.args[0], env)
+        rule = getattr(self, f"_op_{e.op}", None)
+        expand = TABLE[e.op].expand
+        if rule is None and expand is not None:
+            return self.value(expand(e), env)
+        if rule is None:
+            syntax = TABLE[e.op].reference.partition(":")[0]
+            raise NotEncodable(f"{syntax} has no encoding for any size", node=e)
+        return rule(e, *(self.value(a, env) for a in e.args))
+
+    def _len(self, collection: ir.Expr, env: Env) -> Value:
+        """The number of elements of a set or bag."""
+        match collection:
+            case ir.Apply(op="range" | "span" | "indices"):
+                return self._range(collection, env)[1]
+            case ir.SetOf(name=name, domain=ir.Apply(op="range" | "span" | "indices") as domain):
+                if _is_filter(collection):
+                    first, length = self._range(domain, env)
+                    return count_positions(
+                        self.theory,
+                        length,
+                        lambda i: self.formula(
+                            collection.where, {**env, name: self._nth(first, i)}
+                        ),
+                    )
+        return self.theory.size(self.value(collection, env))
+
+    def _sum(self, e: ir.Fold, env: Env) -> Value:
+        theory = self.theory
+        in_domain = self.membership(e.domain, env)
+
+        def selects(x: Value) -> Formula:
+            return both(in_domain(x), self.formula(e.where, {**env, e.name: x}))
+
+        def weight(x: Value) -> Value:
+            return self.value(e.body, {**env, e.name: x})
+
+        elem = element_type(e.domain)
+        if isinstance(e.body, ir.Const):
+            count = theory.size(Members(elem, selects))
+            return apply(theory, multiply, count, self.value(e.body, env))
+        is_bounded = False
+        if isinstance(e.domain, ir.Apply) and e.domain.op in ("range", "span", "indices"):
+            is_bounded = all(isinstance(x, Term | Numeral) for x in self._range(e.domain, env))
+        return theory.sums.total(elem, selects, weight, is_bounded)
+
+    def _nth(self, first: Value, i: Any) -> Value:
+        """The number at position i of a range."""
+        return Term(i) if is_numeral(first, 0) else self.theory.plus(first, Term(i))
+
+    def _is_member(self, x: Value, collection: ir.Expr, env: Env) -> Formula:
+        theory = self.theory
+        if isinstance(collection, ir.Apply) and collection.op == "set":
+            return any_of(theory.equal(x, self.value(arg, env)) for arg in collection.args)
+        return self.membership(collection, env)(x)

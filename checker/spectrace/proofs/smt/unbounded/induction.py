@@ -1,0 +1,241 @@
+"""Answers the queries of an encoding for any size.
+
+The logic is undecidable, so each case of a query gets several attempts, the cheapest first:
+
+1. with integers, matching on the lemmas that the hints name (matching.py);
+2. a short call of the solver, in which maps are total only at the constants of the case;
+3. a small instance, which may refute the query or tell which lemmas it needs (small.py);
+4. matching on all lemmas, and a fair search for instances (solving/grounding.py);
+5. long calls of the solver with several random seeds, at last with all axioms.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from functools import cache, cached_property
+from typing import Any
+
+import z3
+
+from spectrace.core.base.deadline import TimeLimitExceeded, cap_timeout
+from spectrace.core.spec.typed.model import InstanceDecl, Model
+from spectrace.core.system.clocks import perf_counter
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.direct import assume
+from spectrace.proofs.smt.plan import Answered, Query
+from spectrace.proofs.smt.timeouts import check, status_of
+from spectrace.proofs.smt.unbounded.encoding import Encoding
+from spectrace.proofs.smt.unbounded.matching import CaseMatcher
+from spectrace.proofs.smt.unbounded.small import Small
+from spectrace.proofs.smt.unbounded.solving import grounding
+from spectrace.proofs.smt.unbounded.solving.hints import Attempt
+from spectrace.proofs.smt.unbounded.terms.formula import Formula
+from spectrace.proofs.smt.unbounded.terms.shapes import NeedsIntegers
+
+FIRST_TIMEOUT = 0.3  # seconds for the first attempt at a case
+QUICK_TIMEOUT = 0.1  # seconds for an attempt that may only save time
+OPTIONAL = (p.POSSIBLE, p.IMPLIED)  # a proof can do without their answers
+MANY_LEMMAS = 10  # then it pays to try each without the others first
+SEEDS = 4  # the number of random seeds to try
+TIMEOUT = 2.0  # seconds for each attempt at a query that is exported
+
+Needed = tuple[str, ...] | None  # the lemmas that sufficed in the small instance, if that is known
+
+
+class Unbounded(Encoding):
+    """An encoding, with the ways to answer its queries."""
+
+    small: Small | None = None  # a small instance that is asked first
+    end: float | None = None  # the deadline (perf_counter)
+
+    def may_start(self, timeout: float) -> bool:
+        """False if the solver proves that there is no initial state at any size."""
+        _, conditions = self.initially
+        if not conditions:
+            return True
+        answer = self._check([*self.formulas(conditions), *self.last_axioms], timeout, 0)
+        return bool(answer != z3.unsat)
+
+    def ask(self, query: Query, timeout: float | None = None) -> Answered:
+        """Answers one query, within a few times `timeout` seconds for each of its cases."""
+        started = perf_counter()
+        status = self._status(query, timeout)
+        return Answered(query, status, perf_counter() - started)
+
+    def ask_quickly(self, query: Query) -> Answered:
+        """Makes only the first two attempts."""
+        started = perf_counter()
+        statuses = (self._try_quickly(query, case, QUICK_TIMEOUT) for case in self.cases(query))
+        status = next((status for status in statuses if status != "proved"), "proved")
+        return Answered(query, status, perf_counter() - started)
+
+    def _try_quickly(self, query: Query, case: list[Formula], timeout: float) -> str:
+        if self._match(query, case, self.hints.first_attempts(query)):
+            return "proved"
+        if self.is_large and query.kind in OPTIONAL:
+            return "unknown"
+        has_many = query.kind == p.PRESERVED and len(self.good) >= MANY_LEMMAS
+        if has_many and self._follows(case, (query.target or "",), min(timeout, QUICK_TIMEOUT)):
+            return "proved"
+        answer = self._check(self.formulas(case), timeout, 0)
+        may_lack_axioms = answer == z3.sat and query.kind != p.POSSIBLE and self.last_axioms
+        return "unknown" if may_lack_axioms else status_of(answer)
+
+    def _follows(self, case: list[Formula], needed: Needed, timeout: float) -> bool:
+        fewer = self._without_other_lemmas(case, needed)
+        return fewer != case and bool(self._check(self.formulas(fewer), timeout, 0) == z3.unsat)
+
+    @property
+    def is_large(self) -> bool:
+        """A proof that needs hints is too large for a small instance, and for optional queries."""
+        return self.numbers and bool(self.hints.by_target)
+
+    def _status(self, query: Query, timeout: float | None) -> str:
+        """The first case that is not proved settles the query, so the later ones are not tried."""
+        small = None if self.is_large or self.keeps_order else self.small
+        is_refuted = cache(lambda: small is not None and small.refutes(query))
+        needed = cache(lambda: None if small is None else small.needed(query))
+        first_timeout = min(FIRST_TIMEOUT, timeout or FIRST_TIMEOUT)
+        for case in self.cases(query):
+            status = self._try_quickly(query, case, first_timeout)
+            if status == "proved":
+                continue
+            if self.is_large and query.kind in OPTIONAL:
+                return "unknown"
+            # Only matching knows the types of the fields of messages.
+            is_final = query.kind == p.POSSIBLE or not self.model.messages
+            if (status == "refuted" and is_final) or is_refuted():
+                return "refuted"
+            if self.numbers and self._follows(case, needed(), first_timeout):
+                continue
+            if self._match(query, case, self.hints.last_attempts(query), timeout):
+                continue
+            status = self._decide(case, needed(), timeout, query.kind)
+            if status != "proved":
+                return status
+        return "proved"
+
+    @cached_property
+    def _matcher(self) -> CaseMatcher:
+        axioms = self.background([formula.pos for formula in self.good.values()])
+        failing = [path for paths in self.paths for path in paths.failing]
+        return CaseMatcher(self.theory, self.net, axioms, self.good, failing)
+
+    def _match(
+        self,
+        query: Query,
+        case: list[Formula],
+        attempts: list[Attempt],
+        seconds: float | None = None,
+    ) -> bool:
+        """Does one of the attempts prove the case? Only integers call for matching."""
+        is_matchable = self.numbers and query.kind != p.START
+        return is_matchable and self._matcher.proves(case, attempts, self.end, seconds)
+
+    def _decide(self, case: list[Formula], needed: Needed, timeout: float | None, kind: str) -> str:
+        """Decides one case, trying several encodings and random seeds.
+
+        timeout: the seconds of a long attempt.
+        """
+        short_timeout = None if timeout is None else timeout / 5
+        local_totality = self.formulas(case)
+        if kind == p.POSSIBLE:  # the answer only decides on a warning
+            return status_of(self._check(local_totality, short_timeout, 0))
+        if needed is not None:
+            needed_only = self.formulas(self._without_other_lemmas(case, needed))
+            for seed in range(SEEDS):
+                if self._check(needed_only, short_timeout, seed) == z3.unsat:
+                    return "proved"
+        if kind != p.START and self._is_proved_by_instances(case, needed, timeout):
+            return "proved"
+        everything = [*local_totality, *self.last_axioms]
+        attempts = [
+            (local_totality, short_timeout, 0),
+            (everything, short_timeout, 0),
+            (local_totality, timeout, 1),
+            (everything, timeout, 1),
+        ]
+        has_local_model = False
+        for formulas, limit, seed in attempts[:2] if kind == p.IMPLIED else attempts:
+            if formulas is local_totality and has_local_model:
+                continue
+            answer = self._check(formulas, limit, seed)
+            if answer == z3.unsat or (answer == z3.sat and formulas is everything):
+                return status_of(answer)
+            if answer == z3.sat:
+                has_local_model = True
+        return "refuted" if has_local_model else "unknown"
+
+    def _is_proved_by_instances(
+        self, case: list[Formula], needed: Needed, timeout: float | None
+    ) -> bool:
+        """Tries a fair search for instances, with only the needed lemmas if they are known."""
+        asserted = [f.pos for f in self._without_other_lemmas(case, needed)]
+        formulas = [*asserted, *self.background(asserted), *self.last_axioms]
+        return grounding.is_unsatisfiable(formulas, 2 * (timeout or TIMEOUT), self.end)
+
+    def _without_other_lemmas(self, case: list[Formula], needed: Needed) -> list[Formula]:
+        """The case without the lemmas and invariants that are known not to be needed."""
+        if needed is None:
+            return case
+        unneeded = [formula for name, formula in self.good.items() if name not in needed]
+        return [formula for formula in case if formula not in unneeded]
+
+    def export_cases(self, query: Query) -> Iterator[tuple[list[Any], str]]:
+        """For export: the formulas of each case of a query, with Z3's answer.
+
+        They include only the lemmas and totality axioms that are needed.
+        """
+        unmatched = []
+        for case in self.cases(query):
+            attempts = self.hints.first_attempts(query)
+            try:
+                if self._match(query, case, [*attempts, *self.hints.last_attempts(query)]):
+                    yield self._matcher.proof_of(case), "unsat"
+                else:
+                    unmatched.append(case)
+            except TimeLimitExceeded:
+                yield self._matcher.problem(case, attempts[-1]), "unknown"
+        is_past_deadline = self.end is not None and perf_counter() > self.end
+        needed = None
+        if unmatched and not (is_past_deadline or self.keeps_order) and self.small is not None:
+            needed = self.small.needed(query)
+        for case in unmatched:
+            needed_only = self.formulas(self._without_other_lemmas(case, needed))
+            everything = [*needed_only, *self.last_axioms]
+            for formulas in (needed_only, everything):
+                if self._is_unsat(formulas):
+                    yield formulas, "unsat"
+                    break
+            else:
+                is_proved = False
+                if query.kind != p.START:
+                    with suppress(TimeLimitExceeded):
+                        is_proved = self._is_proved_by_instances(case, needed, TIMEOUT)
+                yield everything, "unsat" if is_proved else "unknown"
+
+    def _is_unsat(self, formulas: list[Any]) -> bool:
+        """Does the solver prove it unsatisfiable in the remaining time?"""
+        with suppress(TimeLimitExceeded):
+            return any(self._check(formulas, TIMEOUT, seed) == z3.unsat for seed in range(SEEDS))
+        return False
+
+    def _check(self, formulas: list[Any], timeout: float | None, seed: int) -> Any:
+        timeout = cap_timeout(self.end, timeout)
+        solver = z3.Solver()
+        solver.set("random_seed", seed)
+        solver.set("auto_config", seed % 2 == 0)  # selects another strategy, which may succeed
+        assume(solver, formulas)
+        return check(solver, timeout or None, end=self.end)
+
+
+def encode(model: Model, decl: InstanceDecl, params: dict[str, Any]) -> Unbounded:
+    """The encoding: with ordered sorts if possible, else with integers.
+
+    Raises NotEncodable.
+    """
+    try:
+        return Unbounded(model, decl, params, numbers=False)
+    except NeedsIntegers:
+        return Unbounded(model, decl, params, numbers=True)

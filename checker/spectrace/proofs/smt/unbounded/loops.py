@@ -1,0 +1,304 @@
+"""Symbolic execution of `for` over a set of any size.
+
+Each statement of the body runs once, for all elements at the same time. This is equivalent to one
+iteration per element, since the iterations commute.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.traversal import statements
+from spectrace.core.spec.typed.types import MapOf, Record, Seq, Type
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.proofs.smt.unbounded.operators import element_type
+from spectrace.proofs.smt.unbounded.paths import ActionPath
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    TRUE,
+    Formula,
+    all_of,
+    both,
+    either,
+    negation,
+)
+from spectrace.proofs.smt.unbounded.terms.network import Pattern, empty_network
+from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Env,
+    Members,
+    NotEncodable,
+    Parts,
+    SymbolicMap,
+    SymbolicSequence,
+    Term,
+    Value,
+    located_at,
+)
+from spectrace.proofs.smt.unbounded.theories.theory import Theory
+from spectrace.proofs.smt.unbounded.writing import Writer, type_at
+
+Keys = list[tuple[ir.Expr, Value]]  # the indices in the path of an assignment, each with a value
+
+
+@dataclass(frozen=True)
+class Iterations:
+    """The iterations of one or more nested `for` that reach a statement.
+
+    An iteration is given by the values of the loop variables.
+    """
+
+    variables: dict[str, Type]  # the loop variables, the outermost first
+    when: Callable[[Env], Formula]  # whether the statement runs in an iteration
+    env: Callable[[Env], Env]  # all local names in an iteration
+
+    def where(self, condition: Callable[[Env], Formula]) -> Iterations:
+        """Only the iterations whose local names also satisfy `condition`."""
+        return replace(
+            self, when=lambda values: both(self.when(values), condition(self.env(values)))
+        )
+
+    def exists(self, theory: Theory, test: Callable[[Env], Formula], given: Env) -> Formula:
+        """Do the local names of some iteration pass the test? `given` fixes loop variables."""
+        name = next((name for name in self.variables if name not in given), None)
+        if name is None:
+            return both(self.when(given), test(self.env(given)))
+        return theory.exists(
+            self.variables[name], lambda x: self.exists(theory, test, {**given, name: x})
+        )
+
+
+class SymbolicLoops(Writer):
+    """Runs `for` statements."""
+
+    def _for_all(self, s: ir.ForAll, path: ActionPath) -> ActionPath:
+        """Runs the statements of the body in order, each for all elements at once."""
+        self._refuse_reading_sent(s)
+        once = Iterations({}, when=lambda _: TRUE, env=lambda _: path.env)
+        return self._run_loop_body((s,), once, path)
+
+    def _refuse_reading_sent(self, s: ir.ForAll) -> None:
+        """Refuses bodies in which one element could see what another sends."""
+        sent = {b.message for b in statements(s.body) if isinstance(b, ir.Send)}
+        for x in walk_with_definitions(self.model, *s.body):
+            if isinstance(x, ir.Sent) and x.message in sent:
+                raise NotEncodable(
+                    "a `for` that tests for the messages it sends",
+                    "do the test before the `for`, and bind its result with `let`",
+                    x,
+                )
+
+    def _run_loop_body(
+        self, body: tuple[ir.Stmt, ...], loop: Iterations, path: ActionPath
+    ) -> ActionPath:
+        for s in body:
+            with located_at(s):
+                path, loop = self._run_in_loop(s, loop, path)
+        return path
+
+    def _run_in_loop(
+        self, s: ir.Stmt, loop: Iterations, path: ActionPath
+    ) -> tuple[ActionPath, Iterations]:
+        """Runs one statement for all elements.
+
+        Returns the new path, and `loop` with the name that a `let` adds.
+        """
+        here = self._here(path)
+        match s:
+            case ir.Assign() if set(loop.variables) <= set(map(_local_name, s.path)):
+                return self._assign_all(loop, s, path), loop
+            case ir.Assign():
+                return self._accumulate(loop, s, path), loop
+            case ir.Send():
+                return self._send_all(loop, s, path), loop
+            case ir.IfStmt():
+                path = self._require_for_all(loop, path, partial(here.defined, s.cond))
+                then = loop.where(partial(here.formula, s.cond))
+                orelse = loop.where(lambda env: negation(here.formula(s.cond, env)))
+                path = self._run_loop_body(s.then, then, path)
+                return self._run_loop_body(s.orelse, orelse, path), loop
+            case ir.LetStmt():
+
+                def with_name(values: Env) -> Env:
+                    env = loop.env(values)
+                    return {**env, s.name: here.value(s.value, env)}
+
+                path = self._require_for_all(loop, path, partial(here.defined, s.value))
+                return path, replace(loop, env=with_name)
+            case ir.ForAll():
+                path = self._require_for_all(loop, path, partial(here.defined, s.domain))
+                return self._run_loop_body(s.body, self._nest(loop, s, path), path), loop
+        raise AssertionError(s)  # the front end allows no `require` or `choose` in a loop
+
+    def _nest(self, outer: Iterations, s: ir.ForAll, path: ActionPath) -> Iterations:
+        """The iterations of a `for` inside the iterations `outer`."""
+        here = self._here(path)
+
+        def when(values: Env) -> Formula:
+            in_domain = here.membership(s.domain, outer.env(values))
+            return both(outer.when(values), in_domain(values[s.name]))
+
+        return Iterations(
+            {**outer.variables, s.name: element_type(s.domain)},
+            when,
+            env=lambda values: {**outer.env(values), s.name: values[s.name]},
+        )
+
+    def _require_for_all(
+        self, loop: Iterations, path: ActionPath, condition: Callable[[Env], Formula]
+    ) -> ActionPath:
+        """Like `_require`, for a condition that must hold in every iteration."""
+        fails = loop.exists(self.theory, lambda env: negation(condition(env)), {})
+        return self._require(path, negation(fails))
+
+    def _require_target(self, loop: Iterations, s: ir.Assign, path: ActionPath) -> ActionPath:
+        """The path on which the target of an assignment exists in every iteration."""
+        here = self._here(path)
+        old = path.state[s.var]
+        t = self.model.vars[s.var].type
+
+        def is_defined(env: Env) -> Formula:
+            conditions = [here.defined(key, env) for key in s.path if isinstance(key, ir.Expr)]
+            return all_of([*conditions, self._indices_valid(old, t, s.path, here, env)])
+
+        return self._require_for_all(loop, path, is_defined)
+
+    def _assign_all(self, loop: Iterations, s: ir.Assign, path: ActionPath) -> ActionPath:
+        """Runs an assignment whose target has every loop variable as an index."""
+        here = self._here(path)
+        t = self.model.vars[s.var].type
+        target_type = type_at(t, s.path)
+
+        def is_defined(env: Env) -> Formula:
+            return both(here.defined(s.value, env), here.expression_fits(target_type, s.value, env))
+
+        def new_cell(old: Value, keys: Keys) -> Value:
+            writers, values = self._writers(loop, keys, path)
+            value = here.fit(target_type, here.value(s.value, loop.env(values)))
+            return self.theory.merge(writers.when(values), value, old)
+
+        path = self._require_for_all(loop, self._require_target(loop, s, path), is_defined)
+        return path.assign(s.var, _map_cells(path.state[s.var], t, s.path, new_cell, []))
+
+    def _writers(self, loop: Iterations, keys: Keys, path: ActionPath) -> tuple[Iterations, Env]:
+        """The iterations that write the cell with these keys, and the loop variables among them."""
+        here = self._here(path)
+        values: Env = {}
+        others: Keys = []
+        for index, key in keys:
+            name = _local_name(index)
+            if name in loop.variables and name not in values:
+                values[name] = key
+            else:
+                others.append((index, key))
+
+        def has_keys(env: Env) -> Formula:
+            return all_of(self.theory.equal(here.value(index, env), key) for index, key in others)
+
+        return loop.where(has_keys), values
+
+    def _accumulate(self, loop: Iterations, s: ir.Assign, path: ActionPath) -> ActionPath:
+        """Runs `target += elements` or `target -= elements` for all iterations at once."""
+        here = self._here(path)
+        t = self.model.vars[s.var].type
+        change = _without_fit(s.value)
+        if not (isinstance(change, ir.Apply) and change.op in ("union", "diff")):
+            raise NotEncodable(
+                "a `for` that adds to a number",
+                "add once, outside the `for`: `n += sum(… for x in …)` or `n += len({…})`",
+            )
+        operand = change.args[1]
+        target_type = type_at(t, s.path)
+        elem = target_type.elem  # type: ignore[attr-defined]
+
+        def new_cell(old: Members, keys: Keys) -> Members:
+            writers, values = self._writers(loop, keys, path)
+
+            def has(member: Value) -> Formula:
+                in_operand = writers.exists(
+                    self.theory, lambda env: here.membership(operand, env)(member), values
+                )
+                if change.op == "union":
+                    return either(old.has(member), in_operand)
+                return both(old.has(member), negation(in_operand))
+
+            return Members(elem, has)
+
+        def is_defined(env: Env) -> Formula:
+            if change.op == "diff":
+                return here.defined(operand, env)
+            return both(here.defined(operand, env), here.expression_fits(target_type, operand, env))
+
+        path = self._require_for_all(loop, self._require_target(loop, s, path), is_defined)
+        new = _map_cells(path.state[s.var], t, s.path, new_cell, [])
+        if getattr(target_type, "cap", None) is not None:
+            path = self._require(path, here.value_fits(t, new))
+        return path.assign(s.var, new)
+
+    def _send_all(self, loop: Iterations, s: ir.Send, path: ActionPath) -> ActionPath:
+        """Runs a `send` for all iterations at once."""
+        here = self._here(path)
+        operands = (*s.args, s.to) if s.to else s.args
+
+        def is_defined(env: Env) -> Formula:
+            conditions = [here.defined(operand, env) for operand in operands]
+            return all_of([*conditions, self._sendable(s, path, env)])
+
+        path = self._require_for_all(loop, path, is_defined)
+        old = path.net
+
+        def net(message: str, pattern: Pattern, terms: list[Any]) -> Formula:
+            if message != s.message:
+                return old(message, pattern, terms)
+
+            def is_sent(env: Env) -> Formula:
+                return self._sent(s, path, env, empty_network)(message, pattern, terms)
+
+            return either(old(message, pattern, terms), loop.exists(self.theory, is_sent, {}))
+
+        return replace(path, net=net)
+
+
+def _map_cells(
+    old: Value,
+    t: Type,
+    path: tuple[ir.Expr | str, ...],
+    change: Callable[[Value, Keys], Value],
+    keys: Keys,
+) -> Value:
+    """`old`, of type t, with `change` applied to the cell at `path`, for all its indices."""
+    if not path:
+        return change(old, keys)
+    at = path[0]
+    if isinstance(at, str):
+        assert isinstance(t, Record)
+        i = t.index(at)
+        part = _map_cells(old.values[i], t.fields[i][1], path[1:], change, keys)
+        return Parts((*old.values[:i], part, *old.values[i + 1 :]), old.name)
+    if isinstance(t, MapOf):
+        return SymbolicMap(
+            t.key, lambda key: _map_cells(old.at(key), t.val, path[1:], change, [*keys, (at, key)])
+        )
+    assert isinstance(t, Seq)
+    if old.items is None:  # the sequence is empty
+        return old
+    return SymbolicSequence(
+        t.elem,
+        old.length,
+        lambda i: _map_cells(old.at(i), t.elem, path[1:], change, [*keys, (at, Term(i))]),
+    )
+
+
+def _without_fit(e: ir.Expr) -> ir.Expr:
+    return _without_fit(e.value) if isinstance(e, ir.Fit) else e
+
+
+def _local_name(index: ir.Expr | str) -> str:
+    """The name that an index consists of; empty for other indices, and for fields."""
+    if isinstance(index, str):
+        return ""
+    local = _without_fit(index)
+    return local.name if isinstance(local, ir.Local) else ""

@@ -1,0 +1,177 @@
+"""Proves cases by instantiating clauses with the terms that a query has (E-matching).
+
+Queries about sequences are in no decidable fragment, and the solver's search for a model rarely
+ends on them. Here it only matches triggers, to a limited depth. Its steps are limited instead of
+its time, so that the load of the machine does not matter. This never refutes a query.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+import z3
+
+from spectrace.core.base.deadline import cap_timeout
+from spectrace.proofs.smt.direct import assume
+from spectrace.proofs.smt.timeouts import check
+from spectrace.proofs.smt.unbounded.paths import ActionPath
+from spectrace.proofs.smt.unbounded.removal import Discarded, MessageKind
+from spectrace.proofs.smt.unbounded.solving.clauses import (
+    Clause,
+    clauses_of,
+    field_links,
+    is_ground,
+    with_triggers,
+)
+from spectrace.proofs.smt.unbounded.solving.hints import QUICK, Attempt, Effort
+from spectrace.proofs.smt.unbounded.terms.formula import Formula, all_of, negation
+from spectrace.proofs.smt.unbounded.terms.network import Net
+from spectrace.proofs.smt.unbounded.terms.shapes import Value
+from spectrace.proofs.smt.unbounded.theories.theory import Theory
+
+
+class CaseMatcher:
+    """Proves the cases of one encoding, and remembers how."""
+
+    def __init__(
+        self,
+        theory: Theory,
+        net: Net,
+        axioms: list[Any],
+        hypotheses: Mapping[str, Formula],
+        failing: list[ActionPath],
+    ) -> None:
+        self.theory = theory
+        self._hypotheses = set(hypotheses.values())
+        positive = {name: formula.pos for name, formula in hypotheses.items()}
+        self._clauses = _ClauseCache([*axioms, *message_axioms(theory, net)], positive)
+        # The ids of the guards which say that there was no evaluation error so far.
+        errors = [path.guards[-1].pos for path in failing if path.guards]
+        self._checks = {error.arg(0).get_id() for error in errors if z3.is_not(error)}
+        self._proofs: dict[tuple[int, ...], tuple[list[Formula], Attempt]] = {}
+
+    def proves(
+        self,
+        case: list[Formula],
+        attempts: list[Attempt],
+        end: float | None,
+        seconds: float | None = None,
+    ) -> bool:
+        """Does one of the attempts prove the case? Raises TimeLimitExceeded at `end`.
+
+        seconds: limits each attempt, besides its steps.
+        """
+        if _key(case) in self._proofs:
+            return True
+        own = self._own_formulas(case)
+        for attempt in attempts:
+            timeout = cap_timeout(end, seconds)
+            solver = _solver(self._clauses.problem(own, attempt.hypotheses), attempt.effort)
+            if check(solver, timeout, end=end) == z3.unsat:
+                self._proofs[_key(case)] = case, attempt  # the case keeps the ids in use
+                return True
+        return False
+
+    def proof_of(self, case: list[Formula]) -> list[Any]:
+        """The unsatisfiable formulas of a case that is proved."""
+        _, attempt = self._proofs[_key(case)]
+        return self.problem(case, attempt)
+
+    def problem(self, case: list[Formula], attempt: Attempt) -> list[Any]:
+        """The formulas of an attempt."""
+        formulas = self._clauses.problem(self._own_formulas(case), attempt.hypotheses)
+        return [formula for formula in formulas if not z3.is_true(formula)]
+
+    def _own_formulas(self, case: list[Formula]) -> list[Any]:
+        """A case with its axioms, without hypotheses and quantified checks, which rarely help."""
+
+        def is_useful(guard: Formula) -> bool:
+            is_check = guard.neg.get_id() in self._checks and not is_ground(guard.pos)
+            return guard not in self._hypotheses and not is_check
+
+        own = [formula.pos for formula in (*filter(is_useful, case[:-1]), *case[-1:])]
+        return [*own, *self.theory.axioms(own)]
+
+
+def _key(case: list[Formula]) -> tuple[int, ...]:
+    return tuple(formula.pos.get_id() for formula in case)
+
+
+def message_axioms(theory: Theory, net: Net) -> list[Any]:
+    """What matching assumes about the messages that have a `discard` condition."""
+    return [_fields_fit(theory, net, x).pos for x in Discarded(theory.model).handlers]
+
+
+def _fields_fit(theory: Theory, net: Net, message: str) -> Formula:
+    """The messages in the network have their declared types, or sending them had failed."""
+    kind = MessageKind(theory, message)
+
+    def is_malformed(values: list[Value]) -> Formula:
+        pairs = zip(kind.fields, values, strict=True)
+        return negation(all_of(theory.fits(t, value) for (_, t), value in pairs))
+
+    return negation(kind.exists(net, is_malformed))
+
+
+class _ClauseCache:
+    """Keeps the clauses of the axioms and hypotheses, which all cases of a proof share."""
+
+    def __init__(self, axioms: list[Any], hypotheses: Mapping[str, Any]) -> None:
+        # By the id of a formula: the formula, which keeps the id in use, and its translation.
+        self._translated = {axiom.get_id(): (axiom, z3.BoolVal(True)) for axiom in axioms}
+        self._axioms = [formula for axiom in axioms for formula in _translate_axiom(axiom)]
+        self._axioms += field_links(list(hypotheses.values()))
+        self._hypotheses = hypotheses
+        self._clauses: dict[str, list[Any]] = {}
+
+    def problem(self, formulas: list[Any], names: Sequence[str]) -> list[Any]:
+        """The formulas with the axioms and some hypotheses, all with triggers."""
+        for name in names:
+            if name not in self._clauses:
+                self._clauses[name] = self._essential(self._hypotheses[name])
+        clauses = [clause for name in names for clause in self._clauses[name]]
+        return [*self._axioms, *clauses, *self._translate(formulas)]
+
+    def _essential(self, formula: Any) -> list[Any]:
+        """The clauses of a hypothesis, without those that follow from the axioms or repeat."""
+        solver = _solver(self._axioms, QUICK)
+        kept: dict[int, tuple[Any, Clause]] = {}
+        for clause in clauses_of(formula):
+            shape = _with_numbered_variables(clause)
+            if shape.get_id() in kept:
+                continue
+            solver.push()
+            solver.add(z3.Not(clause.body))
+            if check(solver, None) != z3.unsat:
+                kept[shape.get_id()] = shape, clause
+            solver.pop()
+        return [clause.quantified() for _, clause in kept.values()]
+
+    def _translate(self, formulas: list[Any]) -> Iterator[Any]:
+        for f in formulas:
+            if f.get_id() not in self._translated:
+                self._translated[f.get_id()] = f, f if _has_triggers(f) else with_triggers(f)
+            yield self._translated[f.get_id()][1]
+
+
+def _has_triggers(f: Any) -> bool:
+    return bool(z3.is_quantifier(f) and f.num_patterns())
+
+
+def _translate_axiom(axiom: Any) -> list[Any]:
+    return [axiom] if _has_triggers(axiom) else [c.quantified() for c in clauses_of(axiom)]
+
+
+def _with_numbered_variables(clause: Clause) -> Any:
+    numbered = [(x, z3.Const(f"variable {i}", x.sort())) for i, x in enumerate(clause.variables)]
+    return z3.substitute(clause.body, *numbered)
+
+
+def _solver(formulas: list[Any], effort: Effort) -> z3.Solver:
+    solver = z3.SimpleSolver()
+    solver.set("auto_config", False, "mbqi", False, "rlimit", effort.steps)
+    solver.set("qi.eager_threshold", float(effort.depth), "qi.lazy_threshold", float(effort.depth))
+    solver.set("qi.max_multi_patterns", 1000)
+    assume(solver, formulas)
+    return solver

@@ -1,0 +1,117 @@
+"""Speeds up a query for any size by asking it about a small instance first.
+
+Queries about a finite instance are decided quickly, while first-order logic may not terminate. A
+counterexample at a small size refutes the query. Otherwise usually few lemmas are needed, and with
+only these the proof for any size is found quickly. Invariant: this never proves a query.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+import z3
+
+from spectrace.core.base.deadline import cap_timeout, seconds_left
+from spectrace.core.base.errors import BindError
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.types import Infinite, Int
+from spectrace.proofs.smt import plan as p
+from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
+from spectrace.proofs.smt.interrupts import run_solver
+from spectrace.proofs.smt.plan import Query
+from spectrace.proofs.smt.terms import TooLarge
+from spectrace.proofs.smt.unbounded.paths import SymbolicStep
+from spectrace.proofs.smt.unbounded.theories.defaults import tied_parameters
+
+# largest sizes of sorts and of other parameters
+MAX_SORT_SIZE = 3
+MAX_PARAMETER = 2
+SECONDS = 2.0  # for a query
+
+
+@dataclass
+class Small:
+    """Answers the queries of a model for a small instance."""
+
+    instance: Instance
+    steps: list[SymbolicStep]  # of the encoding for any size
+    weight: dict[str, int]  # for each lemma, how much it slows down a proof
+    end: float | None = None  # the deadline (perf_counter)
+
+    @cached_property
+    def induction(self) -> Induction | None:
+        """The encoding of the small instance; None if there is none, or it is too large."""
+        model = self.instance.model
+        tied = tied_parameters(model)
+        sizes = {name: v for name, v in self.instance.sizes.items() if name not in tied}
+        sorts = {s: min(MAX_SORT_SIZE, sizes[s]) for s in model.sorts}
+        free = [n for n, d in model.params.items() if isinstance(d.type, Int) and n not in tied]
+        numbers = dict.fromkeys(free, MAX_PARAMETER)
+        # With one value, even a broken protocol has agreement.
+        pairs = {name: 2 for name, size in sorts.items() if size == 1}
+        for params in (numbers | pairs, numbers, {})[0 if pairs else 1 :]:
+            try:
+                small = bind(model, self.instance.name, {**sizes, **sorts, **params})
+                return Induction(small, deadlock=False, ignored=CAPACITY_ERRORS)
+            except (BindError, TypeMismatch, Infinite, TooLarge):
+                continue
+        return None
+
+    def refutes(self, query: Query) -> bool:
+        """Is there a counterexample at this size?"""
+        if query.kind == p.START or self.induction is None:
+            return False
+        small = translate_query(query, self.steps, self.induction.instance)
+        timeout = cap_timeout(self.end, SECONDS)
+        return small is not None and self.induction.ask(small, timeout).status == "refuted"
+
+    def needed(self, query: Query) -> tuple[str, ...] | None:
+        """The lemmas and invariants that the proof needs at this size; None if unknown.
+
+        Those with the greatest weight are the first to be left out.
+        """
+        if query.kind not in (p.IMPLIED, p.PRESERVED, p.STEP, p.FAULT) or self.induction is None:
+            return None
+        small = translate_query(query, self.steps, self.induction.instance)
+        if small is None:
+            return None
+        hypotheses = query.given or (*self.induction.plan.lemmas, *self.induction.plan.invariants)
+        solver = self.induction.make_solver()
+        use = {n: z3.Bool(f"use {n}") for n in hypotheses}
+        milliseconds = 1 + int(1000 * min(SECONDS, seconds_left(self.end)))
+        solver.add(self.induction.bare_condition(small))
+        solver.add([z3.Implies(use[n], self.induction.holds(n)) for n in hypotheses])
+        ordered = sorted(hypotheses, key=lambda n: -self.weight[n])
+        return run_solver(solver, milliseconds, lambda: _minimal_core(solver, use, ordered))
+
+
+def translate_query(query: Query, steps: list[SymbolicStep], instance: Instance) -> Query | None:
+    """A query about `steps`, for an instance, which numbers its faults differently.
+
+    None if the instance does not have the query's fault.
+    """
+    if query.action is None or steps[query.action].kind == "action":
+        return query
+    names = [action.name for action in instance.actions]
+    name = steps[query.action].name
+    return replace(query, action=names.index(name)) if name in names else None
+
+
+def _minimal_core(
+    solver: z3.Solver, use: dict[str, z3.BoolRef], names: list[str]
+) -> tuple[str, ...] | None:
+    """A minimal unsat core among `names`; None if the solver does not answer unsat."""
+    if solver.check([use[n] for n in names]) != z3.unsat:
+        return None
+    kept = names
+    for n in names:
+        if n not in kept:
+            continue
+        fewer = [m for m in kept if m != n]
+        if solver.check([use[m] for m in fewer]) == z3.unsat:
+            core = {x.decl().name() for x in solver.unsat_core()}
+            kept = [m for m in fewer if use[m].decl().name() in core]
+    return tuple(kept)

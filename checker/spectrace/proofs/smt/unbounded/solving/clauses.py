@@ -1,0 +1,305 @@
+"""Turns formulas into universal clauses with triggers, which the solver instantiates by matching.
+
+Invariant: every model of a formula extends to a model of its clauses, by choosing the Skolem
+functions and making the markers true everywhere. Triggers decide only which instances are tried.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from itertools import combinations, count, permutations, product
+from math import prod
+from typing import Any, NamedTuple
+
+import z3
+
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    applications,
+    bound_sorts,
+    fresh_const,
+    instantiate,
+    is_closed,
+)
+
+MAX_CLAUSES = 64  # a disjunction that would give more is not multiplied out
+MAX_TRIGGER_TERMS = 3  # larger triggers are used only if there is no other
+MAX_TRIGGERS = 12  # of one clause
+WITNESS = "witness "  # the prefix of Skolem functions
+MARKED = "marked "
+
+_witness_numbers = count()
+
+
+@dataclass(frozen=True)
+class Clause:
+    """For all values of the variables, one of the literals is true."""
+
+    variables: tuple[Any, ...]  # constants that stand for the bound variables
+    literals: tuple[Any, ...]
+
+    @property
+    def body(self) -> Any:
+        return self.literals[0] if len(self.literals) == 1 else z3.Or(self.literals)
+
+    def quantified(self) -> Any:
+        """The clause as a formula with triggers."""
+        if not self.variables:
+            return self.body
+        triggers = [z3.MultiPattern(*terms) for terms in _triggers(self)]
+        return z3.ForAll(list(self.variables), self.body, patterns=triggers)
+
+
+def clauses_of(f: Any, asserted: bool = True) -> list[Clause]:
+    """The clauses of a formula, or of its negation."""
+    return [_eliminate_idle(_eliminate_equalities(c)) for c in _split(f, asserted, ())]
+
+
+def with_triggers(f: Any, asserted: bool = True) -> Any:
+    """The formula or its negation, with Skolem constants, and clauses for its universal parts."""
+    if z3.is_quantifier(f):
+        if f.is_forall() == asserted:
+            clauses = clauses_of(f, asserted)
+            clauses += [shifted for clause in clauses for shifted in _shift(clause)]
+            return z3.And([clause.quantified() for clause in clauses])
+        witnesses = [fresh_const(sort, "witness") for sort in bound_sorts(f)]
+        return z3.And(with_triggers(instantiate(f, witnesses), asserted), *map(_marker, witnesses))
+    kind = None if is_ground(f) else f.decl().kind()
+    if kind == z3.Z3_OP_NOT:
+        return with_triggers(f.arg(0), not asserted)
+    if kind in (z3.Z3_OP_AND, z3.Z3_OP_OR):
+        parts = [with_triggers(part, asserted) for part in f.children()]
+        return z3.And(parts) if (kind == z3.Z3_OP_AND) == asserted else z3.Or(parts)
+    return f if asserted else z3.Not(f)
+
+
+def field_links(formulas: list[Any]) -> list[Any]:
+    """Axioms that make a term for each number in a record of a sequence, given another field.
+
+    Two records may differ in any one field, while the triggers name a certain one.
+    """
+    records: dict[str, dict[str, Any]] = {}
+    for term in applications(formulas):
+        sequence, is_field, field = term.decl().name().partition("[]:")
+        if is_field:
+            records.setdefault(sequence, {})[field] = term.decl()
+    links = []
+    for fields in records.values():
+        for one, other in permutations(sorted(fields), 2):
+            given = fields[one]
+            domain = _domain(given)
+            if fields[other].range() == z3.IntSort() and _domain(fields[other]) == domain:
+                xs = [fresh_const(sort) for sort in domain]
+                is_seen = z3.Function(f"{MARKED}field", z3.IntSort(), z3.BoolSort())
+                links.append(z3.ForAll(xs, is_seen(fields[other](*xs)), patterns=[given(*xs)]))
+    return links
+
+
+def _domain(function: Any) -> list[Any]:
+    return [function.domain(i) for i in range(function.arity())]
+
+
+def is_ground(f: Any) -> bool:
+    """Is the formula free of quantifiers? Releases of Z3 that cannot tell at once get False."""
+    return hasattr(z3, "Z3_is_ground") and bool(z3.Z3_is_ground(f.ctx_ref(), f.ast))
+
+
+def _marker(term: Any) -> Any:
+    """The trigger for a variable that is no argument of a function. Witnesses are marked."""
+    return z3.Function(MARKED + term.sort().name(), term.sort(), z3.BoolSort())(term)
+
+
+def _split(f: Any, asserted: bool, outer: tuple[Any, ...]) -> list[Clause]:
+    """Like `clauses_of`, below the universal variables `outer`."""
+    if z3.is_quantifier(f):
+        return _split_quantifier(f, asserted, outer)
+    kind = f.decl().kind()
+    if kind == z3.Z3_OP_NOT:
+        return _split(f.arg(0), not asserted, outer)
+    if kind in (z3.Z3_OP_TRUE, z3.Z3_OP_FALSE):
+        return [] if (kind == z3.Z3_OP_TRUE) == asserted else [Clause(outer, ())]
+    if kind in (z3.Z3_OP_AND, z3.Z3_OP_OR):
+        parts = [_split(part, asserted, outer) for part in f.children()]
+        if (kind == z3.Z3_OP_AND) == asserted:
+            return [clause for part in parts for clause in part]
+        if prod(map(len, parts)) <= MAX_CLAUSES:
+            return [_join(choice) for choice in product(*parts)]
+    return [Clause(outer, (f if asserted else z3.Not(f),))]
+
+
+def _split_quantifier(f: Any, asserted: bool, outer: tuple[Any, ...]) -> list[Clause]:
+    if f.is_forall() == asserted:
+        variables = [fresh_const(sort) for sort in bound_sorts(f)]
+        return _split(instantiate(f, variables), asserted, (*outer, *variables))
+    arguments = _occurring(outer, [f])
+    domain = [x.sort() for x in arguments]
+    witnesses = [
+        z3.Function(f"{WITNESS}{next(_witness_numbers)}", *domain, sort)(*arguments)
+        for sort in bound_sorts(f)
+    ]
+    marks = [Clause(outer, (_marker(x),)) for x in witnesses if _is_quorum(x)]
+    return marks + _split(instantiate(f, witnesses), asserted, outer)
+
+
+def _is_quorum(x: Any) -> bool:
+    return bool(x.sort().name().startswith("quorum "))
+
+
+def _join(clauses: tuple[Clause, ...]) -> Clause:
+    """The disjunction of clauses that share only the enclosing variables."""
+    variables = {x.get_id(): x for clause in clauses for x in clause.variables}
+    literals = {x.get_id(): x for clause in clauses for x in clause.literals}
+    return Clause(tuple(variables.values()), tuple(literals.values()))
+
+
+def _occurring(variables: tuple[Any, ...], terms: list[Any]) -> list[Any]:
+    present = {x.get_id() for x in applications(terms, functions=False)}
+    return [x for x in variables if x.get_id() in present]
+
+
+def _eliminate_equalities(clause: Clause) -> Clause:
+    """Puts t for a variable x where a literal says x != t, and drops the unused variables.
+
+    Sums of variables stay out, as a trigger cannot match arithmetic.
+    """
+    names = {x.get_id() for x in clause.variables}
+    for literal in clause.literals:
+        if not (z3.is_not(literal) and z3.is_eq(literal.arg(0))):
+            continue
+        sides = literal.arg(0).children()
+        for x, term in (sides, sides[::-1]):
+            if x.get_id() not in names:
+                continue
+            is_sum = z3.is_add(term) or z3.is_sub(term)
+            if not _occurring(clause.variables if is_sum else (x,), [term]):
+                rest = [z3.substitute(y, (x, term)) for y in clause.literals if y is not literal]
+                return _eliminate_equalities(Clause(clause.variables, tuple(rest)))
+    return Clause(tuple(_occurring(clause.variables, list(clause.literals))), clause.literals)
+
+
+def _eliminate_idle(clause: Clause) -> Clause:
+    """Puts its lower bound for an integer variable of which the clause has only the range.
+
+    No trigger would match it. Such a variable belongs to another conjunct of the formula.
+    """
+    for x in filter(z3.is_int, clause.variables):
+        limits = [
+            _limit_of(x, literal) for literal in clause.literals if _occurring((x,), [literal])
+        ]
+        if len(limits) > 2 or any(limit is None for limit in limits):
+            continue
+        lowest = next((limit for limit in limits if z3.is_int_value(limit)), None)
+        others = tuple(y for y in clause.variables if y is not x)
+        if lowest is not None and not _occurring(clause.variables, limits):
+            literals = tuple(z3.substitute(literal, (x, lowest)) for literal in clause.literals)
+            return _eliminate_idle(Clause(others, literals))
+    return clause
+
+
+def _limit_of(x: Any, literal: Any) -> Any:
+    """The other side, if the literal is a strict inequality with x on one side."""
+    if not (z3.is_lt(literal) or z3.is_gt(literal)):
+        return None
+    left, right = literal.children()
+    if left.eq(x):
+        return right
+    return left if right.eq(x) else None
+
+
+def _shift(clause: Clause) -> Iterator[Clause]:
+    """The same clause with x - c for a variable x, if it reads a sequence at x + c.
+
+    There the index is a variable, which a trigger can match.
+    """
+    for x in filter(z3.is_int, clause.variables):
+        indices = [i for term in applications(clause.literals) for i in term.children()]
+        for index in indices:
+            if not (z3.is_add(index) or z3.is_sub(index)) or not _occurring((x,), [index]):
+                continue
+            offset = z3.simplify(index - x)
+            if not _occurring(clause.variables, [offset]) and is_closed(offset):
+                body = z3.substitute(clause.body, (x, x - offset))
+                shifted = z3.substitute(index, (x, x - offset))
+                body = z3.substitute(body, (shifted, x))
+                literals = body.children() if z3.is_or(body) else [body]
+                yield Clause(clause.variables, tuple(literals))
+                break
+
+
+def _triggers(clause: Clause) -> list[list[Any]]:
+    """Small sets of terms that mention all variables.
+
+    Each has all premises that are relations: an instance is of no use until they can be true.
+    """
+    terms = _MatchableTerms(clause).found
+    negated = [x.arg(0) for x in clause.literals if z3.is_not(x) and x.arg(0) in terms]
+    # Matching does not know all equalities between integers.
+    premises = [x for x in negated if not any(map(_is_computed_integer, x.children()))]
+    given = frozenset[int]().union(*(terms[premise] for premise in premises))
+    matchable = frozenset[int]().union(*terms.values())
+    marks = [_marker(x) for x in clause.variables if x.get_id() not in matchable]
+    others = [term for term in terms if not terms[term] <= given]
+
+    def covers(choice: tuple[Any, ...]) -> bool:
+        return matchable == given.union(*(terms[term] for term in choice))
+
+    choices: list[tuple[Any, ...]] = []
+    for size in range(len(matchable - given) + 1):
+        if choices and size > min(len(choices[0]) + 1, MAX_TRIGGER_TERMS):
+            break
+        for choice in filter(covers, combinations(others, size)):
+            if not choice or not any(map(covers, combinations(choice, size - 1))):
+                choices.append(choice)
+    triggers = [[*premises, *choice, *marks] for choice in choices[:MAX_TRIGGERS]]
+    # A relation that is concluded need not have a term before.
+    if premises and choices and all(any(map(z3.is_bool, choice)) for choice in choices):
+        triggers.append(
+            [*premises, *(_marker(x) for x in clause.variables if x.get_id() not in given)]
+        )
+    return triggers
+
+
+def _is_computed_integer(term: Any) -> bool:
+    return bool(z3.is_int(term) and term.num_args())
+
+
+class _TermInfo(NamedTuple):
+    """What decides whether a term can be in a trigger."""
+
+    is_matchable: bool  # no operator is applied to a variable
+    variables: frozenset[int]  # by id
+    witnessed: frozenset[int] = frozenset()  # those that are arguments of a witness
+
+
+class _MatchableTerms:
+    """Finds the applications in a clause that can be in a trigger."""
+
+    def __init__(self, clause: Clause) -> None:
+        self.found: dict[Any, frozenset[int]] = {}  # each with the ids of its variables
+        ids = [x.get_id() for x in clause.variables]
+        self._seen = {key: _TermInfo(True, frozenset([key])) for key in ids}
+        for literal in clause.literals:
+            self._visit(literal)
+
+    def _visit(self, term: Any) -> _TermInfo:
+        key = term.get_id()
+        if key not in self._seen:
+            is_quantifier = z3.is_quantifier(term)
+            self._seen[key] = _TermInfo(False, frozenset()) if is_quantifier else self._add(term)
+        return self._seen[key]
+
+    def _add(self, term: Any) -> _TermInfo:
+        parts = [self._visit(part) for part in term.children()]
+        variables = frozenset[int]().union(*(part.variables for part in parts))
+        witnessed = frozenset[int]().union(*(part.witnessed for part in parts))
+        is_matchable = all(part.is_matchable for part in parts)
+        function = term.decl()
+        if function.kind() != z3.Z3_OP_UNINTERPRETED:
+            is_arithmetic = z3.is_int(term) and function.kind() != z3.Z3_OP_ITE
+            is_matchable &= not variables and (is_arithmetic or not parts)
+        elif function.name().startswith(WITNESS):
+            witnessed = variables
+        # Only the clause itself makes a term whose variables are all arguments of its witnesses.
+        elif is_matchable and variables > witnessed:
+            self.found[term] = variables
+        return _TermInfo(is_matchable, variables, witnessed)

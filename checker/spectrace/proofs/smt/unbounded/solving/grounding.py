@@ -1,0 +1,265 @@
+"""Proves relational formulas unsatisfiable by adding the instances that a candidate model violates.
+
+The solver's own instantiation is quick or does not end, depending on its random seed, once a sort
+has an `exists` below a `forall`. This search is fair: it introduces a witness only when all
+universal formulas hold of the elements so far, and then for the oldest elements first.
+
+Invariant: the solver gets only instances of the formulas, with a fresh constant for each `exists`.
+So its `unsat` is sound, whichever instances are chosen. No model is ever reported.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from math import prod
+from typing import Any
+
+import numpy as np
+import z3
+from numpy.typing import NDArray
+from z3 import z3core
+
+from spectrace.core.base.deadline import cap_timeout
+from spectrace.proofs.smt.bits import Bit, all_of, any_of, either, negation, term
+from spectrace.proofs.smt.direct import CONTEXT, TRUE_ADDRESS, assume
+from spectrace.proofs.smt.timeouts import check
+from spectrace.proofs.smt.unbounded.solving.normal_form import (
+    Junction,
+    NotRelational,
+    Opaque,
+    Quantifier,
+    Relation,
+    Signature,
+    Tree,
+)
+from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
+
+MAX_INSTANCES = 24  # of one quantifier in one round
+MAX_WITNESSES = 1  # the same for a quantifier whose instances have new constants
+MAX_CELLS = 1 << 23  # assignments at which a formula is evaluated at once
+
+UNUSED = -1  # in place of a constant, for a variable that a formula does not use
+
+Constants = tuple[int, ...]  # indices into `Signature.constants`
+
+
+class _TooManyElements(Exception):
+    """The candidate model is too large to evaluate a formula in it."""
+
+
+def is_unsatisfiable(formulas: Sequence[Any], seconds: float | None, end: float | None) -> bool:
+    """Do instances show it in `seconds` of processor time? Raises TimeLimitExceeded at `end`."""
+    started = time.process_time()
+    try:
+        grounder = _Grounder(formulas)
+        while seconds is None or time.process_time() - started < seconds:
+            answer = check(grounder.solver, cap_timeout(end, seconds), end=end)
+            if answer != z3.sat or not grounder.refine():
+                return bool(answer == z3.unsat)
+    except (NotRelational, _TooManyElements, RecursionError):
+        pass
+    return False
+
+
+@dataclass(eq=False)
+class _Universal:
+    """A universal formula with constants for its free variables."""
+
+    switch: Any  # implies all instances
+    tree: Quantifier
+    outer: Constants
+    makes_witnesses: bool
+    instances: set[Constants] = field(default_factory=set)
+
+
+class _Grounder:
+    """A solver with some instances of the formulas."""
+
+    def __init__(self, formulas: Sequence[Any]) -> None:
+        self.signature = Signature()
+        self.solver = z3.SimpleSolver()
+        self.atoms: dict[tuple[int | None, Constants], Any] = {}
+        self.universals: list[_Universal] = []
+        self.witnesses: dict[int, Any] = {}  # by constant: the switch of its `exists`
+        self.ages: dict[int, int] = {}  # by constant: how many witnesses have led to it
+        self._switches: dict[tuple[int, Constants], Bit] = {}  # by the id of a quantifier
+
+        # An equivalent formula without the variables that an equation defines has smaller tables.
+        eliminate = z3.Tactic("qe-light")
+        self._formulas = [eliminate(formula).as_expr() for formula in formulas]
+        trees = [self.signature.translate(formula) for formula in self._formulas]
+        for index, sort in enumerate(self.signature.sorts):
+            if index not in self.signature.constant_sorts:  # no sort is empty
+                self.signature.add_constant(fresh_const(sort), index)
+        assume(self.solver, [term(self._ground(tree, ())) for tree in trees])
+
+    def _ground(self, tree: Tree, values: Constants) -> Bit:
+        """A formula without quantifiers that the tree implies, given the right new symbols."""
+        match tree:
+            case Relation(relation, terms, sign):
+                atom = self._atom(relation, tuple(values[t] if t >= 0 else ~t for t in terms))
+                return atom if sign else negation(atom)
+            case Junction(conjunctive, parts):
+                return (all_of if conjunctive else any_of)(self._ground(x, values) for x in parts)
+            case Opaque(formula):
+                return formula
+        used = tuple(value if i in tree.free else UNUSED for i, value in enumerate(values))
+        if (id(tree), used) not in self._switches:
+            self._switches[id(tree), used] = self._ground_quantifier(tree, used)
+        return self._switches[id(tree), used]
+
+    def _ground_quantifier(self, tree: Quantifier, values: Constants) -> Bit:
+        switch = fresh_const(z3.BoolSort(), "holds")
+        if tree.universal:
+            self.universals.append(_Universal(switch, tree, values, _has_exists(tree.body)))
+        else:
+            witnesses = tuple(self._add_witness(sort, switch, values) for sort in tree.sorts)
+            self._require(switch, self._ground(tree.body, values + witnesses))
+        return switch
+
+    def _atom(self, relation: int | None, constants: Constants) -> Bit:
+        if relation is None and constants[0] == constants[1]:
+            return True
+        if (relation, constants) not in self.atoms:
+            arguments = [self.signature.constants[constant] for constant in constants]
+            if relation is None:
+                atom = arguments[0] == arguments[1]
+            else:
+                declaration = self.signature.relations[relation]
+                array = (z3.Ast * len(arguments))(*(argument.ast for argument in arguments))
+                ast = z3core.Z3_mk_app(CONTEXT.ref(), declaration.ast, len(array), array)
+                atom = z3.BoolRef(ast, CONTEXT)
+            self.atoms[relation, constants] = atom
+        return self.atoms[relation, constants]
+
+    def _add_witness(self, sort: int, switch: Any, values: Constants) -> int:
+        constant = self.signature.add_constant(
+            fresh_const(self.signature.sorts[sort], "some"), sort
+        )
+        self.witnesses[constant] = switch
+        self.ages[constant] = self._age(values) + 1
+        return constant
+
+    def _age(self, constants: Constants) -> int:
+        return max((self.ages.get(constant, 0) for constant in constants), default=0)
+
+    def _require(self, switch: Any, condition: Bit) -> None:
+        assume(self.solver, [term(either(negation(switch), condition))])
+
+    def refine(self) -> bool:
+        """Adds instances that the solver's model violates. False if there is none."""
+        model = _Candidate(self, self.solver.model())
+        active = [x for x in self.universals if model.has(x.outer) and model.is_true(x.switch)]
+        violated = self._violated(model, [x for x in active if not x.makes_witnesses])
+        if not violated:
+            violated = self._violated(model, [x for x in active if x.makes_witnesses])
+            oldest = min((self._age(x.outer + values) for x, values in violated), default=0)
+            violated = [
+                (x, values) for x, values in violated if self._age(x.outer + values) == oldest
+            ]
+        for universal, values in violated:
+            universal.instances.add(values)
+            instance = self._ground(universal.tree.body, universal.outer + values)
+            self._require(universal.switch, instance)
+        return bool(violated)
+
+    def _violated(
+        self, model: _Candidate, universals: list[_Universal]
+    ) -> list[tuple[_Universal, Constants]]:
+        """For each formula, the oldest values for which it is false and not yet instantiated."""
+        violated = []
+        for universal in universals:
+            limit = MAX_WITNESSES if universal.makes_witnesses else MAX_INSTANCES
+            new = (x for x in model.counterexamples(universal) if x not in universal.instances)
+            violated += [(universal, values) for _, values in zip(range(limit), new, strict=False)]
+        return violated
+
+
+class _Candidate:
+    """A model of the instances so far, as tables. An atom that no instance has is false."""
+
+    def __init__(self, grounder: _Grounder, model: z3.ModelRef) -> None:
+        self._model = model
+        self._result = (z3.Ast * 1)()
+        signature = grounder.signature
+        # Of each sort, the oldest constant for each element. Unused witnesses are left out.
+        self._elements: list[list[int]] = [[] for _ in signature.sorts]
+        self._element_of = {UNUSED: 0}
+        by_value: dict[int, int] = {}
+        values = []  # keeps their ids in use
+        for constant in sorted(
+            range(len(signature.constants)), key=lambda c: grounder.ages.get(c, 0)
+        ):
+            if constant in grounder.witnesses and not self.is_true(grounder.witnesses[constant]):
+                continue
+            values.append(model.eval(signature.constants[constant], model_completion=True))
+            elements = self._elements[signature.constant_sorts[constant]]
+            self._element_of[constant] = by_value.setdefault(values[-1].get_id(), len(elements))
+            if self._element_of[constant] == len(elements):
+                elements.append(constant)
+        self._ages = [np.array([grounder.ages.get(c, 0) for c in x]) for x in self._elements]
+
+        self._tables = [np.zeros(self._shape(sorts), np.bool_) for sorts in signature.domains]
+        for (relation, constants), atom in grounder.atoms.items():
+            if relation is not None and self.has(constants) and self.is_true(atom):
+                self._tables[relation][tuple(self._element_of[c] for c in constants)] = True
+
+    def _shape(self, sorts: Sequence[int], cells: int = 1) -> list[int]:
+        shape = [len(self._elements[sort]) for sort in sorts]
+        if cells * prod(shape) > MAX_CELLS:
+            raise _TooManyElements
+        return shape
+
+    def has(self, constants: Constants) -> bool:
+        return all(constant in self._element_of for constant in constants)
+
+    def is_true(self, formula: Any) -> bool:
+        z3core.Z3_model_eval(CONTEXT.ref(), self._model.model, formula.ast, True, self._result)
+        return bool(self._result[0].value == TRUE_ADDRESS)
+
+    def counterexamples(self, universal: _Universal) -> Iterator[Constants]:
+        """Yields the values for which the body of a formula is false, the oldest first."""
+        sorts = universal.tree.sorts
+        outer = [self._element_of[constant] for constant in universal.outer]
+        holds = self._evaluate_body(universal.tree, outer, ())
+        if holds.all():
+            return
+        false_at = np.argwhere(np.broadcast_to(~holds, self._shape(sorts[::-1])))[:, ::-1]
+        ages = np.max([self._ages[sort][false_at[:, i]] for i, sort in enumerate(sorts)], axis=0)
+        for row in false_at[np.argsort(ages, kind="stable")]:
+            yield tuple(self._elements[sort][i] for sort, i in zip(sorts, row, strict=True))
+
+    def _evaluate_body(
+        self, tree: Quantifier, values: list[Any], axes: tuple[int, ...]
+    ) -> NDArray[np.bool_]:
+        """The truth of the body, with a new leading axis for each bound variable."""
+        shape = self._shape(tree.sorts, prod(axes))
+        bound = [np.arange(n).reshape(-1, *[1] * i) for i, n in enumerate(shape, len(axes))]
+        return np.asarray(self._evaluate(tree.body, [*values, *bound], (*axes, *shape)))
+
+    def _evaluate(self, tree: Tree, values: list[Any], axes: tuple[int, ...]) -> Any:
+        match tree:
+            case Relation(relation, terms, sign):
+                at = tuple(values[t] if t >= 0 else self._element_of[~t] for t in terms)
+                truth = np.equal(at[0], at[1]) if relation is None else self._tables[relation][at]
+                return truth if sign else ~truth
+            case Junction(conjunctive, parts):
+                truth = np.bool_(conjunctive)
+                for part in parts:
+                    value = self._evaluate(part, values, axes)
+                    truth = truth & value if conjunctive else truth | value
+                return truth
+            case Opaque(formula):
+                return np.bool_(self.is_true(formula))
+        truth = self._evaluate_body(tree, values, axes)
+        bound = tuple(range(truth.ndim - len(axes)))
+        return truth.all(bound) if tree.universal else truth.any(bound)
+
+
+def _has_exists(tree: Tree) -> bool:
+    """Does an instance of the tree have new constants?"""
+    if isinstance(tree, Junction):
+        return any(map(_has_exists, tree.parts))
+    return isinstance(tree, Quantifier) and not tree.universal

@@ -1,0 +1,267 @@
+"""Symbolic execution of actions for any size: each path has a condition and a new state.
+
+Parameters, the message and choices are new constants. The number of crashes is not limited,
+stopped processes may continue, and bounds are ignored: this only adds steps, so proofs remain
+valid.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+
+from spectrace.core.spec.instantiate.restart import restart_of
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.model import Action, Receive, VarDecl
+from spectrace.core.spec.typed.types import Type
+from spectrace.proofs.smt.unbounded.channels import keeps_order, receive_next
+from spectrace.proofs.smt.unbounded.initial import has_initial_value
+from spectrace.proofs.smt.unbounded.loops import SymbolicLoops
+from spectrace.proofs.smt.unbounded.paths import ActionPath, SymbolicStep
+from spectrace.proofs.smt.unbounded.removal import DiscardCondition, Discarded, MessageKind
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    Formula,
+    all_of,
+    both,
+    fresh_const,
+    is_false,
+    negation,
+)
+from spectrace.proofs.smt.unbounded.terms.network import WILDCARD
+from spectrace.proofs.smt.unbounded.terms.shapes import Cut, Term, Value, located_at
+from spectrace.proofs.smt.unbounded.theories.byzantine import is_byzantine
+
+
+class SymbolicExecutor(SymbolicLoops):
+    """Runs actions and faults."""
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        self.discarded = Discarded(self.model)
+
+    def execute(self, step: SymbolicStep) -> tuple[list[ActionPath], list[ActionPath]]:
+        """The paths that complete a step, and those that end in an evaluation error."""
+        if step.kind == "crash":
+            completed = self._crash(step)
+        elif step.action is None:
+            completed = self._fault_paths(step)
+        else:
+            completed = self._action(step.action)
+        return [self._discard(step, path) for path in completed], self.faults
+
+    def _empty_path(self) -> ActionPath:
+        return ActionPath((), self.state, self.net, {})
+
+    def _discard(self, step: SymbolicStep, path: ActionPath) -> ActionPath:
+        """Removes the messages that their handlers discard after a step.
+
+        An undefined `discard` condition is an evaluation error.
+        """
+        here = self._here(path)
+        for message in self.discarded.affected_by(step):
+            discard = DiscardCondition(here, self.discarded.handlers[message])
+            path = self._require(path, negation(discard.exists(path.net, discard.is_undefined)))
+            path = replace(path, net=discard.without(path.net, discard.is_discarded))
+        return path
+
+    def _action(self, action: Action) -> Iterator[ActionPath]:
+        params = [*self._self_param(action.process), *action.params]
+        for chosen in self._with_params(self._empty_path(), params):
+            path = self._correct(action.process, chosen)
+            if action.receive is None:
+                yield from self.run(action.body, path)
+            elif keeps_order(self.model, self.decl):
+                # Sender and receiver are of the same kind, and a handler has no other parameter.
+                sender = [(action.receive.sender or "", t) for _, t in params]
+                for bound in self._with_params(path, sender):
+                    received = receive_next(self.theory, action.receive, bound)
+                    yield from self.run(action.body, received)
+            else:
+                for received in self._receive(action.receive, path):
+                    yield from self.run(action.body, received)
+
+    def _correct(self, process: str | None, path: ActionPath) -> ActionPath:
+        """The path on which the process `self` is not Byzantine."""
+        if process not in self.theory.byzantine.values:
+            return path
+        is_faulty = self._here(path).formula(is_byzantine(self.model, process), path.env)
+        return path.assume(negation(is_faulty))
+
+    def _self_param(self, process: str | None) -> list[tuple[str, Type]]:
+        """The parameter `self`, if the process has identities."""
+        ident = self.model.processes[process].ident if process else None
+        return [("self", ident)] if ident is not None else []
+
+    def _with_params(
+        self, path: ActionPath, params: list[tuple[str, Type]]
+    ) -> Iterator[ActionPath]:
+        """Binds the parameters to fresh constants: a path for each combination of alternatives."""
+        if not params:
+            yield path
+            return
+        (name, t), *rest = params
+        for alternative in self.theory.alternatives(t):
+            constants = [fresh_const(sort, name.split("#")[0]) for sort in alternative.sorts]
+            value = alternative.make(constants)
+            bound = path.bind(name, value, constants).assume(self.theory.fits(t, value))
+            yield from self._with_params(bound, rest)
+
+    def _receive(self, receive: Receive, path: ActionPath) -> Iterator[ActionPath]:
+        """The paths on which a handler receives a message from the network."""
+        message = self.model.messages[receive.message]
+        names = list(receive.fields)
+        if message.to:
+            names.append("self")
+        if message.sender:
+            names.append(receive.sender or "from#message")
+        fields = zip(names, self.theory.relations.fields(message.name), strict=True)
+        params = [(name, t) for name, (_, t) in fields if name != "self"]
+        for bound in self._with_params(path, params):
+            receiver = bound.env.get("self")
+            # The type of the address may span the ranges of several processes.
+            if receiver is not None and message.to is not None:
+                _, receiver = self.theory.narrow(message.to, receiver)
+            values = [receiver if name == "self" else bound.env[name] for name in names]
+            received = bound.assume(self._in_network(receive.message, values))
+            yield received
+            if self.model.network.kind != "set":
+                yield self._remove_message(receive.message, values, received)
+
+    def _remove_message(self, message: str, values: list[Value], path: ActionPath) -> ActionPath:
+        """The path on which the last copy of this message leaves the network."""
+        kind = MessageKind(self.theory, message)
+        return replace(path, net=kind.without(path.net, kind.matcher(values)))
+
+    def _fault_paths(self, step: SymbolicStep) -> Iterator[ActionPath]:
+        """The paths on which a message is lost or duplicated, or a process stops."""
+        if step.kind == "stop":
+            yield self._empty_path()
+        for message in step.messages:
+            params = [(f"{name}#fault", t) for name, t in self.theory.relations.fields(message)]
+            for bound in self._with_params(self._empty_path(), params):
+                values = [bound.env[name] for name, _ in params]
+                path = bound.assume(self._in_network(message, values))
+                yield path
+                if step.kind == "loss":
+                    yield self._remove_message(message, values, path)
+
+    def _in_network(self, message: str, values: list[Value]) -> Formula:
+        """Is a message with these fields in the network? A field that is None may be anything."""
+        tags: list[str] = []
+        scalars: list[Value] = []
+        conditions = []
+        for value, (_, t) in zip(values, self.theory.relations.fields(message), strict=True):
+            if value is None:
+                tags.append(WILDCARD)
+                continue
+            # The value was built from one alternative, so only one form is possible.
+            form = next(f for f in self.theory.decompose(t, value) if not is_false(f.condition))
+            conditions.append(form.condition)
+            tags.append(form.tag)
+            scalars += form.scalars
+        present: Formula = self.theory.with_terms(scalars, partial(self.net, message, tuple(tags)))
+        return both(all_of(conditions), present)
+
+    def run(self, body: tuple[ir.Stmt, ...], path: ActionPath) -> Iterator[ActionPath]:
+        """Every path through a block."""
+        if any(is_false(g) for g in path.guards):
+            return
+        if not body:
+            yield path
+            return
+        for following in self._step(body[0], path):
+            yield from self.run(body[1:], following)
+
+    def _step(self, s: ir.Stmt, path: ActionPath) -> Iterator[ActionPath]:
+        with located_at(s):
+            yield from self._statement(s, path)
+
+    def _statement(self, s: ir.Stmt, path: ActionPath) -> Iterator[ActionPath]:
+        here = self._here(path)
+        match s:
+            case ir.Require():
+                yield self._filter(path, s.cond)
+            case ir.LetStmt():
+                yield self._let(s, path)
+            case ir.Assign():
+                yield self._assign(s, path)
+            case ir.Send():
+                operands = (*s.args, s.to) if s.to else s.args
+                path = self._require_defined(path, *operands)
+                path = self._require(path, self._sendable(s, path, path.env))
+                yield replace(path, net=self._sent(s, path, path.env, path.net))
+            case ir.IfStmt():
+                path = self._require_defined(path, s.cond)
+                condition = here.formula(s.cond, path.env)
+                yield from self.run(s.then, path.assume(condition))
+                yield from self.run(s.orelse, path.assume(negation(condition)))
+            case ir.Choose():
+                yield from self._choose(s, path)
+            case ir.ForAll():
+                yield self._for_all(s, path)
+            case _:
+                raise AssertionError(s)
+
+    def _let(self, s: ir.LetStmt, path: ActionPath) -> ActionPath:
+        """A maximum or minimum of integers gets a constant, so that it is defined only once."""
+        path = self._require_defined(path, s.value)
+        value = self._here(path).value(s.value, path.env)
+        if not (isinstance(value, Cut) and self.theory.numbers):
+            return path.bind(s.name, value)
+        constant = fresh_const(value.sort, ir.base_name(s.name))
+        named = path.assume(self.theory.equals_term(value, constant))
+        return named.bind(s.name, Term(constant), [constant])
+
+    def _filter(self, path: ActionPath, condition: ir.Expr) -> ActionPath:
+        """The path on which a condition is defined and true."""
+        path = self._require_defined(path, condition)
+        return path.assume(self._here(path).formula(condition, path.env))
+
+    def _choose(self, s: ir.Choose, path: ActionPath) -> Iterator[ActionPath]:
+        here = self._here(path)
+        if family := here.quorum_family(s.domain):
+            quorum = fresh_const(self.theory.quorums.sort(family), s.name.split("#")[0])
+            path = path.assume(self.theory.quorums.nonempty(family))
+            yield self._filter(
+                path.bind(s.name, self.theory.quorums.members(family, quorum), [quorum]), s.where
+            )
+            return
+        path = self._require_defined(path, s.domain)
+        for bound in self._with_params(path, [(s.name, s.type)]):
+            in_domain = here.membership(s.domain, path.env)(bound.env[s.name])
+            yield self._filter(bound.assume(in_domain), s.where)
+
+    def _crash(self, step: SymbolicStep) -> Iterator[ActionPath]:
+        """Resets volatile variables, then restarts the process."""
+        assert step.process
+        chosen = self._with_params(self._empty_path(), self._self_param(step.process))
+        paths = [self._correct(step.process, path) for path in chosen]
+        restart = restart_of(self.model, self.decl, step.process)
+        for var in restart.reset:
+            paths = [after for path in paths for after in self._reset(var, path)]
+        for path in paths:
+            yield from self.run(restart.body, path)
+
+    def _reset(self, var: VarDecl, path: ActionPath) -> Iterator[ActionPath]:
+        """Resets a variable. If its initial value is chosen, each alternative gives a path."""
+        here = self._here(path)
+        if not var.choice:
+            path = self._require(path, has_initial_value(here, var, path.env))
+            yield self._assign_own_cell(
+                var, path, here.fit(var.cell, here.value(var.init, path.env))
+            )
+            return
+        name = var.name + "#reset"
+        for bound in self._with_params(path, [(name, var.cell)]):
+            value = bound.env[name]
+            defined = self._require(bound, has_initial_value(here, var, bound.env, value))
+            is_offered = here.membership(var.init, bound.env)(value)
+            yield self._assign_own_cell(var, defined.assume(is_offered), value)
+
+    def _assign_own_cell(self, var: VarDecl, path: ActionPath, value: Value) -> ActionPath:
+        """Assigns to the cell of the process `self`, or to the whole variable if there is none."""
+        process = path.env.get("self")
+        if process is None:
+            return path.assign(var.name, value)
+        return path.assign(var.name, self.theory.with_entry(path.state[var.name], process, value))

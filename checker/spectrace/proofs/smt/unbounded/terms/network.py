@@ -1,0 +1,153 @@
+"""The network for any size: a relation for each kind of message and each pattern of its fields.
+
+A relation for the pattern in `sent M(a, _)` saves the quantifier over the second field. Axioms tie
+the relations of one kind of message together.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from itertools import product
+from typing import Any
+
+import z3
+
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.model import MessageDecl
+from spectrace.proofs.smt.unbounded.terms import names
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    FALSE,
+    Formula,
+    every,
+    fresh_const,
+    implies,
+    lift,
+)
+from spectrace.proofs.smt.unbounded.terms.shapes import Term
+from spectrace.proofs.smt.unbounded.terms.values import ValueOperations
+
+WILDCARD = "_"
+
+# For each field of a message, WILDCARD or the tag of an alternative of its type.
+Pattern = tuple[str, ...]
+
+# Tells whether the network has a message of some kind that matches a pattern and its terms.
+Net = Callable[[str, Pattern, list[Any]], Formula]
+
+
+def is_finer(fine: Pattern, coarse: Pattern) -> bool:
+    """Does `fine` result from filling in at least one wildcard of `coarse`?"""
+    return fine != coarse and all(y in (x, WILDCARD) for x, y in zip(fine, coarse, strict=True))
+
+
+class Relations:
+    """The message relations, which are declared on first use."""
+
+    def __init__(self, theory: ValueOperations, messages: dict[str, MessageDecl]) -> None:
+        self.theory = theory
+        self.messages = messages
+        self.used: dict[tuple[str, Pattern], Any] = {}
+
+    def fields(self, message: str) -> list[tuple[str, types.Type]]:
+        """The fields of a message, followed by its receiver and sender if it has them."""
+        decl = self.messages[message]
+        fields = list(decl.payload.fields)
+        if decl.to is not None:
+            fields.append(("to", decl.to))
+        if decl.sender is not None:
+            fields.append(("from", decl.sender))
+        return fields
+
+    def _sorts_by_field(self, message: str, pattern: Pattern) -> Iterator[list[Any]]:
+        for (_, t), tag in zip(self.fields(message), pattern, strict=True):
+            sorts = {
+                alternative.tag: alternative.sorts for alternative in self.theory.alternatives(t)
+            }
+            yield sorts.get(tag, [])  # a wildcard has no terms
+
+    def sorts(self, message: str, pattern: Pattern) -> list[Any]:
+        """The sorts of the terms of a pattern."""
+        return [sort for sorts in self._sorts_by_field(message, pattern) for sort in sorts]
+
+    def split(self, message: str, pattern: Pattern, terms: list[Any]) -> list[list[Any]]:
+        """Groups the terms of a pattern by field."""
+        remaining = iter(terms)
+        return [
+            [next(remaining) for _ in sorts] for sorts in self._sorts_by_field(message, pattern)
+        ]
+
+    def symbol(self, message: str, pattern: Pattern) -> Any:
+        """The relation of a pattern."""
+        key = message, pattern
+        if key not in self.used:
+            sorts = self.sorts(message, pattern)
+            name = names.message(message, pattern)
+            if sorts:
+                self.used[key] = z3.Function(name, *sorts, z3.BoolSort())
+            else:
+                self.used[key] = lambda *_: z3.Bool(name)
+        return self.used[key]
+
+    def whole(self, message: str) -> list[Pattern]:
+        """The patterns without wildcards."""
+        tags = [
+            [alternative.tag for alternative in self.theory.alternatives(t)]
+            for _, t in self.fields(message)
+        ]
+        return list(product(*tags))
+
+    def _project(self, message: str, fine: Pattern, coarse: Pattern, terms: list[Any]) -> list[Any]:
+        """Drops those terms of the pattern `fine` whose fields are wildcards in `coarse`."""
+        kept = []
+        for tag, field_terms in zip(coarse, self.split(message, fine, terms), strict=True):
+            if tag != WILDCARD:
+                kept += field_terms
+        return kept
+
+    def axioms(self) -> Iterator[Any]:
+        """The axioms that a message which matches a pattern matches every coarser one."""
+        for (message, fine), (other_message, coarse) in product(self.used, repeat=2):
+            if message == other_message and is_finer(fine, coarse):
+                terms = [fresh_const(sort) for sort in self.sorts(message, fine)]
+                matches_fine = self.used[message, fine](*terms)
+                projected = self._project(message, fine, coarse, terms)
+                matches_coarse = self.used[message, coarse](*projected)
+                yield every(terms, implies(lift(matches_fine), lift(matches_coarse))).pos
+
+    def lookups(self) -> Iterator[tuple[tuple[Any, ...], Callable[[list[Any]], Any]]]:
+        """For each pattern with wildcards: the sorts of its terms, and its totality axiom."""
+        for message, pattern in list(self.used):
+            if WILDCARD in pattern:
+                sorts = tuple(self.sorts(message, pattern))
+                yield sorts, partial(self._totality_axiom, message, pattern)
+
+    def _totality_axiom(self, message: str, pattern: Pattern, terms: list[Any]) -> Any:
+        """The axiom that a match of the pattern at these terms extends to a whole message."""
+        cases = []
+        for full_pattern in self.whole(message):
+            if not is_finer(full_pattern, pattern):
+                continue
+            fresh = [fresh_const(sort) for sort in self.sorts(message, full_pattern)]
+            projected = self._project(message, full_pattern, pattern, fresh)
+            agree = [x == term for x, term in zip(projected, terms, strict=True)]
+            in_range = self._ranges(message, pattern, self.split(message, full_pattern, fresh))
+            condition = z3.And(self.symbol(message, full_pattern)(*fresh), *agree, *in_range)
+            cases.append(z3.Exists(fresh, condition) if fresh else condition)
+        return z3.Implies(self.used[message, pattern](*terms), z3.Or(*cases))
+
+    def _ranges(self, message: str, pattern: Pattern, by_field: list[list[Any]]) -> Iterator[Any]:
+        """The numbers in place of wildcards fit their fields, as those of every sent message do."""
+        for (_, t), tag, terms in zip(self.fields(message), pattern, by_field, strict=True):
+            if tag == WILDCARD and isinstance(t, types.Int) and self.theory.numbers:
+                yield self.theory.fits(t, Term(terms[0])).pos
+
+
+def empty_network(_message: str, _pattern: Pattern, _terms: list[Any]) -> Formula:
+    """The network before any message is sent."""
+    return FALSE
+
+
+def symbolic_network(relations: Relations) -> Net:
+    """An arbitrary network: the one that the relations stand for."""
+    return lambda message, pattern, terms: lift(relations.symbol(message, pattern)(*terms))

@@ -1,0 +1,148 @@
+"""Sequences of any length: a length, and a function from integer positions to items.
+
+Items at positions outside a sequence are arbitrary. Sequences in messages, in sets and under
+quantifiers are elements of a sort, with functions for the length and the items. No axiom says that
+two such elements with equal items are equal; instead, an asserted equality compares the elements
+themselves, and a negated one their items.
+Invariant: if the sort consists of all finite sequences, all formulas here are true.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import z3
+
+from spectrace.core.spec.typed.types import Int, Type
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    FALSE,
+    TRUE,
+    Formula,
+    all_of,
+    both,
+    every,
+    fresh_const,
+    implies,
+    is_true,
+    lift,
+    negation,
+    some,
+)
+from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Members,
+    Numeral,
+    SymbolicSequence,
+    Value,
+    is_numeral,
+)
+from spectrace.proofs.smt.unbounded.terms.values import ValueOperations
+
+POSITION = z3.IntSort()
+NUMBER = Int(0, None)
+
+
+def position(theory: ValueOperations, v: Value) -> Value:
+    """A number as a term or cut of the integer sort."""
+    return theory.to_sort(v, POSITION)
+
+
+def at(theory: ValueOperations, s: SymbolicSequence, i: Value, elem: Type) -> Value:
+    """s[i], of type `elem`. The literal `[]` does not know that type."""
+    if s.items is None:
+        return theory.undefined(elem)
+    return theory.with_term(position(theory, i), s.at)
+
+
+def with_item(theory: ValueOperations, s: SymbolicSequence, i: Value, v: Value) -> SymbolicSequence:
+    """The sequence with the item at position i replaced by v."""
+    k = position(theory, i)
+    return SymbolicSequence(
+        s.elem, s.length, lambda x: theory.merge(theory.equals_term(k, x), v, s.at(x))
+    )
+
+
+def literal(theory: ValueOperations, elem: Type, items: tuple[Value, ...]) -> SymbolicSequence:
+    """The sequence of these items."""
+
+    def item_at(i: Any) -> Value:
+        item = items[-1]
+        for n in reversed(range(len(items) - 1)):
+            item = theory.merge(lift(i == n), items[n], item)
+        return item
+
+    return SymbolicSequence(elem, Numeral(len(items)), item_at if items else None)
+
+
+def concat(
+    theory: ValueOperations, elem: Type, a: SymbolicSequence, b: SymbolicSequence
+) -> SymbolicSequence:
+    """The items of a, followed by those of b."""
+    if a.items is None:
+        return b
+    if b.items is None:
+        return a
+    # Appending a single item, the common case, needs no arithmetic on positions.
+    appended = b.at(z3.IntVal(0)) if is_numeral(b.length, 1) else None
+
+    def item_of_b(i: Any) -> Value:
+        if appended is not None:
+            return appended
+        return theory.with_term(position(theory, a.length), lambda n: b.at(i - n))
+
+    def item_at(i: Any) -> Value:
+        return theory.merge(theory.before(i, a), a.at(i), item_of_b(i))
+
+    return SymbolicSequence(elem, theory.plus(a.length, b.length), item_at)
+
+
+def part(
+    theory: ValueOperations, elem: Type, s: SymbolicSequence, start: Value, stop: Value
+) -> SymbolicSequence:
+    """s[start:stop]"""
+    if is_numeral(start, 0):
+        return SymbolicSequence(elem, stop, s.items)
+
+    def item_at(i: Any) -> Value:
+        return theory.with_term(position(theory, start), lambda offset: s.at(i + offset))
+
+    return SymbolicSequence(elem, theory.minus(stop, start), item_at if s.items else None)
+
+
+def sliceable(theory: ValueOperations, s: SymbolicSequence, a: Value, b: Value) -> Formula:
+    """0 <= a <= b <= len(s)"""
+
+    def at_most(x: Value, y: Value) -> Formula:
+        return negation(theory.less(NUMBER, y, x))
+
+    return all_of((at_most(Numeral(0), a), at_most(a, b), at_most(b, s.length)))
+
+
+def has_index(theory: ValueOperations, s: SymbolicSequence, index: Value) -> Formula:
+    """0 <= index < len(s)"""
+    in_bounds: Formula = theory.with_term(position(theory, index), lambda i: theory.inside(i, s))
+    return in_bounds
+
+
+def indices(theory: ValueOperations, s: SymbolicSequence) -> Members:
+    """The set of the positions of a sequence."""
+    return Members(NUMBER, lambda index: has_index(theory, s, index))
+
+
+def all_items(
+    theory: ValueOperations, s: SymbolicSequence, body: Callable[[Value], Formula]
+) -> Formula:
+    """Does `body` hold for every item?"""
+    if s.items is None:
+        return TRUE
+    i = fresh_const(POSITION, "i")
+    condition = body(s.at(i))
+    return TRUE if is_true(condition) else every([i], implies(theory.inside(i, s), condition))
+
+
+def has(theory: ValueOperations, s: SymbolicSequence, x: Value) -> Formula:
+    """Is x one of the items?"""
+    if s.items is None:
+        return FALSE
+    i = fresh_const(POSITION, "i")
+    return some([i], both(theory.inside(i, s), theory.equal(s.at(i), x)))

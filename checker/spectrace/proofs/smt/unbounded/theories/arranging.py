@@ -1,0 +1,153 @@
+"""Filtering and sorting sequences of any length.
+
+Axiomatized functions map each result position to its source position.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import z3
+
+from spectrace.core.spec.typed import types
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    Formula,
+    fresh_const,
+    implies,
+    is_true,
+    lift,
+)
+from spectrace.proofs.smt.unbounded.terms.sequences import POSITION, position
+from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Members,
+    NotEncodable,
+    Numeral,
+    Opt,
+    Parts,
+    SymbolicSequence,
+    Term,
+    Value,
+)
+from spectrace.proofs.smt.unbounded.theories.theory import Theory
+
+
+def filter_sequence(
+    theory: Theory, sequence: SymbolicSequence, keeps: Callable[[Any], Formula]
+) -> SymbolicSequence:
+    """The items at the positions that satisfy `keeps`.
+
+    `rank(i)` counts the kept positions before i, and `source(k)` is the original position of
+    item k of the result.
+    """
+    i, j, k = (fresh_const(POSITION, name) for name in "ijk")
+    if sequence.items is None:
+        return sequence
+    condition = keeps(i)
+    if is_true(condition):
+        return sequence
+
+    # All axioms use one polarity, so that they stay consistent where the condition is undefined.
+    kept = condition.pos
+    family = theory.definitions.family("filtered", kept, i)
+    rank = family.function("rank")
+    source = family.function("source")
+    next_rank = rank(i) + z3.If(kept, 1, 0)
+    family.axiom([i], [i >= 0], rank(i) >= 0, rank(i) <= i)
+    family.axiom([i, j], [i >= 0, i < j], next_rank <= rank(j), rank(j) < next_rank + j - i)
+    family.axiom([i], [i >= 0, kept], source(rank(i)) == i)
+
+    origin = source(k)
+    family.axiom(
+        [j, k],
+        [j >= 0, k >= 0, k < rank(j)],
+        origin >= 0,
+        origin < j,
+        rank(origin) == k,
+        z3.substitute(kept, (i, origin)),
+    )
+    gap = family.function("gap")(j)  # a position before j that is not kept, if there is one
+    gap_is_dropped = z3.Not(z3.substitute(kept, (i, gap)))
+    family.axiom([j], [j >= 0, rank(j) < j], gap >= 0, gap < j, gap_is_dropped)
+
+    length = theory.with_term(position(theory, sequence.length), lambda n: Term(rank(n)))
+    return SymbolicSequence(sequence.elem, length, lambda x: sequence.at(source(x)))
+
+
+def sort_sequence(theory: Theory, sequence: SymbolicSequence) -> SymbolicSequence:
+    """The items in ascending order.
+
+    `source(n, k)` is the position of the k-th smallest of the first n items, and `rank` is its
+    inverse.
+    """
+    if sequence.items is None:
+        return sequence
+    i, j, n = (fresh_const(POSITION, name) for name in "ijn")
+    # Comparing one term at two positions gives a total preorder, also where it is undefined.
+    item_at_i = sequence.at(i)
+    less = theory.less(sequence.elem, item_at_i, _moved(item_at_i, i, j)).pos
+    family = theory.definitions.family("sorted", less, i, j)
+    rank = family.function("rank", 2)
+    source = family.function("source", 2)
+    for permutation, inverse in ((rank, source), (source, rank)):
+        image = permutation(n, i)
+        family.axiom([n, i], [i >= 0, i < n], image >= 0, image < n, inverse(n, image) == i)
+    out_of_order = z3.substitute(less, (i, source(n, i)), (j, source(n, j)))
+    family.axiom([n, i, j], [j >= 0, j < i, i < n], z3.Not(out_of_order))
+
+    def item(k: Any) -> Value:
+        length = position(theory, sequence.length)
+        return theory.with_term(length, lambda count: sequence.at(source(count, k)))
+
+    return SymbolicSequence(sequence.elem, sequence.length, item)
+
+
+def sort_set(theory: Theory, members: Members) -> SymbolicSequence:
+    """A set of numbers as an ascending sequence.
+
+    An infinite set cannot be sorted, so the axioms apply only if all elements are within the range
+    of their type.
+    """
+    if not isinstance(members.elem, types.Int) or any(
+        end is None for end in theory.bounds(members.elem)
+    ):
+        raise NotEncodable(
+            f"`sorted` of a set of {types.show(members.elem)}",
+            "only a sequence, or a set of numbers from a range, can be sorted",
+        )
+    x, i, j = (fresh_const(POSITION, name) for name in "xij")
+    is_member = theory.contains(members, Term(x)).pos
+    finite = z3.ForAll([x], implies(lift(is_member), theory.in_range(members.elem, Term(x))).pos)
+    family = theory.definitions.family("ascending", is_member, x)
+    item = family.function("item")
+    rank = family.function("rank")
+    length = family.function("length", 0)()
+    least, most = theory.bounds(members.elem)
+    family.axiom([], [finite], length >= 0, z3.Or(length == 0, length <= most - least + 1))
+    family.axiom([x], [finite, is_member], rank(x) >= 0, rank(x) < length, item(rank(x)) == x)
+    family.axiom(
+        [i],
+        [finite, i >= 0, i < length],
+        rank(item(i)) == i,
+        z3.substitute(is_member, (x, item(i))),
+    )
+    family.axiom([i, j], [finite, i >= 0, i < j, j < length], item(i) < item(j))
+    return SymbolicSequence(members.elem, Term(length), lambda k: Term(item(k)))
+
+
+def _moved(item: Value, old: Any, new: Any) -> Value:
+    """An item of a sequence, with another term for its position. Raises NotEncodable."""
+    match item:
+        case None | Numeral():
+            return item
+        case Term(term):
+            return Term(z3.substitute(term, (old, new)))
+        case Parts(values, name):
+            return Parts(tuple(_moved(value, old, new) for value in values), name)
+        case Opt(present, value) if present.plain:
+            return Opt(lift(z3.substitute(present.pos, (old, new))), _moved(value, old, new))
+    # A `Cut` or `Pick` may denote no value, and then the items are not totally ordered.
+    raise NotEncodable(
+        "`sorted` of items that are found by a quantifier",
+        "store the sequence in one step, and sort it in the next",
+    )

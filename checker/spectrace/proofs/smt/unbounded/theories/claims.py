@@ -1,0 +1,135 @@
+"""Arithmetic on the sizes of sets and sorts, decided for all values of the parameters.
+
+If quorums are defined by the number of members (`len(q) >= r`), whether they intersect is a
+question about numbers: sets of i and j out of n elements can be disjoint exactly if i + j <= n.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import cached_property
+from typing import Any
+
+import z3
+
+from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
+from spectrace.core.spec.typed.ir import Apply, Call, Const, Expr, Fit, If, Param, Size
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.types import Bool, Int
+from spectrace.proofs.smt.unbounded.terms import names
+
+# The work that the solver may do on one question. Unlike a time-out, it gives the same encoding on
+# a busy machine.
+RESOURCES = 2_000_000
+MEMBERS = z3.Int("the number of members")  # the unknown in a condition on the size of a set
+# The method of a Z3 term for each binary operator.
+METHODS = {
+    "add": "__add__",
+    "sub": "__sub__",
+    "mul": "__mul__",
+    "lt": "__lt__",
+    "le": "__le__",
+    "gt": "__gt__",
+    "ge": "__ge__",
+    "eq": "__eq__",
+    "ne": "__ne__",
+}
+
+
+class NotArithmetic(Exception):
+    """An expression is not only about numbers."""
+
+
+def _no_other(_: Expr) -> Any:
+    raise NotArithmetic
+
+
+def at_size(condition: Any, size: Any) -> Any:
+    """A condition on `MEMBERS`, for another term."""
+    return z3.substitute(condition, (MEMBERS, size))
+
+
+class SizeArithmetic:
+    """Translates conditions on sizes, and decides them under the assumptions of a model."""
+
+    def __init__(self, model: Model, params: dict[str, Any]) -> None:
+        self.model = model
+        self.params = params  # the values of bool and enum parameters
+        self._proved: dict[str, bool] = {}
+
+    def term(self, e: Expr, other: Callable[[Expr], Any] = _no_other) -> Any:
+        """The term of an expression. Raises NotArithmetic.
+
+        other: translates the parts that are not arithmetic, such as the size of a set.
+        """
+        match e:
+            case Const(Bool(), v):
+                return z3.BoolVal(v)
+            case Const(_, int(v)):
+                return z3.IntVal(v)
+            case Size(_, sort):
+                return z3.Int(names.size(sort))
+            case Param(_, name) if name in self.params:
+                return self.term(Const(e.type, self.params[name]))
+            case Param(Int(), name):
+                return z3.Int(names.param(name))
+            case Fit(Int(), value):
+                return self.term(value, other)
+            case If():
+                return z3.If(*(self.term(part, other) for part in (e.cond, e.then, e.orelse)))
+            case Call(_, name, ()) if name not in find_recursive_definitions(self.model.defs):
+                try:
+                    return self.term(self.model.defs[name].body)
+                except NotArithmetic:
+                    return other(e)
+            case Apply(_, "not", (operand,)):
+                return z3.Not(self.term(operand, other))
+            case Apply(_, "div" | "mod" as op, (dividend, Const(_, int(divisor)))) if divisor > 0:
+                number = self.term(dividend, other)
+                return number / divisor if op == "div" else number % divisor
+            case Apply(_, op, (left, right)) if op in METHODS:
+                return getattr(self.term(left, other), METHODS[op])(self.term(right, other))
+        return other(e)
+
+    @cached_property
+    def assumptions(self) -> list[Any]:
+        """The assumptions about sizes.
+
+        Those that cannot be translated are dropped, which is sound: more sizes are considered.
+        """
+        assumptions = [z3.Int(names.size(s)) >= 1 for s in self.model.sorts]
+        for assumption in self.model.assumes:
+            try:
+                assumptions.append(self.term(assumption.expr))
+            except NotArithmetic:
+                continue
+        return assumptions
+
+    def proves(self, premises: list[Any], conclusion: Any) -> bool:
+        """Do the premises imply the conclusion at all sizes? False if the solver cannot tell."""
+        counterexample = z3.And(*premises, z3.Not(conclusion))
+        key = counterexample.sexpr()
+        if key not in self._proved:
+            solver = z3.SimpleSolver()
+            solver.set("rlimit", RESOURCES)
+            solver.add(*self.assumptions, counterexample)
+            self._proved[key] = solver.check() == z3.unsat
+        return self._proved[key]
+
+    def smallest(self, conditions: list[Any], sort: str) -> list[str]:
+        """Sizes that satisfy the conditions with the fewest identities of a sort, as text."""
+        solver = z3.Optimize()
+        solver.set("rlimit", RESOURCES)
+        solver.add(*self.assumptions, *conditions)
+        solver.minimize(z3.Int(names.size(sort)))
+        if solver.check() != z3.sat:
+            return []
+        witness = solver.model()
+        values = {decl.name(): witness[decl] for decl in witness.decls()}
+        symbols = {
+            sort: names.size(sort),
+            **{name: names.param(name) for name in self.model.params},
+        }
+        return [
+            f"{name} = {values[symbol]}" for name, symbol in symbols.items() if symbol in values
+        ]

@@ -1,0 +1,89 @@
+"""Thresholds keep their defaults in a proof for any size.
+
+`param quorum_size: int = len(Node) // 2 + 1` is a formula for every size, and a protocol is seldom
+correct for other values. So if the instance does not change such a parameter, the proof assumes the
+formula, and reports that. All other numeric parameters may have any value.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.sizes import used_sizes
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Assume, Model
+from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.proofs.smt.unbounded.theories.thresholds import COMPARISONS
+
+REMARK = ", its default"
+
+
+def assume_default_thresholds(instance: Instance) -> Instance:
+    """The instance of a model that assumes the defaults of its unchanged thresholds."""
+    model = instance.model
+    binder = Binder(model, instance.sizes)
+    formulas = {
+        name: param.default
+        for name, param in model.params.items()
+        if isinstance(param.type, types.Int) and param.default and used_sizes(param.default)
+    }
+    if not formulas:
+        return instance
+    thresholds = _thresholds(model) - tied_parameters(model)
+    assumptions = []
+    for name, default in formulas.items():
+        if name in thresholds and binder.evaluate_constant(default) == instance.sizes[name]:
+            expr = ir.Apply(types.BOOL, "eq", (ir.Param(model.params[name].type, name), default))
+            assert default.span is not None
+            text = f"{name} == {model.source.snippet(default.span)}{REMARK}"
+            assumptions.append(Assume(expr, text, span=model.params[name].span))
+    if not assumptions:
+        return instance
+    return replace(instance, model=replace(model, assumes=(*model.assumes, *assumptions)))
+
+
+def tied_parameters(model: Model) -> set[str]:
+    """The parameters whose defaults the model assumes."""
+    return {a.text.partition(" ")[0] for a in model.assumes if a.text.endswith(REMARK)}
+
+
+def _thresholds(model: Model) -> set[str]:
+    """The parameters with which the size of a set is compared.
+
+    Those of quorums that are declared to meet are left out: the declaration restricts them.
+    """
+    statements = [s for action in model.actions for s in action.body]
+    predicates = [q.predicate for q in model.quorums.values() if q.predicate]
+    roots = [*statements, *predicates, *(prop.expr for prop in model.properties)]
+    thresholds = set()
+    for node in walk_with_definitions(model, *roots):
+        if isinstance(node, ir.Apply) and node.op in COMPARISONS:
+            numbers = [number for operand in node.args for number in _numbers(model, operand)]
+            if any(map(_is_size_of_set, numbers)):
+                thresholds |= {number.name for number in numbers if isinstance(number, ir.Param)}
+    for quorum in model.quorums.values():
+        for name in (quorum.name, *quorum.meets) if quorum.meets else ():
+            thresholds -= used_sizes(model.quorums[name].predicate)
+    return thresholds
+
+
+def _numbers(model: Model, e: ir.Expr, called: tuple[str, ...] = ()) -> list[ir.Expr]:
+    """The operands of the arithmetic in an expression."""
+    match e:
+        case ir.Apply(op="add" | "sub" | "mul" | "div" | "min2" | "max2"):
+            parts = e.args
+        case ir.If():
+            parts = (e.then, e.orelse)
+        case ir.Fit():
+            parts = (e.value,)
+        case ir.Call(type=types.Int()) if e.name not in called:
+            return _numbers(model, model.defs[e.name].body, (*called, e.name))
+        case _:
+            return [e]
+    return [number for part in parts for number in _numbers(model, part, called)]
+
+
+def _is_size_of_set(e: ir.Expr) -> bool:
+    return isinstance(e, ir.Apply) and e.op == "len" and isinstance(e.args[0].type, types.Set)

@@ -1,0 +1,116 @@
+"""The parameters of a model, and the ranges of numbers that depend on them.
+
+This is the part of the theory on which quorums, counted sets and sums are built.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+import z3
+
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import OpenSize
+from spectrace.core.spec.typed.model import Model
+from spectrace.proofs.smt.unbounded.terms import names
+from spectrace.proofs.smt.unbounded.terms.arithmetic import IN_BOUNDS
+from spectrace.proofs.smt.unbounded.terms.definitions import Definitions
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    FALSE,
+    TRUE,
+    Formula,
+    both,
+    is_false,
+    lift,
+    negation,
+)
+from spectrace.proofs.smt.unbounded.terms.shapes import Members, Term, Value
+from spectrace.proofs.smt.unbounded.terms.values import ValueOperations
+from spectrace.proofs.smt.unbounded.theories.claims import SizeArithmetic
+
+
+def _pinned_numbers(model: Model) -> dict[str, int]:
+    """The parameters with an assumption such as `queue == 0`. Their values simplify formulas."""
+    pinned = {}
+    for assumption in model.assumes:
+        match assumption.expr:
+            case ir.Apply(op="eq", args=(ir.Param(types.Int(), name), ir.Const(_, int(value)))):
+                pinned[name] = value
+    return pinned
+
+
+class Parameters(ValueOperations):
+    """Operations on values that know the parameters of a model.
+
+    `params`: the bool and enum parameters, whose values are fixed.
+    """
+
+    def __init__(self, model: Model, params: dict[str, Any], numbers: bool) -> None:
+        super().__init__(numbers)
+        self.model = model
+        self.params = {**_pinned_numbers(model), **params} if numbers else params
+        self.definitions = Definitions()
+        self.arithmetic = SizeArithmetic(model, params)
+        self._limits: dict[ir.Expr, Any] = {}  # bounds that are not arithmetic
+
+    def bounds(self, t: types.Int) -> tuple[Any, Any]:
+        """The bounds of a range, each an int, a term, or None if there is none."""
+        return self._limit(t.lo), self._limit(t.hi)
+
+    def is_zero(self, cap: types.Bound) -> bool:
+        return isinstance(cap, ir.Param) and self.params.get(cap.name) == 0
+
+    def at_most(self, low: types.Bound, high: types.Bound) -> Formula:
+        """low <= high, for two bounds of types. True if one is left out."""
+        terms = self._limit(low), self._limit(high)
+        if any(x is None for x in terms) or not any(z3.is_expr(x) for x in terms):
+            return TRUE
+        return lift(terms[0] <= terms[1])
+
+    def _limit(self, bound: Any) -> Any:
+        """The bound of a type, as in `bounds`.
+
+        A bound with other operators than those of arithmetic becomes an uninterpreted constant.
+        """
+        match bound:
+            case None | int():
+                return bound
+            case OpenSize():
+                return None
+            case ir.Const(_, int(n)):
+                return n
+            case ir.Param(_, name) if name in self.params:
+                return self.params[name]
+            case ir.Param(_, name):
+                return z3.Int(names.param(name))
+            case ir.Size(_, sort):
+                return z3.Int(names.size(sort))
+            case ir.Apply(_, op, args) if op in IN_BOUNDS:
+                operands = [self._limit(x) for x in args]
+                if None not in operands:
+                    return IN_BOUNDS[op](*operands)
+        return self._limits.setdefault(bound, z3.Int(names.limit(len(self._limits))))
+
+    def in_range(self, t: types.Type, v: Value) -> Formula:
+        if not (self.numbers and isinstance(t, types.Int)):
+            return TRUE
+        lo, hi = self.bounds(t)
+
+        def as_term(bound: Any) -> Term:
+            return Term(z3.IntVal(bound) if isinstance(bound, int) else bound)
+
+        above_lo = TRUE if lo is None else negation(self.less(t, v, as_term(lo)))
+        below_hi = TRUE if hi is None else negation(self.less(t, as_term(hi), v))
+        return both(above_lo, below_hi)
+
+    def has_type(self, t: types.Type, x: Value) -> Formula:
+        """Is x a value of type t?
+
+        Unlike `fits`, this is false if x is none and t is not an option.
+        """
+        possible, value = self.narrow(t, x)
+        return FALSE if is_false(possible) else both(possible, self.fits(t, value))
+
+    def all_values(self, t: types.Type) -> Members:
+        """The set of all values of a type."""
+        return Members(t, lambda x: self.has_type(t, x))

@@ -1,0 +1,100 @@
+"""Inequalities between parameters that hold in every instance, because binding enforces them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import combinations
+from typing import Any
+
+import z3
+
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.traversal import conjuncts
+from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
+from spectrace.proofs.smt.unbounded.terms.names import shown_bound
+from spectrace.proofs.smt.unbounded.theories.parameters import Parameters
+
+MAX_DISTINCT = 3  # each further identity slows down every query
+
+
+def ordered_pairs(model: Model) -> list[tuple[types.Bound, types.Bound]]:
+    """Pairs (a, b) with a <= b in every instance.
+
+    No declared range is empty, no capacity is negative, and parameters lie in their ranges."""
+    pairs = [pair for declared in _declared_types(model) for pair in _pairs_in(declared)]
+    for name, param in model.params.items():
+        match param.type:
+            case types.Int(int(low), int(high)):
+                value = ir.Param(param.type, name)
+                pairs += [(low, value), (value, high)]
+    return list(dict.fromkeys(pairs))
+
+
+def is_always_valid(model: Model, t: types.Type) -> bool:
+    """Is it known that no instance has an empty range or a negative capacity in this type?
+
+    Otherwise, to assume that a value has the type would exclude values of the parameters.
+    """
+    known = ordered_pairs(model)
+    return all(
+        pair in known or None in pair or not any(isinstance(bound, ir.Expr) for bound in pair)
+        for pair in _pairs_in(t)
+    )
+
+
+def list_least_sizes(theory: Parameters) -> Iterator[Any]:
+    """For each assumption such as `len(Node) >= 2`, that the sort has so many identities."""
+    for condition in (x for assumed in theory.model.assumes for x in conjuncts(assumed.expr)):
+        match condition:
+            case (
+                ir.Apply(op="ge" | "gt" | "eq", args=(ir.Size(_, sort), ir.Const(_, int(n))))
+                | ir.Apply(op="le" | "lt" | "eq", args=(ir.Const(_, int(n)), ir.Size(_, sort)))
+            ):
+                least = min(n + (condition.op in ("gt", "lt")), MAX_DISTINCT)
+                xs = [fresh_const(theory.sort(types.Sort(sort))) for _ in range(least)]
+                if least > 1:
+                    yield z3.Exists(xs, z3.And([x != y for x, y in combinations(xs, 2)]))
+
+
+def list_implicit_assumptions(theory: Parameters) -> Iterator[str]:
+    """What binding enforces, and so a proof assumes, though it follows from no `assume`."""
+    model = theory.model
+
+    def is_implied(low: types.Bound, high: types.Bound) -> bool:
+        return theory.arithmetic.proves(in_range, theory.at_most(low, high).pos)
+
+    for sort in model.sorts:
+        fixed = [v.name for v in model.vars.values() if v.constant and types.show(v.type) == sort]
+        if len(fixed) > 1:
+            yield f"{', '.join(fixed)} are distinct"
+    in_range: list[Any] = []
+    for name, param in model.params.items():
+        match param.type:
+            case types.Int(int(low), int(high)):
+                yield f"{name} in {low}..{high}"
+                value = ir.Param(param.type, name)
+                in_range += [theory.at_most(low, value).pos, theory.at_most(value, high).pos]
+    declared = [*_declared_types(model), *(t for t, _ in theory.ordered.values())]
+    for t in dict.fromkeys(part for whole in declared for part in types.walk_type(whole)):
+        if isinstance(t, types.Int) and not is_implied(t.lo, t.hi):
+            yield f"{shown_bound(t.lo)}..{shown_bound(t.hi)} is not empty"
+        if isinstance(t, types.Seq | types.Set | types.BagOf) and not is_implied(0, t.cap):
+            yield f"the capacity {shown_bound(t.cap)} is not negative"
+
+
+def _declared_types(model: Model) -> Iterator[types.Type]:
+    """The types that are bound in every instance. A type within an expression may not be."""
+    yield from model.types.values()
+    yield from (var.type for var in model.vars.values())
+    yield from (message.payload for message in model.messages.values())
+    yield from (t for action in model.actions for _, t in action.params)
+
+
+def _pairs_in(t: types.Type) -> Iterator[tuple[types.Bound, types.Bound]]:
+    if isinstance(t, types.Int):
+        yield t.lo, t.hi
+    if isinstance(t, types.Seq | types.Set | types.BagOf):
+        yield 0, t.cap
+    for part in types.children(t):
+        yield from _pairs_in(part)

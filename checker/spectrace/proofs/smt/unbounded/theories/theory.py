@@ -1,0 +1,179 @@
+"""The background theory of a model of any size: its sorts, quorums, parameters and sequences."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from itertools import count
+from typing import Any
+
+import z3
+
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.model import InstanceDecl, Model
+from spectrace.core.spec.typed.subtyping import variants
+from spectrace.proofs.smt.unbounded.terms import names, sequences
+from spectrace.proofs.smt.unbounded.terms.arithmetic import product_axioms, remainder_axioms
+from spectrace.proofs.smt.unbounded.terms.boxes import without_limits
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    FALSE,
+    TRUE,
+    Formula,
+    all_of,
+    both,
+    implies,
+    negation,
+    symbols_of,
+)
+from spectrace.proofs.smt.unbounded.terms.network import Relations
+from spectrace.proofs.smt.unbounded.terms.shapes import (
+    Members,
+    Multiset,
+    NeedsIntegers,
+    Numeral,
+    Parts,
+    Value,
+    as_option,
+    cases_of,
+)
+from spectrace.proofs.smt.unbounded.terms.state import Symbols
+from spectrace.proofs.smt.unbounded.theories.byzantine import ByzantineSets
+from spectrace.proofs.smt.unbounded.theories.counting import Counting
+from spectrace.proofs.smt.unbounded.theories.parameters import Parameters
+from spectrace.proofs.smt.unbounded.theories.quorums import Quorums
+from spectrace.proofs.smt.unbounded.theories.ranges import list_implicit_assumptions
+from spectrace.proofs.smt.unbounded.theories.sums import Sums
+
+
+class Theory(Parameters):
+    """The sorts of a model, its quorums and its parameters."""
+
+    def __init__(self, model: Model, params: dict[str, Any], numbers: bool = False) -> None:
+        super().__init__(model, params, numbers)
+        self.relations = Relations(self, model.messages)
+        self.stopping: frozenset[str | None] = frozenset()  # the processes that may stop
+        self.byzantine = ByzantineSets(self)
+        self.quorums = Quorums(self, self.byzantine)
+        self.counting = Counting(self, self.quorums, self.byzantine)
+        self.sums = Sums(self)
+        self.multiplies = False  # whether an expression has a product of two unknowns
+        self._box_numbers = count()
+        self._boxes: dict[types.Type, tuple[Any, Any, Symbols]] = {}
+
+    def declare_faults(self, decl: InstanceDecl) -> None:
+        """Records which processes may be faulty."""
+        self.stopping = frozenset(fault.target for fault in decl.faults if fault.kind == "stop")
+        for fault in decl.faults:
+            if fault.kind == "byzantine":
+                self.byzantine.declare(fault)
+
+    def axioms(self, formulas: list[Any]) -> list[Any]:
+        """The axioms of the sorts, and those of the functions that the formulas use."""
+        definitions = self.definitions.axioms(formulas)
+        return [
+            *definitions,
+            *(self._arithmetic_axioms([*formulas, *definitions]) if self.numbers else ()),
+            *self.orders(),
+            *self.quorums.axioms(),
+            *self.byzantine.symbols.axioms,
+            *(axiom for *_, symbols in self._boxes.values() for axiom in symbols.axioms),
+            *self.relations.axioms(),
+        ]
+
+    def _arithmetic_axioms(self, formulas: list[Any]) -> list[Any]:
+        mentioned, constants = symbols_of(formulas)
+        sizes = [names.size(sort) for sort in self.model.sorts]
+        return [
+            *(z3.Int(size) >= 1 for size in sizes if size in mentioned),
+            *(remainder_axioms(formulas) if names.REMAINDER in mentioned else ()),
+            *self.counting.axioms(mentioned, constants),
+            *self.sums.axioms(mentioned, constants),
+        ]
+
+    def costly_axioms(self) -> list[Any]:
+        """The axioms that few proofs need, and that slow the solver down."""
+        return [*self.counting.costly_axioms(), *(product_axioms() if self.multiplies else ())]
+
+    def assumptions(self) -> list[str]:
+        """What a proof assumes about the sizes, as lines of the report."""
+        return [
+            *self.byzantine.assumptions(),
+            *(f"assuming {assumption.text}" for assumption in self.model.assumes),
+            *(f"assuming {text}" for text in dict.fromkeys(list_implicit_assumptions(self))),
+            *self.quorums.assumptions(),
+        ]
+
+    # types
+
+    def fits(self, t: types.Type, v: Value) -> Formula:
+        """Is the value, whose type may be wider, a value of type t? Raises NeedsIntegers."""
+        match t:
+            case types.Int():
+                return self._fits_number(t, as_option(v).value)
+            case types.Option(elem):
+                option = as_option(v)
+                if option.value is None:
+                    return TRUE
+                return implies(option.present, self.fits(elem, option.value))
+            case types.Record(name, fs) if isinstance(v, Parts) and v.name == name:
+                return all_of(self.fits(f, x) for (_, f), x in zip(fs, v.values, strict=True))
+            case types.Record() | types.Union():
+                records = {r.name: r for r in variants(t)}
+                return all_of(
+                    implies(
+                        case.present,
+                        self.fits(records[record], case.value) if record in records else FALSE,
+                    )
+                    for record, case in cases_of(v).items()
+                )
+            case types.Tuple(es):
+                return all_of(self.fits(elem, x) for elem, x in zip(es, v.values, strict=True))
+            case types.Set(elem, cap) | types.BagOf(elem, cap):
+                elements_fit = self.for_all(v.elem, lambda x: implies(v.has(x), self.fits(elem, x)))
+                return both(elements_fit, self.within_capacity(v, cap))
+            case types.Seq(elem, cap):
+                length_fits = self.in_range(
+                    types.Int(None, cap), sequences.position(self, v.length)
+                )
+                return both(length_fits, sequences.all_items(self, v, lambda x: self.fits(elem, x)))
+            case types.MapOf(k, elem):
+                return self.for_all(k, lambda x: implies(self.fits(k, x), self.fits(elem, v.at(x))))
+        return TRUE
+
+    # collections
+
+    def boxes(self, t: types.Type) -> tuple[Any, Callable[[Any], Value]]:
+        t = without_limits(t, self.numbers)
+        if t not in self._boxes:
+            name = names.box(next(self._box_numbers))
+            sort = z3.DeclareSort(name)
+            symbols = Symbols(self, name, functions=True)
+            make = symbols.value("", t, (sort,))
+            self._boxes[t] = sort, (lambda x: replace(make([x]), term=x)), symbols
+        return self._boxes[t][:2]
+
+    def size(self, collection: Members) -> Value:
+        """The number of elements of a set or bag."""
+        if isinstance(collection, Multiset):
+            return self.sums.total(collection.elem, lambda _: TRUE, collection.count)
+        return self.counting.count(collection)
+
+    def within_capacity(self, collection: Members, cap: types.Bound) -> Formula:
+        if self._limit(cap) is None:
+            return TRUE
+        if cap in (0, 1) and not isinstance(collection, Multiset):
+            return negation(self.at_least(collection, 2 if cap else 1))
+        size = sequences.position(self, self.size(collection))
+        return self.in_range(types.Int(None, cap), size)
+
+    def _fits_number(self, t: types.Int, v: Value) -> Formula:
+        if v is None:
+            return TRUE
+        if self.numbers:
+            return self.in_range(t, v)
+        # Every element of an ordered sort is in range, so only the sort has to be right.
+        if isinstance(v, Numeral):
+            self.literal(v.n, self.sort(t))  # may raise NeedsIntegers
+        elif self.sort_of(v) != self.sort(t):
+            raise NeedsIntegers
+        return TRUE

@@ -1,0 +1,154 @@
+"""Comparisons of the size of a set that need no arithmetic.
+
+`len(s) <= 1` is about two elements, `len(s) == len(Node)` about all, and `2 * len(s) > len(Node)`
+says that s contains a quorum. In this form the queries stay in logic that solvers decide well.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any, NamedTuple, Protocol
+
+import z3
+
+from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
+from spectrace.core.spec.typed import ir, types
+from spectrace.proofs.smt.unbounded.terms import names
+from spectrace.proofs.smt.unbounded.terms.boxes import without_name
+from spectrace.proofs.smt.unbounded.terms.formula import (
+    FALSE,
+    TRUE,
+    Formula,
+    choose,
+    is_true,
+    lift,
+    negation,
+)
+from spectrace.proofs.smt.unbounded.terms.shapes import Env, Members, Value
+from spectrace.proofs.smt.unbounded.theories.claims import MEMBERS, NotArithmetic, at_size
+from spectrace.proofs.smt.unbounded.theories.counting import number_of_values
+from spectrace.proofs.smt.unbounded.theories.quorums import ONE, OTHER, Family
+from spectrace.proofs.smt.unbounded.theories.theory import Theory
+
+COMPARISONS = frozenset(("lt", "le", "gt", "ge", "eq", "ne"))
+FEW = 2  # up to this size, a set is described by naming its elements
+
+
+class Evaluator(Protocol):
+    """What this module needs of the evaluator of expressions."""
+
+    @property
+    def theory(self) -> Theory: ...
+    def evaluator_for(self, e: ir.Expr) -> Evaluator: ...
+    def value(self, e: ir.Expr, env: Env) -> Value: ...
+    def arguments(self, e: ir.Call, env: Env) -> Env: ...
+    def declared_type(self, e: ir.Expr) -> types.Type | None: ...
+
+
+class CountedSet(NamedTuple):
+    """The set in a `len`."""
+
+    here: Evaluator
+    expr: ir.Expr
+    env: Env
+
+
+def compare_size(here: Evaluator, e: ir.Apply, env: Env) -> Formula | None:
+    """A comparison of the size of one set with the parameters; None for other expressions."""
+    if e.op not in COMPARISONS or not any(_may_count(here, operand) for operand in e.args):
+        return None
+    counted: list[CountedSet] = []
+    try:
+        condition = here.theory.arithmetic.term(e, partial(_size_term, here, env, counted))
+    except NotArithmetic:
+        return None
+    if len(counted) != 1:
+        return None
+    ((inner, collection, inner_env),) = counted
+    members = inner.value(collection, inner_env)
+    theory = here.theory
+    if isinstance(members.elem, types.Unknown):
+        return None
+    if (by_elements := _by_elements(theory, members, condition)) is not None:
+        return by_elements
+    if (answer := _by_quorums(theory, members, condition, e)) is None:
+        if (opposite := _by_quorums(theory, members, z3.Not(condition), e)) is None:
+            return None
+        answer = negation(opposite)
+
+    # A set of numbers may have elements outside the range of its type. Then nothing is known.
+    t = types.Set(members.elem)
+    fits = TRUE if inner.declared_type(collection) == t else theory.fits(t, members)
+    if is_true(fits):
+        return answer
+    about = z3.And(fits.pos, answer.pos, condition)
+    unspecified = theory.definitions.family("out of range", about).function("is", 0, z3.BoolSort())
+    return choose(fits, answer, lift(unspecified()))
+
+
+def _may_count(here: Evaluator, e: ir.Expr) -> bool:
+    """A quick test: does the arithmetic in this expression have the size of a set?"""
+    match e:
+        case ir.Apply(op="len", args=(collection,)):
+            return _is_plain_set(collection)
+        case ir.Apply(type=types.Int(), op="add" | "sub" | "mul" | "div"):
+            return any(_may_count(here, operand) for operand in e.args)
+        case ir.Fit():
+            return _may_count(here, e.value)
+        case ir.Call(type=types.Int()):
+            definitions = here.theory.model.defs
+            is_recursive = e.name in find_recursive_definitions(definitions)
+            return not is_recursive and _may_count(here, definitions[e.name].body)
+    return False
+
+
+def _is_plain_set(collection: ir.Expr) -> bool:
+    """Is it a set, other than one of positions, which are counted in their own way?"""
+    domain = collection.domain if isinstance(collection, ir.SetOf) else collection
+    is_interval = isinstance(domain, ir.Apply) and domain.op in ("range", "span", "indices")
+    return isinstance(collection.type, types.Set) and not is_interval
+
+
+def _size_term(here: Evaluator, env: Env, counted: list[CountedSet], e: ir.Expr) -> Any:
+    """The term for an expression that counts a set. The set is added to `counted`."""
+    if not _may_count(here, e):
+        raise NotArithmetic
+    if isinstance(e, ir.Call):
+        inner = here.evaluator_for(e)
+        in_body = partial(_size_term, inner, inner.arguments(e, env), counted)
+        return here.theory.arithmetic.term(here.theory.model.defs[e.name].body, in_body)
+    if isinstance(e, ir.Apply) and e.op == "len":
+        counted.append(CountedSet(here, e.args[0], env))
+        return MEMBERS
+    raise NotArithmetic
+
+
+def _by_elements(theory: Theory, members: Members, condition: Any) -> Formula | None:
+    """The condition, if it only distinguishes sizes up to `FEW`."""
+    answers = [z3.simplify(at_size(condition, z3.IntVal(n))) for n in range(FEW + 1)]
+    if not all(z3.is_true(answer) or z3.is_false(answer) for answer in answers):
+        return None
+    if not theory.arithmetic.proves([MEMBERS > FEW], condition == answers[FEW]):
+        return None
+    values = [TRUE if z3.is_true(answer) else FALSE for answer in answers]
+    result = values[FEW]
+    for n in reversed(range(FEW)):
+        if result is not values[n]:
+            result = choose(theory.at_least(members, n + 1), result, values[n])
+    return result
+
+
+def _by_quorums(theory: Theory, members: Members, condition: Any, node: ir.Node) -> Formula | None:
+    """The condition, if it says that the set has more than half of a sort or range, or more."""
+    member = without_name(members.elem)
+    total = number_of_values(theory, member)
+    if total is None:
+        return None
+    quorums = theory.quorums
+    family = Family(names.threshold(len(quorums.families)), member, total, condition, node)
+    if not (quorums.is_upward_closed(family) and quorums.share_more_than(family, family, 0)):
+        return None
+    possible = [ONE >= 0, total >= ONE, total == OTHER]
+    if theory.arithmetic.proves(possible, at_size(condition, ONE) == (ONE == OTHER)):
+        return theory.subset(theory.all_values(member), members)
+    return quorums.is_within(quorums.adopt(family), members)

@@ -1,0 +1,94 @@
+"""Exports a proof by induction as SMT-LIB 2.6, with a file for each query.
+
+Another solver confirms the proof by answering `unsat` for all files. The files of a proof for any
+size contain only the lemmas that the query is known to need.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Sequence
+from typing import Any, NamedTuple
+
+import z3
+
+from spectrace.proofs.smt import plan
+from spectrace.proofs.smt.plan import Query
+
+QUESTIONS = {
+    plan.START: "can an initial value cause an evaluation error?",
+    plan.INITIALLY: "can {target} be false in an initial state?",
+    plan.IMPLIED: "can {target} be false where the other invariants and the lemmas hold?",
+    plan.PRESERVED: "can {action} make {target} false?",
+    plan.STEP: "can {action} violate {target}?",
+    plan.FAULT: "can {action} cause an evaluation error?",
+    plan.DEFINED: "can {target} cause an evaluation error?",
+    plan.DEADLOCK: "can there be a deadlock?",
+}
+
+Case = tuple[list[Any], str]  # formulas, and Z3's answer: "unsat", "sat" or "unknown"
+
+
+class FormulaText(NamedTuple):
+    """Formulas in SMT-LIB."""
+
+    declarations: list[str]
+    assertions: str
+
+
+def build_files(
+    title: str,
+    queries: Sequence[Query],
+    actions: Sequence[str],
+    cases_of: Callable[[Query], Iterable[Case]],
+    shared: Iterable[Any] = (),
+) -> dict[str, str]:
+    """Builds a file for every case of every query, and returns their texts by name.
+
+    Args:
+        title: The comment on the first line of each file.
+        queries: The proof obligations.
+        actions: The names of the actions, which queries refer to by index.
+        cases_of: Gives the cases into which a query is split.
+        shared: Formulas that are part of every file. They may be large, and are formatted once.
+    """
+    shared_text = _format_formulas(shared)
+    files: dict[str, str] = {}
+    for query in queries:
+        action = None if query.action is None else actions[query.action]
+        question = QUESTIONS[query.kind].format(target=query.target, action=action)
+        comments = [title, f"{question} unsat means no."]
+        cases = list(cases_of(query))
+        for number, (formulas, status) in enumerate(cases, 1):
+            case = str(number) if len(cases) > 1 else None
+            name = _file_name([f"{len(files) + 1:03}", query.kind, query.target, action, case])
+            files[name] = _build_script(comments, shared_text, _format_formulas(formulas), status)
+    return files
+
+
+def _file_name(parts: list[str | None]) -> str:
+    """`007_preserved_Agreement_Phase1b.smt2`"""
+    return "_".join(re.sub(r"\W+", "_", part) for part in parts if part) + ".smt2"
+
+
+def _format_formulas(formulas: Iterable[Any]) -> FormulaText:
+    solver = z3.Solver()
+    solver.add(list(formulas))
+    body = solver.to_smt2().split("(set-info :status unknown)", 1)[-1].rsplit("(check-sat)", 1)[0]
+    declarations, keyword, rest = body.partition("(assert")
+    return FormulaText(declarations.strip().splitlines(), (keyword + rest).strip())
+
+
+def _build_script(comments: list[str], shared: FormulaText, own: FormulaText, status: str) -> str:
+    declared = set(shared.declarations)
+    lines = [
+        *(f"; {comment}" for comment in comments),
+        "(set-info :smt-lib-version 2.6)",
+        "(set-logic ALL)",
+        f"(set-info :status {status})",
+        *shared.declarations,
+        *(line for line in own.declarations if line not in declared),
+        *filter(None, (shared.assertions, own.assertions)),
+        "(check-sat)",
+    ]
+    return "\n".join(lines) + "\n"

@@ -1,0 +1,351 @@
+"""Proves a TLA+ module: translates it, runs the prover, and lets the TLA+ evaluator judge."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+
+from spectrace.core.base.errors import BindError, SpecErrors, UnsupportedError, UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.checking.auditing.budget import Budget
+from spectrace.core.engines.results import Progress, Result, Verdict
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import TlaOptions
+from spectrace.core.report.tla.check import TlaReport
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.tla.language.load import LoadedSpec
+from spectrace.core.tla.replay import Inspector, silence
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.proofs.any_size import UnboundedAttempt
+from spectrace.proofs.induction import FIRST_TIMEOUT, encoding_in_time
+from spectrace.proofs.lemmas.sizes import SizeChooser
+from spectrace.proofs.options import ProveArguments
+from spectrace.proofs.proof import Proof, Settings
+from spectrace.proofs.result import Bounded, Inductive
+from spectrace.proofs.smt.plan import FAULT, START
+from spectrace.proofs.tla import lemma_module
+from spectrace.proofs.tla.assumptions import list_guesses, read_intersection, with_intersections
+from spectrace.proofs.tla.audit import RealFailure, audit_translation
+from spectrace.proofs.tla.constants import Constants, list_atoms, list_left_out
+from spectrace.proofs.tla.instances import SEARCH_UNITS, Bridge, confirm, search_sizes
+from spectrace.proofs.tla.printing import Unprintable, print_lemma
+from spectrace.proofs.tla.result import TlaProof, make_report
+from spectrace.proofs.tla.theorem import quote, state_theorem
+from spectrace.proofs.tla.translation.bounds import TOP
+from spectrace.proofs.tla.translation.forms import Untranslatable
+from spectrace.proofs.tla.translation.spec import Translation
+
+Prover = Callable[[ProveArguments, Callable[[Progress], None] | None], object]
+PROVER_SHARE = 0.85  # of a time limit; the rest is for the audit, or for a search at other sizes
+NOT_CONFIRMED = "the TLA+ evaluator does not confirm the prover's counterexample"
+
+
+@dataclass
+class Request:
+    """A module with its lemmas, and what is asked of it."""
+
+    opened: OpenModel
+    module: LoadedSpec
+    lemmas: list[str]
+    invariants: Sequence[str]
+    options: ProveArguments
+    progress: Callable[[Progress], None] | None = None
+
+
+def open_request(tla: TlaOptions, invariants: Sequence[str], options: ProveArguments) -> Request:
+    """Raises UnsupportedError if there is nothing to prove, and the errors of loading."""
+    if options.show:
+        raise UsageError("--show does not work for TLA+")
+    opened = OpenModel(tla, deadlock=options.deadlock)
+    silence(opened.evaluator)
+    opened.check_assumptions()
+    model = opened.model
+    left_out = list_left_out(model)
+    claims = [x for x in (*model.invariants, *model.action_properties) if x.name not in left_out]
+    if model.init is None or not model.variables or not (claims or invariants):
+        lack = "invariant" if model.init and model.variables else "behaviour"
+        hint = "name a SPECIFICATION and an INVARIANT there, or use --invariant"
+        if left_out:
+            hint += f"; only `spectrace check` decides {', '.join(left_out)}"
+        raise UnsupportedError(f"there is nothing to prove: the configuration has no {lack}", hint)
+    module, lemmas = opened.module, list[str]()
+    if options.method != "bmc":
+        module, lemmas = lemma_module.with_lemmas(module)
+    return Request(opened, module, lemmas, invariants, options)
+
+
+class Attempt:
+    """One translation of a request, and its proof. Creating it raises Untranslatable.
+
+    guess_ranges: let a type invariant suggest the ranges of numbers.
+    """
+
+    def __init__(self, request: Request, constants: Constants, guess_ranges: bool = True) -> None:
+        self.request = request
+        self.constants = constants
+        problem = constants.make_problem(request.lemmas)
+        pairs = {x: read_intersection(x.term, problem.families) for x in problem.assumptions}
+        others = [clause for clause, pair in pairs.items() if not pair]
+        guesses = problem.type_invariants if guess_ranges else ()
+        self.translation = Translation(
+            replace(problem, assumptions=others, type_invariants=guesses)
+        )
+        built = list_atoms(self.translation.rewritten)  # such as `"node" \o "1"`
+        for x in request.module.model.constants:
+            if not built.isdisjoint(constants.sorts.get(x.name, ())):
+                raise Untranslatable(f"the spec computes an element of {x.name}", x.location)
+        self.intersections = list(pairs.values())
+        self.guesses = list(list_guesses(problem, self.translation, constants.values))
+        model = self.translation.load([x.condition for x in self.guesses if x.condition])
+        known = [*self.intersections, *(guess.pair for guess in self.guesses)]
+        self.model = with_intersections(model, self.translation, known)
+        # More candidates for a CHOOSE could hide a deadlock.
+        is_exact = not (request.options.unbounded or self.translation.loosened)
+        self.bridge = Bridge(
+            constants, self.translation, request.opened.model.check_deadlock and is_exact
+        )
+        used = [*self.translation.assumed, *(clause for clause, pair in pairs.items() if pair)]
+        used += [clause for clause in others if clause.term in problem.frozen.values()]
+        self.theorem = state_theorem(self.bridge, used, problem.assumptions)
+
+    def run(self, prover: Prover) -> TlaProof:
+        """Raises Untranslatable if the prover refuses the translation."""
+        request = self.request
+        restore = self.translation.restore_names
+        options = replace(
+            request.options, spec=self.model, deadlock=self.bridge.deadlock, write=False
+        )
+        if options.unbounded and options.time_limit:
+            options = replace(options, time_limit=options.time_limit * PROVER_SHARE)
+        try:
+            if options.unbounded and request.lemmas:  # the capacities with which they were found
+                given = bind(self.model, "configured", {})
+                options = replace(options, spec=SizeChooser(given, True).narrow(given).model)
+            translated = prover(options, self._report if request.progress else None)
+        except BindError as error:
+            reason = "an initial value may be undefined" if "initial" in error.text else error.text
+            reason += f" ({error.hint.replace('`assume`', 'ASSUME')})" if error.hint else ""
+            raise Untranslatable(restore(reason), self.translation.locate(error.span)) from None
+        except UnsupportedError as error:
+            if node := getattr(error.__cause__, "node", None):
+                reason = f"the solver has no encoding of {restore(str(error.__cause__))}"
+                raise Untranslatable(reason, self.translation.locate(node.span)) from None
+            raise UnsupportedError(restore(error.text), error.hint) from None
+        assert isinstance(translated, Inductive | Bounded)
+        configured = TlaReport(
+            request.opened.model, request.opened.evaluator, Result(Verdict.UNKNOWN)
+        )
+        result = TlaProof(configured, self.theorem, translated, restore)
+        result.warnings = [*options.warnings, *request.opened.model.warnings]
+        for name in sorted(self.constants.named) if options.unbounded else ():
+            result.warnings.append(
+                f"{name} is not arbitrary, since the spec or a fixed constant names an element of "
+                f"it; for a constant C, state `ASSUME C \\in {name}` or the like"
+            )
+        result.lemma_file = str(lemma_module.find_path(request.module)) if request.lemmas else None
+        self._replay(result)
+        return result
+
+    def _report(self, progress: Progress) -> None:
+        assert self.request.progress
+        self.request.progress(replace(progress, note=self.translation.restore_names(progress.note)))
+
+    def _replay(self, result: TlaProof) -> None:
+        translated = result.translated
+        if isinstance(translated, Bounded):
+            report = translated.report
+        elif shown := translated.proof.counterexample or translated.proof.cti_report:
+            report = shown
+        else:
+            return
+        if report.result.trace is None:
+            return
+        is_from_start = translated.verdict is not Verdict.NOT_INDUCTIVE
+        confirmed = confirm(self.bridge, report.instance, report.result.trace.states, is_from_start)
+        if confirmed and is_from_start:
+            result.counterexample = make_report(confirmed)
+        elif confirmed:
+            result.cti = make_report(confirmed)
+        else:
+            result.doubt = self._explain_doubt(report.result, is_from_start)
+
+    def _explain_doubt(self, failure: Result, is_from_start: bool) -> str:
+        translation = self.translation
+        if failure.verdict is Verdict.SPEC_FAULT:
+            line = (failure.place or "").rpartition(":")[2]
+            location = translation.locate_line(int(line)) if line.isdigit() else None
+            where = f" in {location.definition} ({location.place})" if location else ""
+            return (
+                f"an expression{where} is not proved to have one defined value; "
+                "the prover evaluates quantifiers completely, "
+                "and a CHOOSE in a property must be unique"
+            )
+        text = NOT_CONFIRMED if is_from_start else f"{NOT_CONFIRMED} to induction"
+        for choose in (*translation.loosened, *translation.frozen):
+            if choose.location:
+                return (
+                    f"{text}, in which the CHOOSE at {choose.location.place} may take any candidate"
+                )
+        if TOP in translation.sizes:
+            return (
+                f"{text}, which may violate an ASSUME, or depend on where the numbers end; "
+                "give an `\\E` over `Nat` in a property a range, such as `0..x`"
+            )
+        return f"{text}, which may violate an ASSUME"
+
+    def complete(self, result: TlaProof, budget: Budget | None) -> None:
+        """Checks what a verdict `holds` of the prover leaves open. Raises AuditError."""
+        translated = result.translated
+        if isinstance(translated, Inductive) and result.verdict is Verdict.HOLDS:
+            result.missing_assumptions = self._find_needed_guesses(translated.proof)
+            if result.missing_assumptions:
+                result.doubt = "the proof needs an assumption that the module does not make"
+            elif unencoded := ", ".join(translated.proof.unencoded):
+                result.doubt = f"{result.restore_names(unencoded)} is not proved to be defined"
+        with suppress(EvaluationError, WorkLimitExceeded), Meter(SEARCH_UNITS).running():
+            opened = self.request.opened
+            inspector = Inspector(opened.model, opened.evaluator)
+            where = " within the constraint" * bool(self.theorem.constraints)
+            if result.verdict is Verdict.HOLDS and not any(
+                not where or inspector.allows_state(x, 1) for x in opened.evaluator.initial_states()
+            ):
+                result.doubt = (
+                    f"the configuration has no initial state{where}, so nothing is proved"
+                )
+        is_claim = translated.verdict is Verdict.HOLDS or isinstance(translated, Bounded)
+        if result.counterexample or result.exit == Exit.INTERRUPTED:
+            return
+        options = self.request.options
+        found = None
+        try:
+            if budget and is_claim:
+                audit = audit_translation(self.bridge, self.model, budget, options.end)
+                result.translation_audit = audit
+            elif options.unbounded and isinstance(translated, Inductive) and not is_claim:
+                is_thorough = options.find_lemmas or translated.verdict is Verdict.UNKNOWN
+                settings = replace(
+                    translated.proof.settings, end=options.end, max_states=options.max_states
+                )
+                found = search_sizes(self.bridge, self.model, settings, is_thorough)
+        except RealFailure as failure:
+            found = failure.counterexample
+        except KeyboardInterrupt:
+            translated.mark_interrupted()
+        if found:
+            result.counterexample = make_report(found)
+            result.cti = None
+
+    def _find_needed_guesses(self, proof: Proof) -> list[str]:
+        """Repeats the proof, with its lemmas, without each guess."""
+        needed = list(self.guesses)
+        end = self.request.options.end
+        for guess in [guess for guess in needed if guess.pair or guess.condition]:
+            rest = [other for other in needed if other != guess]
+            pairs = [*self.intersections, *(other.pair for other in rest)]
+            model = with_intersections(proof.instance.model, self.translation, pairs)
+            assumes = self.translation.load([x.condition for x in rest if x.condition]).assumes
+            instance = bind(replace(model, assumes=assumes), proof.instance.name, {})
+            attempt = UnboundedAttempt(
+                instance, replace(proof.settings, timeout=FIRST_TIMEOUT, end=end)
+            )
+            if attempt.ask() and attempt.proof.verdict is Verdict.HOLDS:
+                needed = rest
+        return [guess.text for guess in needed]
+
+    def print_lemmas(self, result: TlaProof) -> None:
+        search = (
+            result.translated.lemma_search if isinstance(result.translated, Inductive) else None
+        )
+        module = self.request.module
+        formulas = []
+        for lemma in search.lemmas if search and not result.counterexample else ():
+            try:
+                formula = print_lemma(self.bridge, lemma)
+                imports = lemma_module.list_imports(module, [formula])
+                module.check_expression(formula, imports)
+            except (Unprintable, SpecErrors):
+                shown = result.restore_names(lemma.partition(": ")[2])
+                result.warnings.append(
+                    f"a lemma cannot be written with the module's names: {shown}"
+                )
+            else:
+                formulas.append(formula)
+        result.found_lemmas = lemma_module.name_lemmas(module, formulas)
+        for name, formula in result.found_lemmas.items():
+            if re.search(r"\\[AE] \w+ \\in (Int\b|Seq\()", formula):
+                result.warnings.append(
+                    f"to check or reuse {name}, give its quantifiers finite sets"
+                )
+        if formulas and self.request.options.write:
+            result.written_to = str(lemma_module.write_lemmas(module, result.found_lemmas))
+
+
+def translate(request: Request) -> Attempt:
+    """If the first choice of arbitrary constants fails, fixes those that are not just sizes."""
+    unbounded = request.options.unbounded
+    claims = [*request.invariants, *request.lemmas]
+    with encoding_in_time(Settings(end=request.options.end)):
+        constants = Constants(request.module, unbounded, claims, ())
+        try:
+            return Attempt(request, constants)
+        except Untranslatable:
+            fixed = (
+                [*constants.frozen, *constants.intervals] if unbounded else list(constants.terms)
+            )
+            if not fixed:
+                raise
+        return Attempt(request, Constants(request.module, unbounded, claims, fixed))
+
+
+def _prove(request: Request, prover: Prover) -> tuple[Attempt, TlaProof]:
+    """If a guessed range may be what fails, tries again without."""
+    attempt = translate(request)
+    if not attempt.translation.types.has_guessed:
+        return attempt, attempt.run(prover)
+    first = None
+    with suppress(Untranslatable):
+        first = attempt.run(prover)
+        if not _may_overflow(first):
+            return attempt, first
+    try:
+        with encoding_in_time(Settings(end=request.options.end)):
+            wider = Attempt(request, attempt.constants, guess_ranges=False)
+        return wider, wider.run(prover)
+    except (Untranslatable, UnsupportedError):
+        if first is None:
+            raise
+        return attempt, first
+
+
+def _may_overflow(result: TlaProof) -> bool:
+    if result.counterexample or result.cti or isinstance(result.translated, Bounded):
+        return bool(result.doubt)
+    proof = result.translated.proof
+    kinds = {answer.query.kind for answer in proof.obligations if answer.status != "proved"}
+    return not proof.interrupted and bool(kinds & {FAULT, START} or proof.unencoded)
+
+
+def prove_module(request: Request, prover: Prover, budget: Budget | None) -> TlaProof:
+    """Needs the lock on Z3. Raises UnsupportedError for what has no translation."""
+    try:
+        attempt, result = _prove(request, prover)
+    except Untranslatable as error:
+        raise _refuse(request, error) from None
+    attempt.complete(result, budget)
+    attempt.print_lemmas(result)
+    return result
+
+
+def _refuse(request: Request, error: Untranslatable) -> UnsupportedError:
+    hint = "`spectrace check` explores this configuration"
+    if request.options.unbounded:
+        with suppress(Untranslatable, UnsupportedError):
+            translate(replace(request, options=replace(request.options, unbounded=False)))
+            hint += ", and `spectrace prove` without --unbounded accepts it"
+    location = error.location or request.opened.model.actions[0].location
+    return UnsupportedError(
+        f"{location.place}: cannot prove with `{quote(location)}`: {error}", hint
+    )

@@ -1,0 +1,254 @@
+"""Compares a translation with the TLA+ evaluator, at the configured size and at others.
+
+Random walks compare the initial states, all successors and the properties. Proved properties are
+true in all those states, which says little about their translation. So states that are spliced from
+the variables of several are compared as well.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from itertools import chain, islice
+from random import Random
+from typing import Any
+
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.errors import AuditError, BindError
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.checking.auditing.budget import Budget, deadline
+from spectrace.core.models.machine import ModelError
+from spectrace.core.models.spec.machine import SpecMachine
+from spectrace.core.report.tla.display import TlaDisplay
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.spec.typed.instance import Instance, Var
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.values import Id
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.terms import Term
+from spectrace.core.tla.semantics.values import State, Value
+from spectrace.proofs.sizes import LEVELS, small_instances, vary_sizes
+from spectrace.proofs.tla.instances import LIMITS, Bridge, Counterexample, Decoder, TlaInstance
+from spectrace.proofs.tla.translation.bounds import TOP
+
+TypedState = dict[str, Any]
+INITIAL_STATES = 8  # from each side
+INITIAL_UNITS = 20_000  # of work, after which no further ones are taken
+FIRST_STATE_FACTOR = 40  # the budget is stretched by this much until one state is compared
+UNITS_PER_VALUE = 50  # for decoding one
+SPARE_SIZES = 6
+BUDGET_FACTOR = 2  # two interpreters share it
+
+
+@dataclass
+class TranslationAudit:
+    """What was compared without finding a difference."""
+
+    states: int = 0
+    sizes: list[dict[str, int]] = field(default_factory=list)
+    includes_configured: bool = False
+
+
+class RealFailure(Exception):
+    """The evaluator has found a failure that is no part of the claim: an evaluation error."""
+
+    def __init__(self, counterexample: Counterexample) -> None:
+        self.counterexample = counterexample
+
+
+def audit_translation(
+    bridge: Bridge, model: Model, budget: Budget, end: float | None
+) -> TranslationAudit:
+    """Raises AuditError and RealFailure."""
+    audit = TranslationAudit()
+    units = budget.units() * BUDGET_FACTOR
+    usual = _list_instances(bridge, model)
+    for index, instance in enumerate(chain(usual, _list_spares(model, usual, audit))):
+        meter = Meter(units * FIRST_STATE_FACTOR)
+        comparison = _Comparison(Decoder(bridge, instance), meter, is_configured=index == 0)
+        limit = enforce_deadline(deadline(meter.limit, end))
+        with suppress(WorkLimitExceeded, TimeLimitExceeded), limit, meter.running():
+            for _ in comparison.run():
+                meter.limit = min(meter.limit, meter.spent + units)
+        if comparison.states:
+            audit.states += comparison.states
+            audit.includes_configured |= index == 0
+            audit.sizes.append(comparison.decoder.sizes)
+    return audit
+
+
+def _list_instances(bridge: Bridge, model: Model) -> list[Instance]:
+    """The configured one with its own families, the smallest one, and one more."""
+    model = replace(model, capacities=UNLIMITED_CAPACITIES)
+    rename = bridge.translation.declared.constant
+    definitions = dict(model.defs)
+    for family, sort in bridge.translation.problem.families.items():
+        ids = {x: Id(rename(sort), n) for n, x in enumerate(bridge.constants.sorts[sort])}
+        sets = frozenset(frozenset(map(ids.get, x)) for x in bridge.constants.values[family])
+        old = definitions[rename(family)]
+        definitions[old.name] = replace(old, body=ir.Const(old.body.type, sets))
+    given = bind(replace(model, defs=definitions), "configured", {})
+    others = []
+    with suppress(BindError):
+        others = [
+            x for x in islice(small_instances(model, given), LEVELS) if x.sizes != given.sizes
+        ]
+    return [given, *others[:1], *others[1:][-1:]]
+
+
+def _list_spares(
+    model: Model, usual: list[Instance], audit: TranslationAudit
+) -> Iterator[Instance]:
+    """Further sizes until two are compared: the usual ones may have no initial state."""
+    with suppress(BindError):
+        given = replace(usual[0], model=replace(model, capacities=UNLIMITED_CAPACITIES))
+        others = chain(islice(small_instances(given.model, given), LEVELS), vary_sizes(given))
+        new = (x for x in others if all(x.sizes != old.sizes for old in usual))
+        spares = islice(new, SPARE_SIZES)
+        while len(audit.sizes) < 2 and (spare := next(spares, None)):
+            yield spare
+
+
+class _Comparison:
+    def __init__(self, decoder: Decoder, meter: Meter, is_configured: bool) -> None:
+        self.meter = meter
+        self.decoder = decoder
+        self.translation = decoder.translation
+        self.is_configured = is_configured
+        self.machine = SpecMachine(decoder.instance)
+        self.random = Random(0)
+        self.states = 0
+
+    def run(self) -> Iterator[None]:
+        """Yields after each state."""
+        try:
+            starts = self._compare_initial_states()
+        except (BindError, EvaluationError):
+            return  # the proof does not cover these sizes, or the evaluator cannot list the states
+        paths = [[state] for state in starts]
+        seen = set(map(self.decoder.state, starts))
+        visited = []
+        while paths:
+            goes_on = self.random.random() < 0.9
+            path = paths.pop(-1 if goes_on else self.random.randrange(len(paths)))
+            successors = self._compare_reached(path)
+            new = [state for key, state in successors.items() if key not in seen]
+            seen.update(successors)
+            self.random.shuffle(new)
+            paths += [[*path, x] for x in new]
+            self.states += 1
+            yield
+            visited.append(path[-1])
+            with suppress(EvaluationError):
+                self._compare({name: self.random.choice(visited)[name] for name in path[-1]})
+
+    def _find_initial(self, values: Mapping[Term, Value]) -> TypedState | None:
+        """A random initial state of the translation in which some variables have given values."""
+
+        def pick(var: Var, _process: object, options: list[Any]) -> Iterator[Any]:
+            variable = self.translation.declared.meanings[var.name]
+            for option in self.random.sample(options, len(options)):
+                if (
+                    variable not in values
+                    or self.decoder.value(option, variable) == values[variable]
+                ):
+                    yield option
+
+        return next(initial_states(self.decoder.instance, pick), None)
+
+    def _compare_initial_states(self) -> list[TypedState]:
+        translation = self.translation
+        example = None
+        if translation.problem.frozen and (TOP in translation.sizes or not self.is_configured):
+            example = self._find_initial({})
+            if example is None:
+                return []
+        self.tla = TlaInstance(self.decoder.bridge, self.decoder.read_symbols(example))
+        self.is_claimed = self.is_configured or translation.problem.unbounded
+        if not self.tla.satisfies_assumptions():
+            self.is_claimed = False
+            if "lemma ASSUME" in translation.text:  # they are part of its initial condition
+                return []
+        evaluator = self.tla.evaluator
+        frozen: dict[Term, Value] = {}
+        for term, variable in translation.frozen.items():
+            frozen[variable] = evaluator.evaluate(self.tla.fill_in(term), bound=frozen)
+        starts: dict[State, TypedState] = {}
+        for state in islice(evaluator.initial_states(), INITIAL_STATES):
+            same = self._find_initial(frozen | dict(zip(translation.variables, state, strict=True)))
+            if same is None:
+                raise self._disagree("it lacks an initial state", state)
+            other = self._find_initial(frozen) or same
+            starts |= {state: same, self.decoder.state(other): other}
+            if self.meter.spent > INITIAL_UNITS:
+                break
+        for state in starts:
+            assert self.tla.model.init
+            if not evaluator.holds(self.tla.model.init, state):
+                raise self._disagree("it has an initial state too many", state)
+        return list(starts.values())
+
+    def _compare_reached(self, path: list[TypedState]) -> dict[State, TypedState]:
+        try:
+            return self._compare(path[-1])
+        except EvaluationError:
+            failure = self.tla.replay(list(map(self.decoder.state, path)))
+            if failure and self.is_claimed:
+                raise RealFailure(Counterexample(self.tla, failure)) from None
+            return {}
+
+    def _compare(self, typed: TypedState) -> dict[State, TypedState]:
+        """Returns the successors. Where the translation has an error, it claims nothing."""
+        state = self.decoder.state(typed)
+        self._compare_properties(None, typed)
+        steps = list(self.machine.steps(typed))
+        if any(step.error for step in steps):
+            return {}
+        self.meter.spend(UNITS_PER_VALUE * (len(steps) + 1) * len(typed))
+        successors = {self.decoder.state(step.state): step.state for step in steps if step.state}
+        cut_off = self.translation.cut_off
+        inspector = self.tla.inspector
+        expected = {}
+        if not typed.get(cut_off) and inspector.allows_state(state, 1):
+            expected = {step.state: step.action for step in inspector.list_steps(state, 1)}
+        for successor, action in expected.items():
+            if successor not in successors or (
+                successors[successor].get(cut_off) and inspector.allows_step(state, successor, 1)
+            ):
+                raise self._disagree(f"it lacks a step of {action}", state)
+            self._compare_properties(typed, successors[successor])
+        if len(successors) > len(expected) and not self.translation.loosened:
+            raise self._disagree("it has a step too many", state)
+        return {successor: successors[successor] for successor in expected}
+
+    def _compare_properties(self, before: TypedState | None, typed: TypedState) -> None:
+        model = self.tla.model
+        formulas = model.invariants if before is None else model.action_properties
+        for name in dict.fromkeys(formula.name for formula in formulas):
+            states = [self.decoder.state(x) for x in (before, typed) if x is not None]
+            clauses = [
+                clause
+                for clause in self.machine.properties
+                if self.translation.restore_names(clause.name) == name
+                and (clause.kind == "step") == (before is not None)
+            ]
+            with suppress(ModelError, *LIMITS):
+                holds = all(clause.holds(before, typed, 1) for clause in clauses)
+                terms = [formula.term for formula in formulas if formula.name == name]
+                if holds != all(
+                    self.tla.evaluator.holds(term, states[0], states[-1]) for term in terms
+                ):
+                    raise self._disagree(f"{name} is {str(holds).upper()} in it", states[0])
+
+    def _disagree(self, difference: str, state: State) -> AuditError:
+        display = TlaDisplay(self.tla.model, self.tla.evaluator.order)
+        pairs = display.state({**self.tla.symbols, **display.name_values(state)})
+        return AuditError(
+            "the TLA+ evaluator refutes the translation for the prover, which is a bug in "
+            f"spectrace: {difference}, at {', '.join(map(' = '.join, pairs))}",
+            "please report it, with the spec and the command",
+        )

@@ -1,0 +1,272 @@
+"""Decides which constants are arbitrary, and loads the module with symbols in their place.
+
+A configured value only suggests the kind of a constant, and the theorem states that kind. Whatever
+fits no kind stays fixed, and so does a set if the spec names one of its elements.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from math import comb
+
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.tla.language.config import Assignment, Word
+from spectrace.core.tla.language.load import LoadedSpec
+from spectrace.core.tla.replay import silence
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.operands import expand
+from spectrace.core.tla.semantics.terms import Kind, Term, conjuncts, make, number, walk
+from spectrace.core.tla.semantics.values import ModelValue, Value, boolean
+from spectrace.proofs.tla.translation import forms
+from spectrace.proofs.tla.translation.bounds import MAX_BELOW_TOP, TOP
+from spectrace.proofs.tla.translation.forms import call, find_symbols, symbol
+from spectrace.proofs.tla.translation.infinite import is_infinite
+from spectrace.proofs.tla.translation.spec import Problem
+
+INFINITE_SETS = ("Nat", "Int", "Seq")
+TYPE_INVARIANT = re.compile(r"Type_?(OK|Ok|Inv|Invariant|Correct)$")
+SAMPLED_TOP = 2  # the greatest number in small instances, unless the configuration has one
+VALUE_UNITS = 100_000  # of work, for the value of a constant
+
+
+class Constants:
+    """The constants of a configured module, by their kinds.
+
+    invariants: expressions to prove besides those of the configuration.
+    fixed: constants that must keep their values.
+    """
+
+    def __init__(
+        self, module: LoadedSpec, unbounded: bool, invariants: Sequence[str], fixed: Collection[str]
+    ) -> None:
+        self.module = module
+        self.unbounded = unbounded
+        self.invariants = invariants
+        self._evaluator = silence(Evaluator(module.model))
+        self.values = {x.name: self._evaluate(x.term) for x in module.model.constants}
+        self.dropped: list[Assignment] = []
+        """The entries of the configuration that make an infinite set finite."""
+        if unbounded:
+            self.dropped = self._find_finite_stand_ins()
+        atoms = {name for name, value in self.values.items() if _is_atom(value)}
+        symbolic = self.load({name: symbol(name) for name in self.values.keys() - atoms})
+        self.defined = [
+            entry.name.text
+            for entry in module.assignments
+            if entry.name.text in self.values
+            and isinstance(entry.value, Word)
+            and find_symbols([symbolic.expression(entry.value.text)])
+        ]
+        """Those that the configuration defines in terms of others."""
+        symbols = {name: symbol(name) for name in self.values if name not in self.defined}
+        clauses = _list_clauses(self.load(symbols).model) if unbounded else []
+        self._domains = {name: x.operands[1] for name, x in _find_memberships(clauses).items()}
+        equations = [x.term.operands for x in clauses if x.term.kind is Kind.EQUAL]
+        given = [forms.symbol_name(left) for left, right in equations if not find_symbols([right])]
+        self.named: set[str] = set()
+        """The sets that are fixed because an element is named."""
+        while named := self._open_all_but({*fixed, *given, *self.defined, *self.named}):
+            self.named |= named
+
+    def _evaluate(self, term: Term) -> Value:
+        with suppress(EvaluationError, WorkLimitExceeded), Meter(VALUE_UNITS).running():
+            return None if term.has_effects else expand(self._evaluator.evaluate(term))
+        return None
+
+    def load(self, terms: Mapping[str, Term]) -> LoadedSpec:
+        """The module with other values for some constants."""
+        entries = [entry for entry in self.module.assignments if entry not in self.dropped]
+        return self.module.reconfigure(
+            [replace(x, value=terms.get(x.name.text, x.value)) for x in entries]
+        )
+
+    def select_claims(self, module: LoadedSpec) -> Model:
+        """The model with only the properties that are to be proved, and with nothing that hides
+        states. A PROPERTY is proved entirely or not at all."""
+        model = module.model
+        left_out = list_left_out(model)
+        invariants = [x for x in model.invariants if x.name not in left_out]
+        known = {formula.name for formula in invariants}
+        invariants += [module.predicate(text) for text in self.invariants if text not in known]
+        bounds = () if self.unbounded else model.bounds
+        return replace(
+            model,
+            invariants=tuple(invariants),
+            action_properties=tuple(x for x in model.action_properties if x.name not in left_out),
+            initial_properties=(),
+            constraints=tuple(x for x in model.constraints if x in bounds),
+            action_constraints=tuple(x for x in model.action_constraints if x in bounds),
+            symmetry=None,
+            view=None,
+        )
+
+    def _find_finite_stand_ins(self) -> list[Assignment]:
+        entries = self.module.assignments
+        names = set(INFINITE_SETS)
+        for name in {entry.name.text for entry in entries} - names - self.values.keys():
+            others = [x for x in entries if x.name.text not in (name, *INFINITE_SETS)]
+            with suppress(SpecErrors):
+                whole = self.module.reconfigure(others).expression(name)
+                is_part = make(Kind.SUBSETEQ, self.module.expression(name), whole)
+                if is_infinite(whole) and self._evaluate(is_part) is not boolean(False):
+                    names.add(name)
+        return [x for x in entries if x.name.text in names - self.values.keys()]
+
+    def _open_all_but(self, kept: Collection[str]) -> set[str]:
+        """Classifies the other constants. Returns the sorts whose elements are then named."""
+        values = {name: value for name, value in self.values.items() if name not in kept}
+        dependent = [x for x in self._domains if x in values and find_symbols([self._domains[x]])]
+        sets = {name: x for name, x in values.items() if isinstance(x, frozenset) and x}
+        basic = {name: value for name, value in sets.items() if name not in dependent}
+        self.sorts = {
+            name: list(self._evaluator.elements(value))
+            for name, value in basic.items()
+            if all(map(_is_atom, value)) and sum(bool(value & x) for x in basic.values()) == 1
+        }
+        self.terms = {name: symbol(name) for name in self.sorts}
+        """What stands for each constant that is not fixed."""
+        self.sizes = {name: len(members) for name, members in self.sorts.items()}
+        self.families: dict[str, str] = {}
+        self.intervals: dict[str, int] = {}
+        """The least element of each set of consecutive numbers. Its symbol is the greatest."""
+        for name, value in values.items():
+            if name in sets and (sort := self._find_sort_of_family(value)):
+                self._open_family(name, sort)
+            elif self.unbounded and type(value) is int:
+                self.terms[name] = symbol(name)
+                self.sizes[name] = value
+            elif self.unbounded and name in basic and _is_interval(value):
+                self.terms[name] = call("..", number(min(value)), symbol(name))
+                self.intervals[name] = min(value)
+                self.sizes[name] = max(value)
+        self.frozen = []
+        for name in dependent:
+            if name not in self.terms and find_symbols([self._domains[name]]) & self.terms.keys():
+                self.terms[name] = symbol(name)
+                self.frozen.append(name)
+        self._opened = self.load(self.terms)
+        self.model = self.select_claims(self._opened)
+        memberships = _find_memberships(_list_clauses(self.model))
+        self._memberships = {name: memberships[name] for name in self.frozen}
+        return self._find_named_sorts([*self._list_roots(), *self._memberships.values()])
+
+    def _find_sort_of_family(self, family: frozenset[Value]) -> str | None:
+        for sort in self.sorts:
+            if all(isinstance(x, frozenset) and x <= self.values[sort] for x in family):
+                return sort
+        return None
+
+    def _open_family(self, name: str, sort: str) -> None:
+        family = self.values[name]
+        if self.unbounded:
+            self.terms[name] = symbol(name)
+            self.families[name] = sort
+            return
+        # All subsets of certain sizes can be written without naming an element.
+        sizes = sorted(set(map(len, family)))
+        if len(family) == sum(comb(self.sizes[sort], size) for size in sizes):
+            allowed = make(Kind.SET, *map(number, sizes))
+            self.terms[name] = forms.binder(
+                Kind.FILTER,
+                make(Kind.POWERSET, symbol(sort)),
+                lambda subset: forms.is_in(call("Cardinality", subset), allowed),
+            )
+
+    def _list_roots(self) -> list[Term]:
+        model = self.model
+        formulas = (*model.invariants, *model.action_properties, *model.bounds)
+        return [*filter(None, [model.init, model.next]), *(formula.term for formula in formulas)]
+
+    def _find_named_sorts(self, roots: Iterable[Term]) -> set[str]:
+        atoms = list_atoms(roots)
+        return {name for name, members in self.sorts.items() if not atoms.isdisjoint(members)}
+
+    def list_model_values(self) -> list[str]:
+        """Those that the spec names."""
+        return sorted(x.name for x in list_atoms(self._list_roots()) if isinstance(x, ModelValue))
+
+    def make_problem(self, lemmas: Collection[str]) -> Problem:
+        """Leaves out the constants that neither the spec nor its assumptions depend on."""
+        clauses = _list_clauses(self.model) if self.unbounded else []
+        clauses = [x for x in clauses if not self._find_named_sorts([x.term])]
+        used = find_symbols(self._list_roots())
+        for _ in self.terms:
+            used |= {sort for family, sort in self.families.items() if family in used}
+            for clause in clauses:
+                names = find_symbols([clause.term])
+                used |= names if names & used else set()
+        sizes = {name: size for name, size in self.sizes.items() if name in used}
+        return Problem(
+            self.model,
+            self.unbounded,
+            sizes | {TOP: self._choose_top()},
+            [name for name in self.sorts if name in used],
+            {name: sort for name, sort in self.families.items() if name in used},
+            {name: term for name, term in self._memberships.items() if name in used},
+            [clause for clause in clauses if find_symbols([clause.term]) & used],
+            [x for x in self._list_type_invariants() if find_symbols([x]) <= used],
+            lemmas,
+        )
+
+    def _choose_top(self) -> int:
+        for entry in self.dropped:
+            with suppress(SpecErrors):
+                value = self._evaluate(self.module.expression(entry.name.text))
+                if isinstance(value, frozenset) and _is_interval(value):
+                    return int(min(max(*value, 0), MAX_BELOW_TOP))
+        return SAMPLED_TOP
+
+    def _list_type_invariants(self) -> list[Term]:
+        terms = [formula.term for formula in self.model.invariants]
+        for name in filter(TYPE_INVARIANT.search, self.module.names):
+            with suppress(SpecErrors):
+                terms.append(self._opened.expression(name))
+        parts = [part for term in terms for part in conjuncts(term)]
+        return [part for part in parts if find_symbols([part]).isdisjoint(self.frozen)]
+
+
+def list_left_out(model: Model) -> list[str]:
+    """The properties that are not made of invariants and conditions on steps."""
+    formulas = (*model.initial_properties, *model.temporal_properties, *model.postconditions)
+    return list(dict.fromkeys(formula.name for formula in formulas))
+
+
+def list_atoms(roots: Iterable[Term]) -> set[Value]:
+    """The strings, field names and model values in some terms."""
+    atoms: set[Value] = set()
+    for term in walk(roots):
+        if term.kind in (Kind.RECORD, Kind.RECORD_SET):
+            atoms.update(term.data)
+        elif term.kind is Kind.STRING:
+            atoms.add(term.data)
+        elif term.kind is Kind.MODEL_VALUE and not forms.symbol_name(term):
+            atoms.add(ModelValue(term.data))
+    return atoms
+
+
+def _list_clauses(model: Model) -> list[Formula]:
+    return [
+        replace(x, term=part) for x in model.assumptions for part in forms.split_clauses(x.term)
+    ]
+
+
+def _find_memberships(clauses: Iterable[Formula]) -> dict[str, Term]:
+    found: dict[str, Term] = {}
+    for clause in clauses:
+        if clause.term.kind in (Kind.IN, Kind.SUBSETEQ):
+            found.setdefault(forms.symbol_name(clause.term.operands[0]), clause.term)
+    return found
+
+
+def _is_atom(value: Value) -> bool:
+    return isinstance(value, str | ModelValue)
+
+
+def _is_interval(values: frozenset[Value]) -> bool:
+    return set(map(type, values)) == {int} and max(values) - min(values) == len(values) - 1

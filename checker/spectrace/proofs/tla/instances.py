@@ -1,0 +1,311 @@
+"""The TLA+ model that an instance of the translation stands for, run by the TLA+ evaluator."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from itertools import chain, count, islice
+from math import inf
+from typing import Any
+
+from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.typed import ir
+from spectrace.core.spec.typed import model as typed
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.system.clocks import perf_counter
+from spectrace.core.tla.language.constants import quote_value
+from spectrace.core.tla.replay import Behaviour, Failure, Inspector, silence
+from spectrace.core.tla.semantics.errors import (
+    EvaluationError,
+    NotComputable,
+    SetTooLarge,
+    UnsupportedOperator,
+)
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.operands import expand
+from spectrace.core.tla.semantics.terms import Kind, Term, number, walk
+from spectrace.core.tla.semantics.values import Function, ModelValue, State, Value
+from spectrace.proofs.proof import Settings
+from spectrace.proofs.reachability import search_counterexample
+from spectrace.proofs.sizes import vary_sizes
+from spectrace.proofs.tla.constants import Constants
+from spectrace.proofs.tla.translation import forms
+from spectrace.proofs.tla.translation.bounds import TOP
+from spectrace.proofs.tla.translation.infinite import limit_numbers, list_quantifiers
+from spectrace.proofs.tla.translation.spec import Translation
+
+TypedState = Mapping[str, Any]
+UNITS_PER_STEP = 100  # the evaluator only counts the elements that it lists
+SEARCH_UNITS = 200_000  # of work, for a search that confirms what cannot be replayed
+SIZES_SECONDS = 15.0  # at most, for the searches at other sizes
+SIZES_STATES = 100_000  # in each of them
+FEW_SIZES = 4
+LIMITS = (NotComputable, SetTooLarge, UnsupportedOperator)  # of the evaluator, not of the module
+WITHOUT_ARITHMETIC = ("", "..", "Nat", "Int", *forms.COMPARISONS)
+
+
+@dataclass
+class Bridge:
+    """A module and its translation."""
+
+    constants: Constants
+    translation: Translation
+    deadlock: bool
+    """Is a deadlock a violation?"""
+
+
+class Decoder:
+    """Converts the values of one instance of the translation to TLA+."""
+
+    def __init__(self, bridge: Bridge, instance: Instance) -> None:
+        self.bridge = bridge
+        self.instance = instance
+        self.translation = translation = bridge.translation
+        self.sizes = {
+            x: instance.sizes[translation.declared.constant(x)] for x in translation.sizes
+        }
+        self.members = {sort: self._name_members(sort) for sort in translation.problem.sorts}
+
+    def _name_members(self, sort: str) -> list[Value]:
+        """The configured ones, and then new ones such as `Node4`."""
+        constants = self.bridge.constants
+        known = constants.sorts[sort]
+        model = constants.module.model
+        names = (f"{sort}{index}" for index in count(len(known) + 1))
+        new = (ModelValue(x) for x in names if x not in model.model_values)
+        return list(islice(chain(known, new), self.sizes[sort]))
+
+    def value(self, value: Any, term: Term) -> Value:
+        translation = self.translation
+        return translation.declared.decode(value, translation.types.type_of(term), self.members)
+
+    def variable(self, state: TypedState, variable: Term) -> Value:
+        return self.value(state[self.translation.declared.name(variable, variable)], variable)
+
+    def state(self, state: TypedState) -> State:
+        return tuple(self.variable(state, variable) for variable in self.translation.variables)
+
+    def read_symbols(self, state: TypedState | None) -> dict[str, Value]:
+        """The value of each symbol. Without a state, frozen constants are as configured."""
+        translation = self.translation
+        values = self.sizes | {sort: frozenset(members) for sort, members in self.members.items()}
+        model = self.instance.model
+        for family in translation.problem.families:
+            name = translation.declared.constant(family)
+            call = ir.Call(model.defs[name].body.type, name)
+            sets = Binder(model, self.instance.sizes).evaluate_constant(call)
+            values[family] = self.value(sets, forms.symbol(family))
+        for name in translation.problem.frozen:
+            variable = translation.frozen[forms.symbol(name)]
+            configured = self.bridge.constants.values[name]
+            values[name] = configured if state is None else self.variable(state, variable)
+        return values
+
+
+class TlaInstance:
+    """The module, loaded again with values for the symbols."""
+
+    def __init__(self, bridge: Bridge, symbols: Mapping[str, Value]) -> None:
+        constants = bridge.constants
+        self.symbols = symbols
+        quoting = Evaluator(constants.module.model)
+        self._terms = {forms.symbol(x): quote_value(v, quoting, None) for x, v in symbols.items()}
+        terms = {name: self.fill_in(term) for name, term in constants.terms.items()}
+        self.module = constants.load(
+            {x: v for x, v in terms.items() if not forms.find_symbols([v])}
+        )
+        self.model = self._restrict(constants.select_claims(self.module), bridge)
+        self.evaluator = silence(Evaluator(self.model))
+        self.inspector = Inspector(self.model, self.evaluator)
+
+    def fill_in(self, term: Term) -> Term:
+        return forms.rewrite(term, lambda part: self._terms.get(part, part))
+
+    def limit(self, term: Term, target: Kind | None = None) -> Term:
+        """The evaluator cannot list `Nat`."""
+        return (
+            limit_numbers(term, number(self.symbols[TOP]), target) if TOP in self.symbols else term
+        )
+
+    def _restrict(self, model: Model, bridge: Bridge) -> Model:
+        def limit_all(formulas: Sequence[Formula]) -> tuple[Formula, ...]:
+            return tuple(replace(formula, term=self.limit(formula.term)) for formula in formulas)
+
+        assert model.init
+        assert model.next
+        used = [formula.name for formula in bridge.translation.constraints]
+        return replace(
+            model,
+            init=self.limit(model.init, Kind.VARIABLE),
+            next=self.limit(model.next, Kind.NEXT),
+            actions=tuple(replace(x, term=self.limit(x.term, Kind.NEXT)) for x in model.actions),
+            invariants=limit_all(model.invariants),
+            action_properties=limit_all(model.action_properties),
+            constraints=tuple(x for x in model.constraints if x.name in used),
+            action_constraints=tuple(x for x in model.action_constraints if x.name in used),
+            check_deadlock=bridge.deadlock,
+        )
+
+    def satisfies_assumptions(self) -> bool:
+        """Also those that the proof has left out."""
+        with suppress(EvaluationError):
+            return all(self.evaluator.holds(self.limit(x.term)) for x in self.model.assumptions)
+        return False
+
+    def replay(self, states: Sequence[State], is_from_start: bool = True) -> Failure | None:
+        """The first failure along some states, as far as they are a behaviour."""
+        assert self.model.init
+        behaviour = Behaviour(states[0])
+        with suppress(EvaluationError):
+            if is_from_start and not self.evaluator.holds(self.model.init, states[0]):
+                return None
+            for state in states[1:]:
+                if failure := self._check(behaviour):
+                    return failure
+                steps = [x for x in self.evaluator.successors(behaviour.last) if x.state == state]
+                if not steps:
+                    return None
+                behaviour = behaviour.then(steps[0])
+            return self._check(behaviour)
+        return None
+
+    def _check(self, behaviour: Behaviour) -> Failure | None:
+        failure = self.inspector.check_last(behaviour)
+        is_limit = failure and isinstance(failure.error, LIMITS)
+        return None if is_limit else failure
+
+    def search(self) -> Failure | None:
+        """The first failure of a short breadth-first search."""
+        inspector = self.inspector
+        meter = Meter(SEARCH_UNITS)
+        with suppress(WorkLimitExceeded, EvaluationError), meter.running():
+            seen = dict.fromkeys(
+                islice(self.evaluator.initial_states(), SEARCH_UNITS // UNITS_PER_STEP)
+            )
+            queue = [Behaviour(state) for state in seen if inspector.allows_state(state, 1)]
+            for behaviour in queue:
+                if failure := self._check(behaviour):
+                    return failure
+                for step in inspector.list_steps(behaviour.last, behaviour.level):
+                    meter.spend(UNITS_PER_STEP)
+                    is_new = step.state not in seen
+                    if is_new and inspector.allows_step(
+                        behaviour.last, step.state, behaviour.level
+                    ):
+                        seen[step.state] = None
+                        queue.append(behaviour.then(step))
+        return None
+
+
+@dataclass
+class Counterexample:
+    """A failure that the TLA+ evaluator has confirmed."""
+
+    instance: TlaInstance
+    failure: Failure
+
+
+def confirm(
+    bridge: Bridge, instance: Instance, trace: Sequence[TypedState], is_from_start: bool
+) -> Counterexample | None:
+    """Replays a trace of the prover, with constants that must satisfy every ASSUME.
+
+    A trace from the start may depend on a CHOOSE that TLC makes otherwise, or end in an error that
+    TLA+ does not have. Then another one is searched for."""
+    decoder = Decoder(bridge, instance)
+    symbols = decoder.read_symbols(trace[0] if trace else None)
+    if TOP in symbols and is_from_start:  # it must not depend on where the numbers end
+        symbols[TOP] = 2 * symbols[TOP] + 2
+    tla = TlaInstance(bridge, symbols)
+    if not tla.satisfies_assumptions():
+        return None
+    failure = tla.replay(list(map(decoder.state, trace)), is_from_start) if trace else None
+    if failure is None and is_from_start:
+        failure = tla.search()
+    if failure and is_from_start and TOP in symbols and _may_depend_on_top(bridge, tla, failure):
+        return None
+    return Counterexample(tla, failure) if failure else None
+
+
+def search_sizes(
+    bridge: Bridge, model: typed.Model, settings: Settings, is_thorough: bool
+) -> Counterexample | None:
+    """Looks for a violation after a failed proof, which has only searched small instances.
+
+    The evaluator tries a few sizes briefly. is_thorough: try more, also with a compiled search."""
+    end = min(perf_counter() + SIZES_SECONDS, settings.end or inf)
+    settings = replace(settings, end=end, max_states=min(settings.max_states, SIZES_STATES))
+    with suppress(TimeLimitExceeded, BindError), enforce_deadline(end):
+        if bridge.constants.families:  # instances of the translation only have majorities
+            configured = TlaInstance(bridge, {})
+            if (failure := configured.search()) and not failure.error:
+                return Counterexample(configured, failure)
+        given = bind(model, "configured", {})
+        for instance in islice(
+            vary_sizes(given), None if is_thorough else len(given.sizes) + FEW_SIZES
+        ):
+            starts = islice(initial_states(instance), bool(bridge.translation.problem.frozen))
+            if found := confirm(bridge, instance, list(starts), True):
+                return found
+        for instance in vary_sizes(given) if is_thorough else ():
+            report = search_counterexample(instance, settings)
+            trace = report.result.trace if report else None
+            if trace is not None and (found := confirm(bridge, instance, trace.states, True)):
+                return found
+    return None
+
+
+def _may_depend_on_top(bridge: Bridge, tla: TlaInstance, failure: Failure) -> bool:
+    """`\\E n \\in Nat : x = 2 * n` is false of a large x only because the numbers end.
+
+    But a formula that only compares numbers cannot tell those apart that are far above all its
+    values. So it is replayed with some of them."""
+    model = bridge.constants.select_claims(tla.module)
+    assert model.init
+    assert failure.behaviour
+    name = failure.formula and failure.formula.name
+    claims = [x for x in (*model.invariants, *model.action_properties) if x.name == name]
+    facts = [model.init, *(x.term for x in model.actions), *(x.term for x in model.assumptions)]
+    states = failure.behaviour.states
+    top = 0
+    with suppress(WorkLimitExceeded), Meter(SEARCH_UNITS).running():
+        for term, truth in [*((x, True) for x in facts), *((x.term, False) for x in claims)]:
+            for quantifier in (x for x in list_quantifiers(term, truth) if x.is_universal):
+                constants = _list_constants(tla.evaluator, term)
+                if quantifier.alternates or None in constants:
+                    return True
+                names = sum(part.kind is Kind.BOUND for part in walk([quantifier.term]))
+                greatest = max(map(_find_magnitude, chain(constants, *states)))
+                top = max(top, 2 * greatest + names)
+        if top <= tla.symbols[TOP]:
+            return False
+        wider = TlaInstance(bridge, {**tla.symbols, TOP: top})
+        again = wider.replay(states) if wider.satisfies_assumptions() else None
+        return again is None or (again.formula and again.formula.name) != name
+    return True
+
+
+def _list_constants(evaluator: Evaluator, term: Term) -> list[Value]:
+    """The values of its largest constant parts, and None for a part that may compute a number."""
+    if not term.free and term.kind is not Kind.LAMBDA and not list_quantifiers(term, True):
+        with suppress(EvaluationError):
+            return [expand(evaluator.evaluate(term))]
+    if term.kind is Kind.CALL or forms.operator(term) not in WITHOUT_ARITHMETIC:
+        return [None]
+    return [value for part in term.operands for value in _list_constants(evaluator, part)]
+
+
+def _find_magnitude(value: Value) -> int:
+    """The greatest absolute value of a number in it, or size of a collection."""
+    if isinstance(value, Function):
+        value = tuple(value.items())
+    if isinstance(value, tuple | frozenset):
+        return max([len(value), *map(_find_magnitude, value)])
+    return abs(value) if type(value) is int else 0

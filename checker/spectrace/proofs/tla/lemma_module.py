@@ -1,0 +1,82 @@
+"""`Spec_lemmas.tla`, which extends `Spec.tla` with the lemmas of its proof.
+
+Each of its definitions whose name begins with `Lemma` is a lemma. `Spec_lemmas.cfg` lists them as
+invariants, so that TLC can check them.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+from itertools import count
+from pathlib import Path
+
+from spectrace.core.base import spec_files
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.source import decode_text
+from spectrace.core.tla.language.load import LoadedSpec
+from spectrace.core.tla.semantics import builtins
+
+SUFFIX = "_lemmas"
+PREFIX = "Lemma"
+COMMENT = "\\* Found by `spectrace prove --find-lemmas`."
+END_LINE = re.compile(r"^====", re.M)
+NEEDED_FOR = {  # the standard modules, and signs that a formula needs them
+    "Integers": r"\d\b|\b(Nat|Int)\b| (<|<=|>|>=|\+|-) ",
+    "FiniteSets": r"\bCardinality\(",
+    "Sequences": r"\b(Len|Seq|SubSeq)\(|\\o ",
+}
+
+
+def find_path(module: LoadedSpec) -> Path:
+    path = Path(module.model.sources[0].name)
+    return path.with_name(f"{module.model.name.removesuffix(SUFFIX)}{SUFFIX}.tla")
+
+
+def with_lemmas(module: LoadedSpec) -> tuple[LoadedSpec, list[str]]:
+    """The module of lemmas in its place, if there is one, and the names of the lemmas."""
+    path = find_path(module)
+    if path.stem == module.model.name or not spec_files.probe_input(path):
+        return module, []
+    extended = module.reconfigure(module.assignments, path.stem)
+    known = {assumption.location.place for assumption in module.model.assumptions}
+    for place in (assumption.location.place for assumption in extended.model.assumptions):
+        if place not in known:
+            hint = f"move it to {module.model.name}, where the configuration must satisfy it"
+            raise UsageError(f"{place}: a module of lemmas cannot add an ASSUME", hint)
+    return extended, [x for x in extended.names if x.startswith(PREFIX) and x not in module.names]
+
+
+def name_lemmas(module: LoadedSpec, formulas: Iterable[str]) -> dict[str, str]:
+    names = (name for number in count(1) if (name := f"{PREFIX}{number}") not in module.names)
+    return dict(zip(names, formulas, strict=False))
+
+
+def list_imports(module: LoadedSpec, formulas: Iterable[str]) -> list[str]:
+    """The standard modules that some formulas need, and the module lacks."""
+    text = " ".join(formulas)
+    return [
+        name
+        for name, pattern in NEEDED_FOR.items()
+        if re.search(pattern, text) and builtins.defined_in(name).keys().isdisjoint(module.names)
+    ]
+
+
+def write_lemmas(module: LoadedSpec, lemmas: Mapping[str, str]) -> Path:
+    """Creates the module of lemmas and its configuration, or adds to them. Raises UsageError."""
+    path = find_path(module)
+    text = _read(path, f"---- MODULE {path.stem} ----\nEXTENDS {module.model.name}\n====\n")
+    end = END_LINE.search(text)
+    if end is None:
+        raise UsageError(f"cannot add to {path}: no line begins with `====`")
+    imports = "".join(f"{name}, " for name in list_imports(module, lemmas.values()))
+    start = re.sub(r"(?m)^\s*EXTENDS\s+", rf"\g<0>{imports}", text[: end.start()], count=1)
+    definitions = "".join(f"{name} == {formula}\n" for name, formula in lemmas.items())
+    config = _read(path.with_suffix(".cfg"), module.config_text)
+    spec_files.write(path, f"{start}\n{COMMENT}\n{definitions}{text[end.start() :]}")
+    spec_files.write(path.with_suffix(".cfg"), f"{config.rstrip()}\nINVARIANT {' '.join(lemmas)}\n")
+    return path
+
+
+def _read(path: Path, default: str) -> str:
+    return decode_text(spec_files.load_bytes(path), "replace") if path.is_file() else default

@@ -1,0 +1,482 @@
+"""Writes a lemma that was found for a translation in TLA+.
+
+The proof does not depend on this: a lemma that is used again is translated and proved again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, fields, replace
+from itertools import chain, count
+
+from spectrace.core.base.source import Source
+from spectrace.core.spec.language import syntax as s
+from spectrace.core.spec.language.parsing.parse import parse_expression
+from spectrace.core.tla.semantics.printing import show
+from spectrace.core.tla.semantics.terms import Term
+from spectrace.core.tla.semantics.values import ModelValue, Value
+from spectrace.proofs.tla.instances import Bridge
+from spectrace.proofs.tla.translation import types as t
+from spectrace.proofs.tla.translation.bounds import GREATEST, TOP
+from spectrace.proofs.tla.translation.declarations import Member, Variant, layout_of, list_tags
+from spectrace.proofs.tla.translation.forms import operator, symbol_name
+from spectrace.proofs.tla.translation.sets import Family
+from spectrace.proofs.tla.translation.types import BOOL, INT, NOTHING, Type
+
+# Operators from the loosest to the tightest. Different ones of a level need parentheses.
+LEVELS = ("IF \\A \\E", "=>", "/\\ \\/", "= # < <= > >= \\in \\notin \\subseteq ~")
+ASSOCIATIVE = ("/\\", "\\/", "+")
+SIGNS = {"implies": "=>", "and": "/\\", "or": "\\/", "==": "=", "!=": "#", "//": "\\div"}
+SIGNS |= {"in": "\\in", "not in": "\\notin", "subset": "\\subseteq", "|": "\\cup", "&": "\\cap"}
+FUNCTIONS = {  # of a and b; x and y are new names
+    "indices": "0..(Len({a}) - 1)",
+    "range": "{a}..({b} - 1)",
+    "last": "{a}[Len({a})]",
+    "elems": "{{{a}[{x}] : {x} \\in DOMAIN {a}}}",
+    "values": "{{{a}[{x}] : {x} \\in DOMAIN {a}}}",
+    "subsets": "SUBSET {a}",
+    "only": "CHOOSE {x} \\in {a} : TRUE",
+    "max": "CHOOSE {x} \\in {a} : \\A {y} \\in {a} : {x} >= {y}",
+    "min": "CHOOSE {x} \\in {a} : \\A {y} \\in {a} : {x} <= {y}",
+    "starts_with": "Len({b}) <= Len({a}) /\\ \\A {x} \\in DOMAIN {b} : {a}[{x}] = {b}[{x}]",
+}
+SUM = (
+    "LET RECURSIVE {f}(_) {f}({s}) == IF {s} = {{}} THEN 0 "
+    "ELSE LET {x} == CHOOSE {y} \\in {s} : TRUE "
+    "IN {body} + {f}({s} \\ {{{x}}}) IN {f}({domain})"
+)
+
+
+class Unprintable(Exception):
+    """A lemma is about something that the module has no name for."""
+
+
+@dataclass(frozen=True)
+class Printed:
+    text: str
+    type: Type = BOOL
+    sign: str = ""
+    """Its outermost operator; empty if it never needs parentheses."""
+    is_present: str = ""
+    """For the value of a partial function: the condition that its key is in the domain."""
+
+    def within(self, outer: str = "*") -> str:
+        is_chain = self.sign == outer and outer in ASSOCIATIVE
+        is_tight = not self.sign or is_chain or _level(self.sign) > _level(outer)
+        return self.text if is_tight else f"({self.text})"
+
+
+def _level(sign: str) -> int:
+    return next((n for n, signs in enumerate(LEVELS) if sign in signs.split()), len(LEVELS))
+
+
+def _infix(sign: str, *operands: Printed, type: Type = BOOL) -> Printed:
+    text = f" {sign} ".join(operand.within(sign) for operand in operands)
+    return Printed(text, type, sign) if operands[1:] else operands[0]
+
+
+def _negate(formula: Printed) -> Printed:
+    return Printed(f"~{formula.within()}", BOOL, "~")
+
+
+def print_lemma(bridge: Bridge, declaration: str) -> str:
+    """The formula of `lemma Name: …`. Raises Unprintable and SpecErrors."""
+    formula = declaration.partition(":")[2].strip()
+    return _Printer(bridge).print(parse_expression(Source("<lemma>", formula))).text
+
+
+class _Printer:
+    def __init__(self, bridge: Bridge) -> None:
+        self.constants = bridge.constants
+        self.translation = bridge.translation
+        self.types = bridge.translation.types
+        self.meanings = bridge.translation.declared.meanings
+        self.taken = set(bridge.constants.module.names)
+        self.bound: dict[str, Printed] = {}
+
+    def _new_name(self, stem: str) -> str:
+        stem = stem.rstrip("_0123456789")
+        name = next(
+            x for x in chain([stem], (f"{stem}{n}" for n in count(2))) if x not in self.taken
+        )
+        self.taken.add(name)
+        return name
+
+    def _bind(self, name: str, domain: Printed) -> str:
+        self.bound[name] = Printed(self._new_name(name), self.types.items_of(domain.type))
+        return f"{self.bound[name].text} \\in {domain.within('=')}"
+
+    def print(self, e: s.Expr, expected: Type = NOTHING) -> Printed:
+        """expected: the type that gives `none` its meaning."""
+        match e:
+            case s.Number(value=value):
+                return Printed(str(value), INT)
+            case s.Literal(word="none") if none := layout_of(expected).none:
+                return Printed(self._show(none.value), none.type)
+            case s.Literal(word="true" | "false"):
+                return Printed(e.word.upper())
+            case s.Name(name=name):
+                return self.bound.get(name) or self._print_name(name)
+            case s.Unary(op="not"):
+                return _negate(self.print(e.operand))
+            case s.Unary():
+                return Printed(f"-{self.print(e.operand).within()}", INT, "-")
+            case s.Binary():
+                return self._print_binary(e)
+            case s.Ternary():
+                then, otherwise = self._print_pair(e.then, e.orelse, expected)
+                text = f"IF {self.print(e.cond).text} THEN {then.text} ELSE {otherwise.text}"
+                return (
+                    then if e.then == e.orelse else Printed(text, then.type | otherwise.type, "IF")
+                )
+            case s.Quantified():
+                return self._print_quantifier(e)
+            case s.Call():
+                return self._print_call(e)
+        return self._print_structure(e, expected)
+
+    def _print_structure(self, e: s.Expr, expected: Type) -> Printed:
+        match e:
+            case s.Member():
+                key, type = self.meanings[e.name.name]
+                return Printed(self.print(e.base).within() + (f".{key}" if key else ""), type)
+            case s.Index():
+                return self._print_index(self.print(e.base), e.index)
+            case s.Slice():
+                whole = self.print(e.base)
+                first = self._print_position(e.low) if e.low else "1"
+                last = self.print(e.high).text if e.high else f"Len({whole.text})"
+                return Printed(f"SubSeq({whole.text}, {first}, {last})", whole.type)
+            case s.TupleOf():
+                known = [x.items for x in expected if isinstance(x, t.Product)]
+                items = list(
+                    map(self.print, e.items, known[0] if known else [NOTHING] * len(e.items))
+                )
+                type = t.product_of({n: item.type for n, item in enumerate(items, 1)})
+                return Printed(f"<<{', '.join(item.text for item in items)}>>", type)
+            case s.SetOf() | s.ListOf():
+                items = [self.print(item, self.types.items_of(expected)) for item in e.items]
+                text = ", ".join(item.text for item in items)
+                type = self.types.join(*(item.type for item in items))
+                if isinstance(e, s.SetOf):
+                    return Printed(f"{{{text}}}", t.set_of(type))
+                return Printed(f"<<{text}>>", t.seq_of(type))
+            case s.Comprehension():
+                return self._print_set(e.body, e.generators)
+        raise Unprintable
+
+    def _show(self, value: Value) -> str:
+        """A model value or a set needs the name of a constant."""
+        if isinstance(value, ModelValue) and value.name in self.constants.module.names:
+            return value.name
+        fixed = [
+            x
+            for x, v in self.constants.values.items()
+            if v == value and x not in self.constants.terms
+        ]
+        return (
+            fixed[0]
+            if fixed and value and isinstance(value, ModelValue | frozenset)
+            else show(value)
+        )
+
+    def _print_size(self, name: str) -> str:
+        if name == TOP:
+            raise Unprintable
+        if (low := self.constants.intervals.get(name, 1)) != 1:
+            return f"(Cardinality({name}) + {low - 1})".replace("+ -", "- ")
+        is_set = name in self.constants.sorts or name in self.constants.intervals
+        return f"Cardinality({name})" if is_set else name
+
+    def _print_name(self, name: str) -> Printed:
+        match meaning := {"int": INT, "bool": BOOL}.get(name) or self.meanings.get(name):
+            case Member(_, case):
+                return Printed(self._show(case.value), case.type)
+            case Variant(type) | (frozenset() as type):
+                return self._print_type(type)
+            case Family(sort, condition):
+                subsets = Printed(f"SUBSET {sort}", t.set_of(t.set_of(t.Sort(sort).type)))
+                outer = dict(self.bound)
+                head = self._bind("q", subsets)
+                test = self.print(parse_expression(Source("<lemma>", condition)))
+                self.bound = outer
+                return Printed(f"{{{head} : {test.text}}}", subsets.type)
+            case Term() if self.types.bounds.read(meaning):
+                return Printed(self._print_size(symbol_name(meaning)), INT)
+            case Term() if not symbol_name(meaning) and meaning.data.index < 0:
+                return Printed(self._name_frozen(meaning), self.types.type_of(meaning))
+            case Term() if (text := symbol_name(meaning) or str(meaning)) in self.taken:
+                return Printed(text, self.types.type_of(meaning))
+        raise Unprintable
+
+    def _name_frozen(self, variable: Term) -> str:
+        """A constant has a name, and so has a CHOOSE that is a whole definition."""
+        location = variable.data.location
+        if location is None:
+            return str(variable)
+        name = str(location.definition)
+        if self.constants.module.expression(name).location is not location:
+            raise Unprintable
+        return name
+
+    def _print_type(self, type: Type) -> Printed:
+        """The set of its values."""
+        literals = frozenset(case.value for case in type if isinstance(case, t.Literal))
+        parts = [self._print_case(x) for x in t.list_cases(type) if not isinstance(x, t.Literal)]
+        if literals:
+            listed = f"{{{', '.join(sorted(map(self._show, literals)))}}}"
+            parts.append(Printed(name if (name := self._show(literals)) in self.taken else listed))
+        return replace(_infix("\\cup", *parts), type=t.set_of(type))
+
+    def _print_case(self, case: t.Case) -> Printed:
+        parts = [self._print_type(part) for part in t.list_parts(case)]
+        match case:
+            case t.Range(low, high) if high == GREATEST:  # TLC needs the name that it can replace
+                names = [x.name.text for x in self.constants.dropped if x.name.text != "Seq"]
+                module = self.constants.load({})
+                whole = "Nat" if case == t.NAT else "Int"
+                aliases = (
+                    x for x in names if x in self.taken and operator(module.expression(x)) == whole
+                )
+                return Printed(next(aliases, whole))
+            case t.Range(low, high) if low and high:
+                if self.constants.intervals.get(high.show()) == low.offset and not low.factors:
+                    return Printed(high.show())
+                return Printed(
+                    f"{low.show(self._print_size)}..{high.show(self._print_size)}", sign=".."
+                )
+            case t.Set():
+                return Printed(f"SUBSET {parts[0].within()}", sign="SUBSET")
+            case t.Seq():
+                return Printed(f"Seq({parts[0].text})")
+            case t.Function():
+                return Printed(f"[{parts[0].text} -> {parts[1].text}]")
+            case t.Product(is_tuple=True):
+                return _infix("\\X", *parts)
+            case t.Product(keys):
+                return Printed(f"[{', '.join(map('{} : {.text}'.format, keys, parts))}]")
+        return Printed(t.describe(case))
+
+    def _print_pair(self, left: s.Expr, right: s.Expr, expected: Type) -> tuple[Printed, Printed]:
+        if isinstance(left, s.Literal | s.TupleOf):
+            second = self.print(right, expected)
+            return self.print(left, expected or second.type), second
+        first = self.print(left, expected)
+        return first, self.print(right, expected or first.type)
+
+    def _print_binary(self, e: s.Binary) -> Printed:
+        sign = SIGNS.get(e.op, e.op)
+        if e.op in ("in", "not in"):
+            if isinstance(e.right, s.Call) and e.right.name.name == "indices":
+                positions = f"DOMAIN {self.print(e.right.args[0]).within()}"
+                return _infix(sign, Printed(self._print_position(e.left)), Printed(positions))
+            right = self._print_elements(e.right)
+            return _infix(sign, self.print(e.left, self.types.items_of(right.type)), right)
+        left, right = self._print_pair(e.left, e.right, NOTHING)
+        if sign in ("=", "#") and t.ABSENT in left.type | right.type:
+            same = _compare_partial(left, right)
+            return same if sign == "=" else _negate(same)
+        if sign in ("<", "<=", ">", ">="):
+            return self._compare_options(sign, left, right)
+        if sign in ("+", "-") and t.name_kinds(left.type) == {"set"}:
+            sign = "\\cup" if sign == "+" else "\\"
+        elif sign == "+" and t.name_kinds(left.type) == {"function"}:
+            sign = "\\o"
+        type = t.set_of(INT) if sign == ".." else left.type
+        return _infix(sign, left, right, type=type if _level(sign) == len(LEVELS) else BOOL)
+
+    def _compare_options(self, sign: str, left: Printed, right: Printed) -> Printed:
+        """In the typed language, `none` is less than every number."""
+        tests = []
+        for side in (left, right) if "<" in sign else (right, left):
+            none = layout_of(side.type).none
+            if none and none != t.MINUS_ONE:
+                tests.append(
+                    Printed(
+                        side.is_present or f"{side.within()} # {self._show(none.value)}", sign="#"
+                    )
+                )
+            else:
+                tests.append(Printed(""))
+        steps = list(zip(("=>", "/\\"), tests, strict=True))
+        result = _infix(sign, left, right)
+        for connective, test in reversed(steps) if "=" in sign else steps:
+            result = _infix(connective, test, result) if test.text else result
+        return result
+
+    def _print_position(self, index: s.Expr) -> str:
+        if isinstance(index, s.Number):
+            return str(index.value + 1)
+        offset = self.print(index)
+        if offset.sign == "-" and offset.text.endswith(" - 1"):
+            return offset.text.removesuffix(" - 1")
+        return f"{offset.within('+')} + 1"
+
+    def _print_index(self, whole: Printed, index: s.Expr) -> Printed:
+        case = t.only_case(whole.type)
+        if isinstance(case, t.Function):
+            key = self.print(index, case.key)
+            is_present = f"{key.within()} \\in DOMAIN {whole.within()}" * (t.ABSENT in case.item)
+            return Printed(f"{whole.within()}[{key.text}]", case.item, "", is_present)
+        item = self.types.items_of(whole.type)
+        if isinstance(case, t.Product) and isinstance(index, s.Number):
+            item = case.items[index.value]
+        return Printed(f"{whole.within()}[{self._print_position(index)}]", item)
+
+    def _print_elements(self, collection: s.Expr) -> Printed:
+        printed = self.print(collection)
+        is_sequence = t.name_kinds(printed.type) == {"function"}
+        return self._apply("elems", [printed]) if is_sequence else printed
+
+    def _print_quantifier(self, e: s.Quantified) -> Printed:
+        sign = "\\A" if e.kind == "forall" else "\\E"
+        outer = dict(self.bound)
+        pairs = [(name.name, binder) for binder in e.binders for name in binder.names]
+        types = {name: self._print_domain(x.type) for name, x in pairs if not x.domain}
+        infinite = [name for name, domain in types.items() if not t.is_finite(domain.type)]
+        text = ""
+        for name, binder in sorted(pairs, key=lambda x: (x[0] not in types, x[0] in infinite)):
+            domain = self._print_elements(binder.domain) if binder.domain else types[name]
+            is_dependent = bool(binder.domain) or name in infinite
+            if name in infinite:
+                domain = next(self._find_sources(name, e.body, e.kind == "exists"), domain)
+            separator = f" : {sign} " if is_dependent else ", "
+            text += separator if text else f"{sign} "
+            match binder.domain:
+                case s.Call(name=s.Ident(name="indices"), args=[sequence]):
+                    text += self._bind(name, Printed(f"DOMAIN {self.print(sequence).within()}"))
+                    self.bound[name] = Printed(f"{self.bound[name].text} - 1", INT, "-")
+                case _:
+                    text += self._bind(name, domain)
+        body = self.print(e.body)
+        self.bound = outer
+        return Printed(f"{text} : {body.text}", BOOL, sign)
+
+    def _print_domain(self, type: s.TypeExpr | None) -> Printed:
+        def read(part: s.TypeExpr) -> Type:
+            return self.types.items_of(self._print_domain(part).type)
+
+        match type:
+            case s.Named():
+                return self._print_name(type.name)
+            case s.Range():
+                return _infix("..", self.print(type.low), self.print(type.high), type=t.set_of(INT))
+            case s.Collection(kind="set"):
+                return self._print_type(t.set_of(read(type.elem)))
+            case s.Collection(kind="seq"):
+                return self._print_type(t.seq_of(read(type.elem)))
+            case s.MapType():
+                return self._print_type(t.Function(read(type.key), read(type.val)).type)
+        raise Unprintable
+
+    def _find_sources(self, name: str, e: s.Expr, truth: bool) -> Iterator[Printed]:
+        """Finite sets that have each value for which a formula has this truth. TLC needs one."""
+        if not isinstance(e, s.Binary):
+            return
+        if e.op in (("and",) if truth else ("or", "implies")):
+            yield from self._find_sources(name, e.left, truth or e.op == "implies")
+            yield from self._find_sources(name, e.right, truth)
+        elif e.op == ("in" if truth else "not in") and all(
+            x in self.bound or x in self.meanings for x in _list_names(e.right)
+        ):
+            yield from self._project(name, e.left, self._print_elements(e.right))
+
+    def _project(self, name: str, pattern: s.Expr, items: Printed) -> Iterator[Printed]:
+        """The parts of some items that are where a pattern such as `Vote(a, (b, n))` has a name."""
+        cases = self.types.items_of(items.type)
+        parts: list[tuple[s.Expr, str, Type]] = []
+        match pattern, t.only_case(cases):
+            case s.Name(name=own), _ if own == name:
+                yield items
+            case s.TupleOf(items=given), t.Product(_, types):
+                parts = [(x, f"[{n + 1}]", types[n]) for n, x in enumerate(given)]
+            case s.Call() as call, _ if isinstance(
+                kind := self.meanings.get(call.name.name), Variant
+            ):
+                pairs = zip(call.args, kind.fields, strict=True)
+                parts = [(x, f".{key}" if key else "", type) for x, (key, type) in pairs]
+                if len(cases) > 1:
+                    items = _infix("\\cap", items, self._print_type(kind.type))
+        for part, selector, type in parts:
+            if name in _list_names(part):
+                item = self._new_name("m")
+                text = f"{{{item}{selector} : {item} \\in {items.text}}}"
+                yield from self._project(name, part, Printed(text, t.set_of(type)))
+
+    def _print_generator(self, generator: s.Generator) -> tuple[str, Printed]:
+        """Binds its name, and returns that with the set of its values."""
+        (name,) = (ident.name for ident in generator.names)
+        domain = self._print_elements(generator.domain)
+        if generator.where:
+            head = self._bind(name, domain)
+            domain = Printed(f"{{{head} : {self.print(generator.where).text}}}", domain.type)
+        self._bind(name, domain)
+        return self.bound[name].text, domain
+
+    def _print_set(self, body: s.Expr, generators: Sequence[s.Generator]) -> Printed:
+        name, domain = self._print_generator(generators[0])
+        element = self._print_set(body, generators[1:]) if generators[1:] else self.print(body)
+        text = f"{{{element.within()} : {name} \\in {domain.text}}}"
+        if generators[1:]:
+            return Printed(f"UNION {text}", element.type, "UNION")
+        return domain if element.text == name else Printed(text, t.set_of(element.type))
+
+    def _print_call(self, e: s.Call) -> Printed:
+        name = e.name.name
+        if isinstance(variant := self.meanings.get(name), Variant):
+            pairs = zip(variant.fields, e.args, strict=True)
+            given = {field.key: self.print(argument, field.type) for field, argument in pairs}
+            if None in given:
+                return given[None]
+            texts = {key: self._show(value) for key, value in list_tags(variant.type).items()}
+            texts |= {key: value.text for key, value in given.items()}
+            return Printed(f"[{', '.join(map(' |-> '.join, texts.items()))}]", variant.type)
+        if name == "sum" and e.generators and not e.generators[1:]:
+            if t.name_kinds(self.print(e.generators[0].domain).type) != {"set"}:
+                raise Unprintable
+            x, domain = self._print_generator(e.generators[0])
+            new = {
+                key: self._new_name(stem) for key, stem in (("f", "Sum"), ("s", "S"), ("y", "y"))
+            }
+            text = SUM.format(x=x, body=self.print(e.args[0]).within(), domain=domain.text, **new)
+            return Printed(text, INT, "IF")
+        if e.generators:
+            return self._apply(name, [self._print_set(e.args[0], e.generators)])
+        return self._apply(name, [self.print(argument) for argument in e.args])
+
+    def _apply(self, name: str, arguments: list[Printed]) -> Printed:
+        first = arguments[0]
+        if name == "the":
+            return Printed(first.text, first.type - {layout_of(first.type).none}, first.sign)
+        if name == "len":
+            function = "Len" if t.name_kinds(first.type) == {"function"} else "Cardinality"
+            return Printed(f"{function}({first.text})", INT)
+        if name not in FUNCTIONS or len(arguments) != 1 + ("{b}" in FUNCTIONS[name]):
+            raise Unprintable
+        names = {key: self._new_name(key) for key in "xy"}
+        text = FUNCTIONS[name].format(a=first.within(), b=arguments[-1].within(), **names)
+        item = self.types.items_of(first.type)
+        sets = {"indices": INT, "range": INT, "elems": item, "values": item, "subsets": first.type}
+        type = t.set_of(sets[name]) if name in sets else BOOL if name == "starts_with" else item
+        return Printed(text, type, "" if text.startswith("{") else "IF")
+
+
+def _compare_partial(left: Printed, right: Printed) -> Printed:
+    """Equality, where the value of a function outside its domain is ABSENT."""
+    tests = [Printed(side.is_present, sign="\\in") for side in (left, right) if side.is_present]
+    if not tests:
+        raise Unprintable
+    if t.ABSENT.type in (left.type, right.type):
+        return _negate(tests[0])
+    same = _infix("/\\", *tests, _infix("=", left, right))
+    return _infix("=>", _infix("\\/", *tests), same) if tests[1:] else same
+
+
+def _list_names(node: object) -> Iterator[str]:
+    if isinstance(node, s.Name):
+        yield node.name
+    elif isinstance(node, list):
+        yield from chain.from_iterable(map(_list_names, node))
+    elif isinstance(node, s.Expr):
+        for field in fields(node):
+            yield from _list_names(getattr(node, field.name))

@@ -1,0 +1,295 @@
+"""The result of `prove` for TLA+, as text and as JSON."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator
+from dataclasses import asdict, dataclass, field
+from functools import cached_property
+from typing import Any
+
+from rich.text import Text
+
+from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.exits import VERDICTS, Exit
+from spectrace.core.base.stops import format_bugs
+from spectrace.core.engines.results import Result, Trace, Verdict
+from spectrace.core.report import text
+from spectrace.core.report.search import paragraph
+from spectrace.core.report.text.verdicts import name_failure
+from spectrace.core.report.tla.check import TlaReport
+from spectrace.core.report.tla.traces import ShownBehaviour
+from spectrace.proofs import report as typed_report
+from spectrace.proofs.result import Bounded, Inductive
+from spectrace.proofs.tla.audit import TranslationAudit
+from spectrace.proofs.tla.instances import Counterexample
+from spectrace.proofs.tla.theorem import Theorem
+
+CTI_HEADING = "a state in which all lemmas and invariants hold"
+# The keys of the prover's JSON that mean the same for the module.
+SHARED_KEYS = (
+    *("method", "k", "jobs", "timeout", "interrupted", "seconds", "depth", "exhaustive"),
+    *("stopped_by", "queries", "open", "suspects", "cannot_express", "not_found", "tried", "audit"),
+)
+
+
+def make_report(counterexample: Counterexample) -> TlaReport:
+    tla = counterexample.instance
+    failure = counterexample.failure
+    assert failure.behaviour
+    result = Result(Verdict.DEADLOCK if failure.kind == "deadlock" else Verdict.VIOLATED)
+    result.property = failure.formula.name if failure.formula else None
+    if failure.error:
+        result.verdict = Verdict.SPEC_FAULT
+        result.message = failure.error.text
+        result.place = next((location.place for location in failure.error.locations), None)
+    result.trace = ShownBehaviour(tla.model, tla.evaluator, failure.behaviour).trace()
+    return TlaReport(tla.model, tla.evaluator, result, failure)
+
+
+@dataclass
+class TlaProof(CommandResult):
+    """The result of a proof, or of bounded model checking, of a TLA+ module."""
+
+    configured: TlaReport
+    """The module with its configuration."""
+    theorem: Theorem
+    """What was to be proved."""
+    translated: Inductive | Bounded
+    """The prover's result for the translation."""
+    restore_names: Callable[[str], str]
+    """Gives a message about the translation the names of the module."""
+    counterexample: TlaReport | None = None
+    """A behaviour that the TLA+ evaluator has replayed."""
+    cti: TlaReport | None = None
+    """Likewise, a counterexample to induction."""
+    doubt: str = ""
+    """Why the prover's verdict is not that of the module."""
+    missing_assumptions: list[str] = field(default_factory=list)
+    """What the module must assume for the proof to be valid."""
+    found_lemmas: dict[str, str] = field(default_factory=dict)
+    """Their formulas in TLA+, by name."""
+    lemma_file: str | None = None
+    """The module whose lemmas were used."""
+    written_to: str | None = None
+    """The module to which the found lemmas were added."""
+    translation_audit: TranslationAudit | None = None
+    """What was compared with the TLA+ evaluator."""
+    warnings: list[str] = field(default_factory=list)
+    """What the user should know about the files and the options."""
+
+    @property
+    def verdict(self) -> Verdict:  # type: ignore[override]
+        if self.counterexample:
+            return self.counterexample.result.verdict
+        return Verdict.UNKNOWN if self.doubt else self.translated.verdict
+
+    @property
+    def verdict_exit(self) -> int:
+        if self.translated.exit in (Exit.BUG, Exit.INTERRUPTED):
+            return self.translated.exit
+        return self.counterexample.exit if self.counterexample else VERDICTS[self.verdict]
+
+    @property
+    def trace(self) -> Trace | None:
+        """The counterexample, or the counterexample to induction, which need not be reachable."""
+        report = self.counterexample or self.cti
+        return report.result.trace if report else None
+
+    @property
+    def is_prose(self) -> bool:  # type: ignore[override]
+        return not (self.found_lemmas or self.missing_assumptions)  # these are to be pasted
+
+    @cached_property
+    def _shared(self) -> dict[str, Any]:
+        def restore(value: Any) -> Any:
+            if isinstance(value, dict):
+                return {restore(key): restore(item) for key, item in value.items()}
+            if isinstance(value, list):
+                return list(map(restore, value))
+            return self.restore_names(value) if isinstance(value, str) else value
+
+        data = self.translated.data()
+        return {key: restore(data[key]) for key in SHARED_KEYS if key in data}
+
+    def _list_unproved(self, status: str) -> dict[str, list[str]]:
+        """For each property, the actions whose queries have this status."""
+        rows: dict[str, list[str]] = {}
+        if isinstance(self.translated, Inductive):
+            proof = self.translated.proof
+            for answer in proof.status(status):
+                goal = re.sub(r"^Found\d+$", "a found lemma", typed_report.name_goal(answer.query))
+                goal = self.restore_names(goal)
+                step = self.restore_names(typed_report.name_step(proof, answer) or "")
+                rows[goal] = [*filter(None, dict.fromkeys([*rows.get(goal, []), step]))]
+        return rows
+
+    def _format_claim(self) -> str:
+        options = self.translated.options
+        if report := self.counterexample:
+            steps = text.format_count(len(self.trace or ()), "step")
+            where = f"counterexample: {steps}" if self.trace else "in an initial state"
+            sizes = report.format_sizes() if options.unbounded else ""
+            return (
+                f"{name_failure(report.result, False)} ({where}){f', at {sizes}' if sizes else ''}"
+            )
+        if self.doubt:
+            return self.doubt
+        if isinstance(self.translated, Bounded):
+            scope = "in all behaviours" + " within the constraint" * bool(self.theorem.constraints)
+            return self.translated.claim().replace("in all behaviours", scope)
+        if self.verdict is Verdict.NOT_INDUCTIVE:
+            return ", ".join(self._list_unproved("refuted"))
+        if self.verdict is not Verdict.HOLDS:
+            return self.restore_names(typed_report.format_claim(self.translated.proof))
+        scope = "within the constraint" if self.theorem.constraints else "of this configuration"
+        if set(self.theorem.arbitrary.values()) - {"not used"}:
+            scope = "for all values of the arbitrary constants"
+        # Unlike a constraint, an override may also have strengthened a property.
+        if overrides := [x for x in self.theorem.ignored if "<-" in x or "=" in x]:
+            scope += f", without {', '.join(overrides)}"
+        method = f"{options.k}-induction" if options.method == "k-induction" else "induction"
+        return f"in all reachable states {scope}, by {method}"
+
+    def _with_verdict(self, claim: str) -> Text:
+        word = self.verdict.value.replace("_", " ")
+        return Text.assemble((f"{word}:", text.COLOURS.get(self.verdict, text.BAD)), " ", claim)
+
+    def _list_scope(self) -> Iterator[str]:
+        deadlock = self.translated.options.deadlock
+        verb = "proved" if self.verdict is Verdict.HOLDS else "to prove"
+        yield f"{verb}: {', '.join(self.theorem.properties)}{'; no deadlock' * deadlock}"
+        yield from self.theorem.list_scope()
+        if self.lemma_file:
+            yield f"with the lemmas in {self.lemma_file}, which have to be proved too"
+        if not deadlock:
+            yield "deadlocks were not checked"
+        if self.exit == Exit.INTERRUPTED:
+            yield "stopped by Ctrl-C"
+
+    def _list_cost(self, verbose: bool) -> Iterator[str]:
+        parts = [text.format_seconds(self.total)]
+        audit = self.translation_audit
+        if audit and audit.states:
+            states = text.format_count(audit.states, "state")
+            sizes = text.format_count(len(audit.sizes), "size")
+            sizes += "" if audit.includes_configured else " (not the configured one)"
+            parts.insert(0, f"the TLA+ evaluator agrees on {states} at {sizes}")
+        elif self.verdict is Verdict.HOLDS:
+            yield "not compared with the TLA+ evaluator: see --audit"
+        if queries := self._shared.get("queries"):
+            parts.insert(0, text.format_count(len(queries), "query", "queries"))
+        yield ", ".join(parts)
+        if verbose and self.translated.audit:
+            yield from map(self.restore_names, self.translated.audit.lines())
+        yield from format_bugs(self.translated.internal_errors)
+
+    def lines(self) -> list[str]:
+        return to_lines(self._format(verbose=False))
+
+    def verbose(self) -> list[str]:
+        return to_lines(self._format(verbose=True))
+
+    def _format(self, verbose: bool) -> text.Lines:
+        claim = self._format_claim()
+        if self.configured.caveat and self.verdict is Verdict.HOLDS:
+            claim = f"{self.configured.caveat}: {claim}"
+        lines = [text.make_title(*self.configured.names, ""), self._with_verdict(claim)]
+        lines += [Text(f"  {line}") for line in (*self._list_scope(), *self._list_cost(verbose))]
+        lines += text.format_warnings(self.warnings)
+        if report := self.counterexample:
+            return lines + paragraph(report.behaviour()) + report.why() + report.format_footer()
+        if self.missing_assumptions:
+            lines += paragraph([Text("if this is meant, add it to the module:", text.BOLD)])
+            lines += paragraph([Text(f"ASSUME {formula}") for formula in self.missing_assumptions])
+        rows = [
+            Text(f"  {goal}: {status}{' for ' * bool(steps)}{', '.join(steps)}")
+            for status in ("refuted", "unknown")
+            for goal, steps in self._list_unproved(status).items()
+        ]
+        lines += paragraph(rows) + self._format_cti() + self._format_search()
+        if self.cti:
+            file, line = self.cti.locate()
+            place = Text(f"{file}:{line}: " if line else f"{file}: ")
+            lines += paragraph([place + self._with_verdict(claim)])
+        return lines
+
+    def _format_cti(self) -> text.Lines:
+        if not (self.cti and self.cti.shown and isinstance(self.translated, Inductive)):
+            return []
+        sizes = self.cti.format_sizes()
+        lines = [Text(f"at {sizes}")] if sizes else []
+        lines = paragraph(lines + self.cti.shown.lines(CTI_HEADING)) + self.cti.why()
+        if reachability := self.translated.proof.reachability:
+            lines += paragraph([Text(typed_report.format_reachability(reachability), text.BOLD)])
+        hint = "hint: define an invariant that excludes it, and name that with --invariant"
+        return [
+            *lines,
+            Text(hint if self.translated.lemma_search else f"{hint}; or try --find-lemmas"),
+        ]
+
+    def _format_search(self) -> text.Lines:
+        lines = []
+        if failure := self._shared.get("not_found"):
+            lines += paragraph([Text.assemble(("no proof found", text.BOLD), f": {failure}")])
+            if suspects := self._shared["suspects"]:
+                lines.append(Text(f"  a missing lemma is probably about {', '.join(suspects)}"))
+        if self.found_lemmas:
+            found = f"{text.format_count(len(self.found_lemmas), 'lemma')} found"
+            advice = f"added to {self.written_to}" if self.written_to else "--write keeps them"
+            lines += paragraph([Text(f"{found}{' so far' * bool(failure)}; {advice}:", text.BOLD)])
+            lines += paragraph(list(map(Text, self._list_definitions())))
+        return lines
+
+    def _list_definitions(self) -> list[str]:
+        return [f"{name} == {formula}" for name, formula in self.found_lemmas.items()]
+
+    def pictured(self) -> bool:
+        return self.trace is not None
+
+    def draw(self, form: str = "html") -> str:
+        from spectrace.core.report.diagrams.formats import render_diagram
+
+        diagram = (self.counterexample or self.cti or self.configured).picture()
+        diagram.claim = self.lines()[1]
+        diagram.facts = list(self._list_scope())
+        diagram.begin = CTI_HEADING if self.cti else diagram.begin
+        return render_diagram(diagram, form)
+
+    def data(self) -> dict[str, Any]:
+        options = self.translated.options
+        module = self.configured.data()
+        failure = self.counterexample.data() if self.counterexample else {}
+        is_partial = bool(self._shared.get("not_found"))
+        return {
+            **{key: module.get(key) for key in ("spec", "file", "instance", "config", "sizes")},
+            **self._shared,
+            "seconds": self._shared["seconds"] | {"total": self.total},
+            "verdict": self.verdict.value,
+            "caveat": self.configured.caveat,
+            "property": failure.get("property", next(iter(self._list_unproved("refuted")), None)),
+            "message": failure.get("message", self.doubt),
+            **{key: failure.get(key) for key in ("place", "trace", "reason")},
+            "trace_sizes": failure.get("sizes"),
+            "cti": self._cti_data(),
+            "unbounded": options.unbounded,
+            "within_bound": bool(self.theorem.constraints),
+            "deadlock_checked": options.deadlock,
+            "theorem": asdict(self.theorem),
+            "scope": list(self._list_scope()),
+            "missing_assumptions": self.missing_assumptions,
+            "found_lemmas": [] if is_partial else self._list_definitions(),
+            "partial_lemmas": self._list_definitions() if is_partial else [],
+            "lemma_file": self.lemma_file,
+            "written_to": self.written_to,
+            "translation_audit": self.translation_audit and asdict(self.translation_audit),
+            "warnings": self.warnings,
+            "internal_errors": self.translated.internal_errors,
+        }
+
+    def _cti_data(self) -> dict[str, Any] | None:
+        if self.cti is None:
+            return None
+        replayed = self.cti.data()
+        own = {key: replayed[key] for key in ("property", "sizes", "trace", "reason")}
+        return {**(self.translated.data()["cti"] or {}), **own}

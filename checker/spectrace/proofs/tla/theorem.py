@@ -1,0 +1,140 @@
+"""States what a verdict is about."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+
+from spectrace.core.report.units import truncate
+from spectrace.core.tla.language.config import format_assignment
+from spectrace.core.tla.semantics.model import Formula
+from spectrace.core.tla.semantics.printing import show
+from spectrace.core.tla.semantics.terms import Location
+from spectrace.proofs.tla.constants import list_left_out
+from spectrace.proofs.tla.instances import Bridge
+
+MAX_SHOWN = 200  # characters of a value or an assumption
+
+
+@dataclass
+class Theorem:
+    """The properties hold for all arbitrary constants that satisfy the assumptions."""
+
+    properties: list[str]
+    arbitrary: dict[str, str]
+    """For each such constant, what it may be."""
+    fixed: dict[str, str]
+    """The values of the other constants."""
+    overrides: list[str]
+    """The replacements of the configuration that are in force."""
+    assumptions: list[str]
+    """Those of the module that the prover was given."""
+    conditions: list[str]
+    """What is assumed although no ASSUME says it."""
+    unused_assumptions: list[str]
+    constraints: list[str]
+    """Only behaviours within these are covered, with the step that leaves them."""
+    ignored: list[str]
+    """The parts of the configuration that do not limit the claim."""
+    left_out: list[str]
+    """The properties of the configuration that are not proved."""
+
+    def list_scope(self) -> Iterator[str]:
+        for kind in dict.fromkeys(self.arbitrary.values()):
+            names = [name for name, other in self.arbitrary.items() if other == kind]
+            yield f"arbitrary: {', '.join(names)} ({kind})"
+        fixed = [f"{name} = {truncate(value, MAX_SHOWN)}" for name, value in self.fixed.items()]
+        if fixed or self.overrides:
+            yield f"fixed: {', '.join(fixed + self.overrides)}"
+        yield from (f"assuming {text}" for text in (*self.assumptions, *self.conditions))
+        yield from (f"not used: ASSUME {text}" for text in self.unused_assumptions)
+        if self.constraints:
+            yield f"within the constraint {', '.join(self.constraints)}"
+        if self.ignored:
+            yield f"not limited by: {', '.join(self.ignored)}"
+        if self.left_out:
+            yield f"not checked: {', '.join(self.left_out)} (that needs `spectrace check`)"
+
+
+def state_theorem(bridge: Bridge, used: Sequence[Formula], given: Sequence[Formula]) -> Theorem:
+    """used, given: clauses of assumptions."""
+    constants = bridge.constants
+    translation = bridge.translation
+    model = constants.module.model
+    claims = _list_names(*constants.model.invariants, *constants.model.action_properties)
+    arbitrary = dict(_describe_arbitrary(bridge)) if constants.unbounded else {}
+    varying = {*constants.terms, *constants.defined} if constants.unbounded else set()
+    values = {x: show(v) for x, v in constants.values.items() if x not in varying and v is not None}
+    overrides = [
+        format_assignment(entry)
+        for entry in constants.module.assignments
+        if entry not in constants.dropped and entry.name.text not in (*values, *constants.terms)
+    ]
+    constraints = _list_names(*translation.constraints)
+    ignored = [f"CONSTRAINT {x}" for x in _list_names(*model.bounds) if x not in constraints]
+    ignored += [
+        f"{k} {x.name}" for k, x in (("VIEW", model.view), ("SYMMETRY", model.symmetry)) if x
+    ]
+    return Theorem(
+        properties=[name for name in claims if name not in translation.problem.lemmas],
+        arbitrary=arbitrary,
+        fixed={name: value for name, value in values.items() if name != value},
+        overrides=[x for x in overrides if not re.fullmatch(r"(\w+) = \1", x)],
+        assumptions=_quote_all(used),
+        conditions=list(_list_conditions(bridge)) if constants.unbounded else [],
+        unused_assumptions=_quote_all(clause for clause in given if clause not in used),
+        constraints=constraints,
+        ignored=[*ignored, *dict.fromkeys(map(format_assignment, constants.dropped))],
+        left_out=list_left_out(model),
+    )
+
+
+def _describe_arbitrary(bridge: Bridge) -> Iterator[tuple[str, str]]:
+    problem = bridge.translation.problem
+    for name in bridge.constants.terms:
+        least = bridge.translation.bounds.least.get(name)
+        limit = "" if least is None else f" >= {least}"
+        if name in problem.sorts:
+            yield name, "any finite, non-empty set"
+        elif name in problem.families:
+            yield name, f"any set of subsets of {problem.families[name]}"
+        elif name in problem.frozen:
+            yield name, "any value that the assumptions allow"
+        elif name not in problem.sizes:
+            yield name, "not used"
+        elif name in bridge.constants.intervals:
+            yield name, f"{bridge.constants.intervals[name]}..n for any n{limit}"
+        else:
+            yield name, f"any integer{limit}"
+
+
+def _list_conditions(bridge: Bridge) -> Iterator[str]:
+    sorts = list(bridge.translation.problem.sorts)
+    if sorts:
+        verb = "are disjoint, and contain" if sorts[1:] else "contains"
+        yield f"that {', '.join(sorts)} {verb} no value that the spec names or builds"
+    if names := bridge.constants.list_model_values():
+        verb = "are model values" if names[1:] else "is a model value"
+        yield f"that {', '.join(names)} {verb}, different from all other values"
+    for name, interval in bridge.translation.nonempty.items():
+        yield f"that {name if name in bridge.constants.intervals else interval} is not empty"
+
+
+def _list_names(*formulas: Formula) -> list[str]:
+    return list(dict.fromkeys(formula.name for formula in formulas))
+
+
+def _quote_all(clauses: Iterable[Formula]) -> list[str]:
+    locations = [clause.term.location or clause.location for clause in clauses]
+    return list(dict.fromkeys(f"{quote(location)} ({location.place})" for location in locations))
+
+
+def quote(location: Location) -> str:
+    """The text of an expression, on one line."""
+    span = location.span
+    lines = [location.source.line(number) for number in range(span.line, span.end_line + 1)]
+    lines[-1] = lines[-1][: span.end_column - 1]
+    lines[0] = lines[0][span.column - 1 :]
+    words = [word for line in lines for word in line.partition("\\*")[0].split()]
+    return truncate(" ".join(words), MAX_SHOWN)

@@ -1,0 +1,261 @@
+"""Reads the parts of values, whatever their types.
+
+A *leaf* is a name that stands for translated text, so that terms can be built around that text.
+`resolve` turns variables, `f[x]` and `DOMAIN f` into leaves and conditionals. If m is a record or
+Nil, `m.to` becomes `IF <m != none> THEN <the(m).to> ELSE UNDEFINED`. So a simplification that uses
+the type of a leaf cannot lose the condition under which it is defined.
+"""
+
+from __future__ import annotations
+
+import re
+from abc import ABC, abstractmethod
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+
+from spectrace.core.tla.semantics.terms import Kind, Term, make, new_bound, number, with_operands
+from spectrace.proofs.tla.translation import code, forms
+from spectrace.proofs.tla.translation import types as t
+from spectrace.proofs.tla.translation.declarations import Declarations, Field
+from spectrace.proofs.tla.translation.forms import UNDEFINED, apply, call, conditional, literal
+from spectrace.proofs.tla.translation.inference import Inference, list_fields
+from spectrace.proofs.tla.translation.types import BOOL, INT, Type
+
+LAZY_WORD = re.compile(r"\b(and|or|implies|if|for|forall|exists)\b")
+
+
+class NoValue(Exception):
+    """The expression has an evaluation error wherever it is evaluated."""
+
+
+class Accessor(ABC):
+    """The base of the writers of expressions. All their methods raise Untranslatable."""
+
+    def __init__(self, types: Inference, declared: Declarations) -> None:
+        self.types = types
+        self.type_of = types.type_of
+        self.declared = declared
+        self.leaves: dict[Term, str] = {}
+        self._checked_by: dict[str, set[str]] = defaultdict(set)
+        """For a condition, expressions that have an error unless it holds."""
+        self._facts: frozenset[str] = frozenset([code.TRUE])
+
+    @abstractmethod
+    def formula(self, term: Term) -> str: ...
+
+    @abstractmethod
+    def value(self, term: Term, type: Type) -> str:
+        """The term as a value of a type, with an error if it is none. Raises NoValue."""
+
+    @abstractmethod
+    def fits(self, term: Term, type: Type) -> str:
+        """The condition that the value is one of the type."""
+
+    def leaf(self, text: str, type: Type = BOOL) -> Term:
+        if isinstance(case := t.only_case(type), t.Literal):
+            return literal(case.value)
+        name = new_bound(text)
+        self.leaves[name] = text
+        self.types.names[name] = type
+        return name
+
+    def new_name(self, stem: str) -> str:
+        return self.declared.name(object(), stem)
+
+    def text_of(self, term: Term) -> str:
+        """The term as a value of its own type. Raises NoValue."""
+        return self.value(term, self.type_of(term))
+
+    @contextmanager
+    def assuming(self, *conditions: object) -> Iterator[None]:
+        """For text that is evaluated only where some conditions hold. Loops are skipped."""
+        outer = self._facts
+        self._facts = outer.union(*(code.split("and", x) for x in conditions if isinstance(x, str)))
+        try:
+            yield
+        finally:
+            self._facts = outer
+
+    def formula_after(self, conditions: Iterable[object], term: Term) -> str:
+        with self.assuming(*conditions):
+            return self.formula(term)
+
+    def is_known(self, condition: str) -> bool:
+        return self._facts.issuperset(code.split("and", condition))
+
+    def is_checked(self, condition: str, text: str) -> bool:
+        """Does evaluating the text certainly fail unless the condition holds?"""
+        if self.is_known(condition):
+            return True
+        patterns = (rf"(?<![\w.]){re.escape(part)}(?!\w)" for part in self._checked_by[condition])
+        rests = (re.sub(pattern, "", text) for pattern in patterns)
+        return any(rest != text and not LAZY_WORD.search(rest) for rest in rests)
+
+    def _guard(self, condition: str, text: str, value: Term) -> Term:
+        """A value that is read by a text, which fails unless a condition holds."""
+        self._checked_by[condition].add(text)
+        return self.resolve(conditional(self.leaf(condition), value))
+
+    def resolve(self, term: Term) -> Term:
+        """An equal term that is a leaf, UNDEFINED, a constructor, or an IF that tests a leaf."""
+        term = forms.select(term)
+        try:
+            with forms.locating(term.location):
+                return self._resolve(term)
+        except NoValue:
+            return UNDEFINED
+
+    def _resolve(self, term: Term) -> Term:
+        operands = term.operands
+        match term.kind:
+            case Kind.FAIL:
+                return UNDEFINED
+            case Kind.VARIABLE | Kind.NEXT:
+                name = self.declared.name(make(Kind.VARIABLE, data=term.data), term.data.name)
+                return self.leaf(name + "'" * (term.kind is Kind.NEXT), self.type_of(term))
+            case Kind.IF:
+                condition = self.formula(operands[0])
+                if self.is_known(condition) or self.is_known(code.negate(condition)):
+                    return self.resolve(operands[1 if self.is_known(condition) else 2])
+                return conditional(self.leaf(condition), *operands[1:])
+            case Kind.APPLY | Kind.DOMAIN | Kind.EXCEPT:
+                return self._resolve_access(term)
+            case Kind.CHOOSE:  # TLA+ does not say which candidate it takes
+                return self._pick("only", make(Kind.FILTER, *operands, data=term.data))
+            case Kind.BUILTIN if forms.operator(term) in ("Max", "Min"):
+                return self._pick(forms.operator(term).lower(), operands[0])
+            case Kind.BUILTIN if forms.operator(term) == "Len":
+                return self._resolve_access(term)
+        return term
+
+    def _pick(self, function: str, collection: Term) -> Term:
+        type = self.types.element_of(collection)
+        if function != "only":
+            numbers = self.types.numbers_of(type)
+            type = self.types.range(numbers.low, numbers.high) if numbers else t.NOTHING
+        if not type:
+            return UNDEFINED
+        text = f"{function}({self.value(collection, t.set_of(type))})"
+        return self._guard(code.infix("==", text, text), text, self.leaf(text, type))
+
+    def split(self, term: Term, kept: Callable[[t.Case], object] = bool) -> Term:
+        """Like `resolve`, but a leaf with several cases becomes an IF. Cases not kept fail."""
+        term = self.resolve(term)
+        if term not in self.leaves or len(type := self.type_of(term)) == 1:
+            return term
+        branches = []
+        for case in filter(kept, t.list_cases(type)):
+            test, text = self.declared.project(self.leaves[term], case, type)
+            if text and not (t.is_record(case) and " in " in test):
+                self._checked_by[test].add(text)
+            branches.append((self.leaf(test), self.leaf(text, case.type)))
+        return self.resolve(_chain(branches, is_complete=len(branches) == len(type)))
+
+    def _resolve_access(self, term: Term) -> Term:
+        first, *rest = term.operands
+        whole = self.split(first, lambda case: t.name_kinds(case.type) == {"function"})
+        if whole.kind is Kind.IF:
+            test, *branches = whole.operands
+            return conditional(test, *(with_operands(term, [x, *rest]) for x in branches))
+        if whole.kind is Kind.FUNCTION and term.kind is Kind.APPLY:
+            is_key = forms.is_in(rest[0], whole.operands[0])
+            return self.resolve(conditional(is_key, forms.body_at(whole, rest[0])))
+        case = t.only_case(self.type_of(whole))
+        if case is None or t.name_kinds(case.type) != {"function"}:
+            return UNDEFINED
+        if whole.kind in (Kind.TUPLE, Kind.RECORD) or isinstance(case, t.Product):
+            return self.resolve(self._access_product(term, self._list_fields(whole)))
+        if term.kind is Kind.EXCEPT:
+            return with_operands(term, [whole, *rest])
+        if whole.kind is Kind.EXCEPT:
+            return self.resolve(_access_update(term, whole))
+        if term.kind is Kind.DOMAIN and whole.kind is Kind.FUNCTION:
+            return self.resolve(whole.operands[0])
+        if isinstance(case, t.Function):
+            return self._access_map(term, whole, case)
+        return self._access_sequence(term, whole, self.types.items_of([case]) or BOOL)
+
+    def _list_fields(self, whole: Term) -> dict[int | str, Term]:
+        if whole not in self.leaves:
+            return list_fields(whole)
+        (case,) = self.type_of(whole)
+        assert isinstance(case, t.Product)
+        text = self.leaves[whole]
+        return {k: self.leaf(text + self.selector(k, x), x) for k, x in case.fields.items()}
+
+    def selector(self, key: int | str, type: Type) -> str:
+        return (
+            f"[{key - 1}]" if isinstance(key, int) else f".{self.declared.field(Field(key, type))}"
+        )
+
+    def _access_product(self, term: Term, fields: dict[int | str, Term]) -> Term:
+        is_record = any(isinstance(key, str) for key in fields)
+        if term.kind is Kind.DOMAIN:
+            return make(Kind.SET, *map(literal, fields))
+        if term.kind is Kind.BUILTIN:
+            return UNDEFINED if is_record else number(len(fields))
+        key = term.operands[1]
+        branches = [(forms.equals(key, literal(name)), old) for name, old in fields.items()]
+        if term.kind is Kind.APPLY:
+            return _chain(branches, is_complete=False)
+        items = [self.resolve(conditional(test, term.operands[2], old)) for test, old in branches]
+        return (
+            make(Kind.RECORD, *items, data=tuple(fields)) if is_record else make(Kind.TUPLE, *items)
+        )
+
+    def _access_sequence(self, term: Term, whole: Term, item: Type) -> Term:
+        text = code.enclose(self.value(whole, t.seq_of(item)))
+        length = self.leaf(f"len({text})", INT)
+        positions = call("..", number(1), length)
+        if term.kind is not Kind.APPLY:
+            return positions if term.kind is Kind.DOMAIN else length
+        key = term.operands[1]
+        cell = f"{text}[{self.position(key)}]"
+        return self._guard(self.formula(forms.is_in(key, positions)), cell, self.leaf(cell, item))
+
+    def position(self, index: Term) -> str:
+        """Sequences of the typed language begin at 0."""
+        if forms.operator(index) == "+" and index.operands[1] is number(1):
+            return self.value(index.operands[0], INT)
+        return self.value(call("-", index, number(1)), INT)
+
+    def _access_map(self, term: Term, whole: Term, case: t.Function) -> Term:
+        text = self.text_of(whole)
+        if term.kind is Kind.DOMAIN:
+            return forms.domain(self.leaf(text, case.type))
+        if term.kind is Kind.BUILTIN:
+            keys = self.types.numbers_of(case.key)
+            if not (keys and keys.high and t.is_sequence(case)):
+                raise forms.Untranslatable(
+                    f"a function in {t.describe(case)} is used as a sequence"
+                )
+            return self.types.bounds.to_term(keys.high)
+        key = self.resolve(term.operands[1])
+        if key.kind is Kind.IF and self.resolve(key.operands[2]) is UNDEFINED:
+            return conditional(key.operands[0], apply(whole, key.operands[1]))
+        cell = f"{text}[{self.value(key, case.key)}]"
+        item = self.leaf(cell, case.item)
+        if t.ABSENT in case.item:
+            item = self.split(item, lambda case: case != t.ABSENT)
+        return self._guard(self.fits(key, case.key), cell, item)
+
+
+def _access_update(term: Term, update: Term) -> Term:
+    """Reads `[f EXCEPT ![key] = new]`, which changes nothing outside the domain."""
+    function, key, new = update.operands
+    old = with_operands(term, [function, *term.operands[1:]])
+    if term.kind is not Kind.APPLY:
+        return old
+    argument = term.operands[1]
+    tests = [forms.equals(argument, key), forms.is_in(argument, forms.domain(function))]
+    return conditional(make(Kind.AND, *tests), new, old)
+
+
+def _chain(branches: Iterable[tuple[Term, Term]], is_complete: bool) -> Term:
+    """The value of the first branch whose test is true. is_complete: one of them is."""
+    listed = list(branches)
+    result = listed.pop()[1] if is_complete else UNDEFINED
+    for test, value in reversed(listed):
+        result = conditional(test, value, result)
+    return result

@@ -1,0 +1,369 @@
+"""Writes formulas. What the types decide is not left to the solver: most of a TypeOK is `true`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+
+from spectrace.core.tla.semantics.terms import FALSE as FALSE_TERM
+from spectrace.core.tla.semantics.terms import LITERALS, Kind, Term, make, number
+from spectrace.proofs.tla.translation import code, forms
+from spectrace.proofs.tla.translation import types as t
+from spectrace.proofs.tla.translation.access import NoValue
+from spectrace.proofs.tla.translation.code import ERROR, FALSE, TRUE, all_of, any_of
+from spectrace.proofs.tla.translation.forms import apply, domain, equals, is_in, literal, operator
+from spectrace.proofs.tla.translation.inference import list_fields
+from spectrace.proofs.tla.translation.sets import SetWriter, is_kept
+from spectrace.proofs.tla.translation.types import BOOL, INT, Case, Type
+
+BALLOTS = frozenset([t.MINUS_ONE, t.NAT])
+PRODUCTS = (Kind.TUPLE, Kind.RECORD)
+
+
+class Writer(SetWriter):
+    """Writes the expressions of one model."""
+
+    def formula(self, term: Term) -> str:
+        with forms.locating(term.location):
+            return self._decide(self._write_formula, term)
+
+    def _decide(self, write: Callable[..., str], *terms: Term) -> str:
+        """Writes a formula about some terms for each of their branches, in resolved form."""
+        resolved = [self.resolve(term) for term in terms]
+        if forms.UNDEFINED in resolved:
+            return ERROR
+        for index, term in enumerate(resolved):
+            if term.kind is Kind.IF:
+                condition = self.leaves[term.operands[0]]
+                decide = partial(self._decide, write, *resolved[:index])
+                with self.assuming(condition):
+                    then = decide(term.operands[1], *resolved[index + 1 :])
+                with self.assuming(code.negate(condition)):
+                    otherwise = decide(term.operands[2], *resolved[index + 1 :])
+                if otherwise == ERROR and (then == ERROR or self.is_checked(condition, then)):
+                    return then
+                return code.choose_formula(condition, then, otherwise)
+        try:
+            return write(*resolved)
+        except NoValue:
+            return ERROR
+
+    def _decide_cases(self, write: Callable[..., str], term: Term, *others: Term) -> str:
+        """Like `_decide` for a resolved term, and also for each of its cases."""
+        return self._decide(write, self.split(term), *others)
+
+    def _is_defined(self, term: Term) -> str:
+        """`true`, with an error if a resolved term has one. A type only says what its value is."""
+        is_name = term in self.leaves or term.kind in LITERALS
+        if is_name or self.types.bounds.read(term):
+            return TRUE
+        if term.kind in PRODUCTS:
+            return all_of(self.equal(part, part) for part in term.operands)
+        if operator(term) == "%" and self.compare(number(0), "<", term.operands[1]) == TRUE:
+            return self.member(term.operands[0], forms.call("Int"))
+        if term.kind is Kind.FUNCTION:
+            term = make(Kind.MAP, *term.operands, data=term.data)
+        type = self.type_of(term)
+        if t.name_kinds(type) == {"set"}:
+            return self.quantify(Kind.FORALL, term, lambda element: equals(element, element))
+        text = self._build_sequence(term, BOOL) if t.NO_ITEMS in type else self.text_of(term)
+        return code.infix("==", text, text) if any(x in text for x in "[(.") else TRUE
+
+    def _write_formula(self, term: Term) -> str:
+        operands = term.operands
+        match term.kind:
+            case Kind.BOOLEAN:
+                return code.truth(term.data)
+            case Kind.NOT:
+                return code.negate(self.formula(operands[0]))
+            case Kind.AND:
+                return all_of(x for x in self.write_steps(operands) if isinstance(x, str))
+            case Kind.OR:
+                negations = self.write_steps(map(forms.negation, operands))
+                return any_of(code.negate(x) for x in negations if isinstance(x, str))
+            case Kind.IMPLIES:
+                premise = self.formula(operands[0])
+                return (
+                    TRUE
+                    if premise == FALSE
+                    else code.implies(premise, self.formula_after([premise], operands[1]))
+                )
+            case Kind.EQUIVALENT:
+                return code.infix("==", *map(self.formula, operands))
+            case Kind.EQUAL:
+                return self.equal(*operands)
+            case Kind.IN:
+                return self.member(*operands)
+            case Kind.SUBSETEQ:
+                return self._is_subset(*operands)
+            case Kind.FORALL | Kind.EXISTS:
+                body = partial(forms.body_at, term)
+                return self.quantify(term.kind, operands[0], body, term.data.data.text)
+        if operator(term) in forms.COMPARISONS:
+            return self.compare(operands[0], operator(term), operands[1])
+        if operator(term) == "IsFiniteSet":  # only finite sets have generators
+            return self.quantify(Kind.FORALL, operands[0], lambda _: self.leaf(TRUE))
+        return self.value(term, BOOL)
+
+    def _is_subset(self, part: Term, whole: Term) -> str:
+        return self.quantify(Kind.FORALL, part, lambda element: is_in(element, whole))
+
+    def compare(self, left: Term, sign: str, right: Term) -> str:
+        if ">" in sign:
+            return self.compare(right, sign.replace(">", "<"), left)
+        return self._decide(partial(self._compare, sign), left, right)
+
+    def _compare(self, sign: str, left: Term, right: Term) -> str:
+        terms = (left, right)
+        types = [self.type_of(term) for term in terms]
+        low, high = map(self.types.numbers_of, types)
+        if low is None or high is None:
+            return ERROR
+        if any(len(type - {t.MINUS_ONE}) > 1 for type in types):
+            numbers = [self.split(x, lambda case: self.types.numbers_of(case.type)) for x in terms]
+            return self.compare(numbers[0], sign, numbers[1])
+        is_true = self.types.bounds.is_ordered(low.high, high.low, sign == "<")
+        if is_true or self.types.bounds.is_ordered(high.high, low.low, sign == "<="):
+            return all_of([*map(self._is_defined, terms), code.truth(is_true)])
+        if BALLOTS in types and all(self.types.includes(BALLOTS, type) for type in types):
+            if (left, sign) in ((number(0), "<="), (number(-1), "<")):
+                return code.infix("!=", self.text_of(right), "none")
+            return code.infix(sign, *(self.value(term, BALLOTS) for term in terms))  # none is least
+        return code.infix(sign, *(self.value(term, INT) for term in terms))
+
+    def equal(self, left: Term, right: Term) -> str:
+        if left is right:
+            return self._decide(self._is_defined, left)
+        return self._decide(self._equal, left, right)
+
+    def _equal(self, left: Term, right: Term) -> str:
+        terms = (left, right)
+        first, second = map(self.type_of, terms)
+        if not first or not second:
+            return ERROR
+        if left is right:
+            return self._is_defined(left)
+        joined = self.types.join(first, second)
+        are_comparable = len(t.name_kinds(joined)) <= 1 or not all(
+            map(t.name_kinds, (first, second))
+        )
+        if len(first) > 1 or len(second) > 1:
+            if joined not in (first, second) or not are_comparable:
+                return self._decide_cases(self._equal, *terms[:: 1 if len(first) > 1 else -1])
+        elif not self.types.may_overlap(*first, *second):
+            return all_of([*map(self._is_defined, terms), FALSE]) if are_comparable else ERROR
+        elif simpler := self._equal_by_parts(left, right, t.only_case(joined)):
+            return simpler
+        return code.infix("==", *(self.value(term, joined) for term in terms))
+
+    def _equal_by_parts(self, left: Term, right: Term, joined: Case | None) -> str | None:
+        terms = (left, right)
+        match joined:
+            case t.Literal():
+                return all_of(map(self._is_defined, terms))
+            case t.Boolean() if right.kind is Kind.BOOLEAN:
+                return self.formula(left if right.data else forms.negation(left))
+            case t.Range() if not left.free and not right.free:
+                tests = {self.compare(left, "<=", right), self.compare(right, "<=", left)}
+                return all_of(sorted(tests)) if tests & {TRUE, FALSE} else None
+            case t.Product(keys) if not all(term in self.leaves for term in terms):
+                return all_of(self.equal(*(apply(x, literal(key)) for x in terms)) for key in keys)
+            case t.Set() if forms.is_same(right, forms.EMPTY_SET) and left not in self.leaves:
+                return self.quantify(Kind.FORALL, left, lambda _: FALSE_TERM)
+            case t.Set():
+                is_whole = all(map(self.types.is_whole, terms))
+                if is_whole and self.type_of(left) == self.type_of(right):
+                    return TRUE
+                if left.kind is Kind.DOMAIN or left.kind is right.kind is Kind.SET:
+                    return all_of([self._is_subset(left, right), self._is_subset(right, left)])
+        return None
+
+    def member(self, element: Term, collection: Term) -> str:
+        return self._decide(self._member, element, collection)
+
+    def _member(self, element: Term, collection: Term) -> str:
+        operands = collection.operands
+        if family := self.name_family(collection):
+            return self._look_up(element, self.types.element_of(collection), family)
+        if element in self.leaves and self._covers(collection, self.type_of(element)):
+            return TRUE
+        match collection.kind:
+            case Kind.SET:
+                return any_of(self.equal(element, other) for other in operands)
+            case Kind.FILTER | Kind.CAP | Kind.DIFFERENCE:
+                tests = [is_in(element, operands[0]), is_kept(collection, element)]
+                return all_of(map(self.formula, tests))
+            case Kind.MAP if (
+                operands[1].kind in PRODUCTS and collection.data in operands[1].operands
+            ):
+                return self._decide_cases(self._is_image, element, collection)
+            case Kind.MAP:
+                return self.quantify(Kind.EXISTS, collection, partial(equals, element))
+            case Kind.UNION:
+                return self.quantify(Kind.EXISTS, operands[0], partial(is_in, element))
+            case Kind.DOMAIN:
+                return self._is_key(element, operands[0])
+            case Kind.BOUND if isinstance(case := t.only_case(self.type_of(collection)), t.Set):
+                return self._look_up(element, case.item, self.leaves[collection])
+            case Kind.BOUND if len(self.type_of(collection)) > 1:
+                return self.member(element, self.split(collection))
+        if operator(collection) == ".." and self.type_of(element) == BALLOTS:
+            return self._is_between(element, collection)
+        return self._decide_cases(self._member_of_form, element, collection)
+
+    def _is_image(self, element: Term, images: Term) -> str:
+        """In `e \\in {[f |-> x] : x \\in S}`, x can only be `e.f`. So S may be infinite."""
+        kinds = t.name_kinds(self.type_of(element))
+        if kinds != {"function"}:
+            return ERROR if kinds else FALSE
+        fields = list_fields(images.operands[1])
+        source = apply(element, literal(next(k for k, x in fields.items() if x is images.data)))
+        tests = [is_in(source, images.operands[0]), equals(element, forms.body_at(images, source))]
+        return all_of([self._has_keys(element, tuple(fields)), *map(self.formula, tests)])
+
+    def _covers(self, collection: Term, type: Type) -> bool:
+        try:
+            return self.types.is_whole(collection) and self.types.includes(
+                self.types.element_of(collection), type
+            )
+        except forms.Untranslatable:  # a set such as STRING has no type
+            return False
+
+    def _look_up(self, element: Term, item: Type, collection: str) -> str:
+        if all(isinstance(t.only_case(x), t.Range) for x in (self.type_of(element), item)):
+            return code.infix("in", self.text_of(element), collection)
+        return self._if_fits(element, item, lambda text: code.infix("in", text, collection))
+
+    def _if_fits(self, term: Term, type: Type, test: Callable[[str], str]) -> str:
+        """The condition that a term is of a type, and as such passes a test."""
+        fits = TRUE if self.types.includes(type, self.type_of(term)) else self.fits(term, type)
+        try:
+            return all_of([fits, test(self.value(term, type))])
+        except NoValue:
+            return all_of([fits, ERROR])
+
+    def _is_key(self, element: Term, function: Term) -> str:
+        (case,) = self.type_of(function)
+        assert isinstance(case, t.Function)
+        if t.ABSENT not in case.item:
+            return self.fits(element, case.key)
+        text = self.leaves[function]
+        absent = self.declared.inject("", t.ABSENT, case.item)
+        return self._if_fits(
+            element, case.key, lambda key: code.infix("!=", f"{text}[{key}]", absent)
+        )
+
+    def _is_between(self, element: Term, interval: Term) -> str:
+        (low, is_above), (high, is_below) = self.types.list_limits(interval)
+        above = self.compare(low, "<" if is_above else "<=", element)
+        return all_of([above, self.compare(element, "<" if is_below else "<=", high)])
+
+    def _member_of_form(self, element: Term, collection: Term) -> str:
+        """Membership of a term with one case in a set that is not stored."""
+        operands = collection.operands
+        type = self.type_of(element)
+        kinds = t.name_kinds(type)
+        if collection.kind is Kind.CUP:
+            tests = [self.member(element, part) for part in operands]
+            return any_of(sorted(tests, key=lambda test: test == ERROR))
+        if (sort := forms.symbol_name(collection)) in self.types.bounds.sorts:
+            return self.fits(element, t.Sort(sort).type)
+        match operator(collection) or collection.kind, "".join(kinds):
+            case Kind.STRING_SET, "" if isinstance(t.only_case(type), t.Sort):
+                raise forms.Untranslatable("the elements of an arbitrary set may be strings or not")
+            case ("Int", "number") | (Kind.STRING_SET, "string"):
+                return self._is_defined(element)
+            case "Nat", "number":
+                return self.compare(number(0), "<=", element)
+            case "..", "number":
+                return self._is_between(element, collection)
+            case Kind.POWERSET, "set":
+                return self._is_subset(element, operands[0])
+            case Kind.FUNCTION_SET, "function":
+                has_domain = self.equal(domain(element), operands[0])
+                return all_of(
+                    [has_domain, self._all_items(element, lambda x: is_in(x, operands[1]))]
+                )
+            case "BoundedSeq", "function":
+                is_sequence = self.member(element, forms.call("Seq", operands[0]))
+                is_short = self.compare(forms.call("Len", element), "<=", operands[1])
+                return all_of([is_sequence, is_short])
+            case "Seq", "function":
+                has_domain = self._is_sequence(element)
+                return all_of(
+                    [has_domain, self._all_items(element, lambda x: is_in(x, operands[0]))]
+                )
+            case Kind.PRODUCT | Kind.RECORD_SET, "function":
+                fields = list_fields(collection)
+                items = [is_in(apply(element, literal(key)), x) for key, x in fields.items()]
+                has_keys = self._has_keys(element, tuple(fields))
+                return all_of([has_keys, *map(self.formula, items)])
+        is_set = collection.kind is Kind.STRING_SET or t.name_kinds(self.type_of(collection)) == {
+            "set"
+        }
+        return FALSE if is_set and type and not kinds else ERROR
+
+    def _has_keys(self, function: Term, keys: tuple[int | str, ...]) -> str:
+        case = t.only_case(self.type_of(function))
+        if isinstance(case, t.Product):
+            return code.truth(set(case.keys) == set(keys))
+        if case and t.is_sequence(case):
+            return (
+                self.equal(forms.call("Len", function), number(len(keys))) if 1 in keys else FALSE
+            )
+        return self.equal(domain(function), make(Kind.SET, *map(literal, keys)))
+
+    def _is_sequence(self, function: Term) -> str:
+        (case,) = self.type_of(function)
+        if t.is_sequence(case) or t.is_record(case):
+            return all_of([self._is_defined(function), code.truth(t.is_sequence(case))])
+        raise forms.Untranslatable(f"a function in {t.describe(case)} is used as a sequence")
+
+    def _all_items(self, function: Term, test: Callable[[Term], Term]) -> str:
+        item = self.types.items_of(self.type_of(function))
+        if item and self.formula(test(self.leaf(self.new_name("x"), item))) == TRUE:
+            return self._is_defined(function)
+        return self.quantify(Kind.FORALL, domain(function), lambda key: test(apply(function, key)))
+
+    def fits(self, term: Term, type: Type) -> str:
+        def write(term: Term) -> str:
+            own = self.type_of(term)
+            if self.types.includes(type, own):
+                return self._is_defined(term)
+            if len(own) > 1:
+                return self._decide_cases(write, term)
+            if cases := self.list_overlapping(own, type):
+                return any_of(self.fits_case(term, case) for case in cases)
+            return all_of([self._is_defined(term), FALSE])
+
+        return self._decide(write, term)
+
+    def fits_case(self, term: Term, case: Case) -> str:
+        def fit(type: Type) -> Callable[[Term], Term]:
+            return lambda part: self.leaf(self.fits(part, type))
+
+        if isinstance(case, t.Literal):
+            return (
+                self.equal(term, literal(case.value))
+                if case != t.MINUS_ONE
+                else self.fits_case(term, self.types.numbers_of(case.type) or case)
+            )
+        if self.types.includes(case.type, self.type_of(term)):
+            return TRUE
+        match case:
+            case t.Range(low, high) if low and high:
+                interval = forms.call("..", *map(self.types.bounds.to_term, (low, high)))
+                return self._is_between(term, interval)
+            case t.Set(item):
+                return self.quantify(Kind.FORALL, term, fit(item))
+            case t.Seq(item):
+                return all_of([self._is_sequence(term), self._all_items(term, fit(item))])
+            case t.Product(keys):
+                items = [self.fits(apply(term, literal(k)), x) for k, x in case.fields.items()]
+                return all_of([self._has_keys(term, keys), *items])
+        assert isinstance(case, t.Function)
+        tests = [self.fits(domain(term), t.set_of(case.key)), self._all_items(term, fit(case.item))]
+        if t.ABSENT not in case.item:
+            all_keys = self.leaf(self.declared.type(case.key), t.set_of(case.key))
+            tests.append(self._is_subset(all_keys, domain(term)))
+        return all_of(tests)

@@ -1,0 +1,299 @@
+"""Infers types from the text, forwards from the assignments to a fixed point.
+
+Invariant: if the free names of a term have values of their types, then so has the term, unless it
+has no value. Samples of states play no part, since they would miss a value that comes late.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import pairwise
+
+from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Term, make, number
+from spectrace.core.tla.semantics.values import ModelValue
+from spectrace.proofs.tla.translation import types as t
+from spectrace.proofs.tla.translation.bounds import ONE, ZERO, Bounds
+from spectrace.proofs.tla.translation.forms import (
+    COMPARISONS,
+    QUANTIFIERS,
+    Untranslatable,
+    locating,
+    operator,
+    select,
+    symbol_name,
+)
+from spectrace.proofs.tla.translation.paths import Choice, Path
+from spectrace.proofs.tla.translation.types import ABSENT, BOOL, INT, NOTHING, Case, Type
+
+CONNECTIVES = (Kind.BOOLEAN, Kind.NOT, Kind.AND, Kind.OR, Kind.IMPLIES, Kind.EQUIVALENT)
+FORMULAS = (*CONNECTIVES, *QUANTIFIERS, Kind.EQUAL, Kind.IN, Kind.SUBSETEQ)
+MAX_DEPTH = 8  # a type that is nested more deeply is taken to be recursive
+MAX_ROUNDS = 100
+
+
+class Inference(t.Lattice):
+    """The types of terms. `families`: the sort of each constant set of sets."""
+
+    def __init__(self, bounds: Bounds, families: Mapping[str, str]) -> None:
+        super().__init__(bounds)
+        self.families = families
+        self.names: dict[Term, Type] = {}
+        self.has_guessed = False
+        """Has a variable a range that only a type invariant suggests?"""
+        self._known: dict[tuple[object, ...], Type] = {}
+
+    def infer_variables(self, paths: Sequence[Path], type_invariants: Iterable[Term]) -> None:
+        guesses = self._read_guesses(type_invariants)
+        for _ in range(MAX_ROUNDS):
+            before = dict(self.names)
+            for path in paths:
+                with locating(path.location):
+                    self._follow(path, guesses)
+            if before == self.names:
+                return
+        raise Untranslatable("the types of the variables keep growing")
+
+    def _follow(self, path: Path, guesses: Mapping[Term, Type]) -> None:
+        for step in path.steps:
+            if isinstance(step, Choice):
+                self.names[step.name] = self.element_of(step.collection)
+        for target, value in path.values.items():
+            variable = make(Kind.VARIABLE, data=target.data)
+            with locating(value.location):
+                new = self._narrow(self.type_of(value), guesses.get(variable, NOTHING))
+                joined = self.join(self.type_of(variable), new)
+                if t.depth_of(joined) > MAX_DEPTH:
+                    raise Untranslatable(f"the values of `{variable}` may be nested to any depth")
+            self.names[variable] = joined
+            self.names[make(Kind.NEXT, data=target.data)] = joined
+
+    def _read_guesses(self, conditions: Iterable[Term]) -> dict[Term, Type]:
+        guesses = {}
+        for condition in conditions:
+            if condition.kind in (Kind.IN, Kind.SUBSETEQ) and not condition.operands[1].free:
+                variable, collection = condition.operands
+                with suppress(Untranslatable):
+                    read = self.element_of if condition.kind is Kind.IN else self.type_of
+                    guesses[variable] = read(collection)
+        return guesses
+
+    def _narrow(self, type: Type, guess: Type) -> Type:
+        """Gives the numbers without bounds the range that a type invariant has for them."""
+        if not guess or t.is_finite(type):
+            return type
+        return frozenset(self._narrow_case(case, guess) for case in type)
+
+    def _narrow_case(self, case: Case, guess: Type) -> Case:
+        if isinstance(case, t.Set | t.Seq | t.Function):
+            return replace(case, item=self._narrow(case.item, self.items_of(guess)))
+        for other in guess:
+            match case, other:
+                case t.Range(None), t.Range(low) if low:
+                    self.has_guessed = True
+                    return other
+                case t.Product(keys, items), t.Product(others, guesses) if keys == others:
+                    return t.Product(keys, tuple(map(self._narrow, items, guesses)))
+        return case
+
+    def type_of(self, term: Term) -> Type:
+        key = (term, *(self.names.get(name) for name in term.free))
+        if key not in self._known:
+            with locating(term.location):
+                self._known[key] = self._compute(select(term))
+        return self._known[key]
+
+    def element_of(self, collection: Term) -> Type:
+        return self.items_of(case for case in self.type_of(collection) if isinstance(case, t.Set))
+
+    def _type_of_body(self, binder: Term) -> Type:
+        outer = self.names.get(binder.data, NOTHING)
+        self.names[binder.data] = element = self.element_of(binder.operands[0])
+        body = self.type_of(binder.operands[1]) if element else NOTHING
+        self.names[binder.data] = outer
+        return body
+
+    def _compute(self, term: Term) -> Type:
+        operands = term.operands
+        if term.kind in FORMULAS:
+            return BOOL
+        if bound := self.bounds.read(term):
+            return self.range(bound, bound)
+        if (name := symbol_name(term)) in self.families:
+            return t.set_of(t.set_of(t.Sort(self.families[name]).type))
+        match term.kind:
+            case Kind.MODEL_VALUE:
+                return (
+                    t.set_of(t.Sort(name).type) if name else t.Literal(ModelValue(term.data)).type
+                )
+            case Kind.STRING:
+                return t.Literal(term.data).type
+            case Kind.VARIABLE | Kind.NEXT | Kind.BOUND | Kind.FAIL:
+                return self.names.get(term, NOTHING)
+            case Kind.IF:
+                return self.join(*map(self.type_of, operands[1:]))
+            case Kind.CHOOSE:
+                return self.element_of(operands[0])
+            case Kind.FUNCTION:
+                return self._function_from(operands[0], self._type_of_body(term))
+            case Kind.TUPLE | Kind.RECORD:
+                return t.product_of({k: self.type_of(x) for k, x in list_fields(term).items()})
+            case Kind.APPLY:
+                return self.join(
+                    *(self._item_at(x, operands[1]) for x in self.type_of(operands[0]))
+                )
+            case Kind.EXCEPT:
+                return self.join(
+                    *(self._update(x, *operands[1:]) for x in self.type_of(operands[0]))
+                )
+            case Kind.BUILTIN | Kind.EFFECT:
+                return self._compute_builtin(term)
+            case Kind.CALL:
+                raise Untranslatable(f"`{term.data.name}` is recursive")
+        return t.set_of(self._compute_element(term))
+
+    def _compute_element(self, term: Term) -> Type:
+        operands = term.operands
+        match term.kind:
+            case Kind.SET:
+                return self.join(*map(self.type_of, operands))
+            case Kind.CUP:
+                return self.join(*map(self.element_of, operands))
+            case Kind.DIFFERENCE if operands[1].kind is Kind.SET:
+                removed = [t.only_case(self.type_of(x)) for x in operands[1].operands]
+                literals = {case for case in removed if isinstance(case, t.Literal)}
+                return self.element_of(operands[0]) - literals
+            case Kind.FILTER | Kind.DIFFERENCE | Kind.CAP:
+                return self.element_of(operands[0])
+            case Kind.MAP:
+                return self._type_of_body(term)
+            case Kind.POWERSET:
+                return t.set_of(self.element_of(operands[0]))
+            case Kind.UNION:
+                return self.items_of(self.element_of(operands[0]))
+            case Kind.PRODUCT | Kind.RECORD_SET:
+                return t.product_of({k: self.element_of(x) for k, x in list_fields(term).items()})
+            case Kind.FUNCTION_SET:
+                return self._function_from(operands[0], self.element_of(operands[1]))
+            case Kind.DOMAIN:
+                return self.join(*map(self.keys_of, self.type_of(operands[0])))
+            case Kind.STRING_SET:
+                raise Untranslatable("the elements of `STRING` cannot be listed")
+        raise Untranslatable("this operator is not supported")
+
+    def _compute_builtin(self, term: Term) -> Type:
+        operands = term.operands
+        match name := operator(term):
+            case _ if name in COMPARISONS or name == "IsFiniteSet":
+                return BOOL
+            case "%" if divisor := self.bounds.read(operands[1]):
+                return self.range(ZERO, divisor.plus(ONE, -1))
+            case "+" | "-" | "*" | "\\div" | "%" | "-." | "Cardinality" | "Len" | "SumFunction":
+                return INT
+            case "Nat" | "Int":
+                return t.set_of(INT)
+            case "..":
+                return t.set_of(self._numbers_between(term))
+            case "Max" | "Min":
+                return self.element_of(operands[0])
+            case "Seq" | "BoundedSeq":
+                return t.set_of(t.seq_of(self.element_of(operands[0])))
+            case "\\o" | "Tail" | "SubSeq" | "SelectSeq":
+                cases = [case for x in operands[: 1 + (name == "\\o")] for case in self.type_of(x)]
+                return t.seq_of(self.items_of(cases)) if cases else NOTHING
+        raise Untranslatable(f"the operator `{name}` is not supported")
+
+    def _numbers_between(self, interval: Term) -> Type:
+        (first, is_above), (last, _) = self.list_limits(interval)
+        low, high = (self.numbers_of(self.type_of(limit)) for limit in (first, last))
+        if low is None or high is None:
+            return NOTHING
+        numbers = self.range(low.low, high.high)
+        return numbers - {t.MINUS_ONE} if is_above else numbers
+
+    def list_limits(self, interval: Term) -> list[tuple[Term, bool]]:
+        """Both ends, and whether they are excluded: `(a + 1)..b` needs no arithmetic."""
+        limits = []
+        for limit, sign in zip(interval.operands, "+-", strict=True):
+            is_strict = operator(limit) == sign and limit.operands[1] is number(1) and limit.free
+            limits.append((limit.operands[0], True) if is_strict else (limit, False))
+        return limits
+
+    def _function_from(self, keys: Term, item: Type) -> Type:
+        key = self.element_of(keys)
+        if self.is_whole(keys):
+            return t.Function(key, item).type if item else NOTHING
+        if not self.type_of(keys):
+            return NOTHING
+        if not key or not item or self._is_positions(keys):
+            return t.seq_of(item if key else NOTHING)
+        return t.Function(key, item | {ABSENT}).type
+
+    def _is_positions(self, keys: Term) -> bool:
+        if keys.kind is Kind.DOMAIN:
+            return all(map(t.is_sequence, self.type_of(keys.operands[0])))
+        return operator(keys) == ".." and keys.operands[0] is number(1)
+
+    def _item_at(self, case: Case, key: Term) -> Type:
+        if isinstance(case, t.Product) and key.kind in (Kind.STRING, Kind.NUMBER):
+            return case.fields.get(key.data, NOTHING)
+        return NOTHING if isinstance(case, t.Set) else self.items_of([case])
+
+    def _update(self, case: Case, key: Term, value: Term) -> Type:
+        new = self.type_of(value)
+        if isinstance(case, t.Seq | t.Function):
+            return replace(case, item=self.join(case.item, new)).type
+        if not isinstance(case, t.Product):
+            return case.type & {t.NO_ITEMS}
+        fields = case.fields
+        for name in case.keys:
+            if key.kind not in (Kind.STRING, Kind.NUMBER) or key.data == name:
+                fields[name] = self.join(fields[name], new)
+        return t.product_of(fields)
+
+    def is_whole(self, collection: Term) -> bool:
+        """Is it certain that a set has all values of the type of its elements?"""
+        operands = collection.operands
+        if collection.kind is Kind.DOMAIN:
+            case = t.only_case(self.type_of(operands[0]))
+            return isinstance(case, t.Function) and ABSENT not in case.item
+        if collection.free or not (element := self.element_of(collection)):
+            return False
+        if collection.kind in (Kind.PRODUCT, Kind.RECORD_SET, Kind.POWERSET, Kind.FUNCTION_SET):
+            return all(map(self.is_whole, operands))
+        if symbol_name(collection):
+            return symbol_name(collection) not in self.families
+        covered = self._list_covered(collection)
+        ranges = [case for case in covered if isinstance(case, t.Range)]
+        missing = element.difference(covered)
+        if (numbers := self.numbers_of(element)) and self._fill(ranges, numbers):
+            missing -= self.range(numbers.low, numbers.high)
+        return not missing
+
+    def _list_covered(self, collection: Term) -> list[Case]:
+        """Cases all of whose values are in a set."""
+        operands = collection.operands
+        if collection.kind is Kind.CUP:
+            return [case for part in operands for case in self._list_covered(part)]
+        if operator(collection) == "..":
+            low, high = map(self.bounds.read, operands)
+            return [t.Range(low, high)] if self.bounds.is_ordered(low, high) else []
+        if collection.kind is Kind.SET:
+            numbers = [t.Range(bound, bound) for bound in map(self.bounds.read, operands) if bound]
+            atoms = [t.only_case(self.type_of(x)) for x in operands if not x.operands]
+            booleans = BOOL if {TRUE, FALSE} <= set(operands) else ()
+            return [*numbers, *booleans, *(x for x in atoms if isinstance(x, t.Literal))]
+        is_plain = symbol_name(collection) or collection.kind in (Kind.PRODUCT, Kind.RECORD_SET)
+        return list(self.element_of(collection)) if is_plain and self.is_whole(collection) else []
+
+    def _fill(self, parts: list[t.Range], whole: t.Range) -> bool:
+        """Do some ranges leave no gap in another, for any values of the constants?"""
+        parts = sorted(parts, key=lambda part: (part.low or ZERO).evaluate(self.bounds.sizes))
+        touch = all(self.bounds.is_ordered(b.low, a.high, -1) for a, b in pairwise(parts))
+        return bool(parts) and touch and t.Range(parts[0].low, parts[-1].high) == whole
+
+
+def list_fields(term: Term) -> dict[int | str, Term]:
+    """The operands of a tuple, a record or a set of these, by their keys."""
+    return dict(zip(term.data or range(1, len(term.operands) + 1), term.operands, strict=True))

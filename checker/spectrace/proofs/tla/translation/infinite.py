@@ -1,0 +1,108 @@
+"""Replaces `Nat` by `0..top` wherever its elements are listed, and `Int` by `-top..top`.
+
+A counterexample is finite. So it also is one for every large enough `top`, provided that each
+formula that it makes true stays true then, and a proof for every `top` is a proof for `Nat`. An
+`\\E` stays true once `top` exceeds its witness, and an `\\A` always does. But an `\\E` inside an
+`\\A` may need ever larger witnesses, as in `\\A n \\in Nat : \\E m \\in Nat : m > n`.
+That is refused. In the same way, `top` limits the length of the sequences in `Seq(S)`.
+
+Tests such as `x \\in Nat` keep their meaning. Any other use of an infinite set is refused later.
+"""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import NamedTuple
+
+from spectrace.core.tla.semantics.terms import Kind, Term, number, with_operands
+from spectrace.proofs.tla.translation import forms
+from spectrace.proofs.tla.translation.forms import QUANTIFIERS, Untranslatable, operator
+
+ALL = slice(None)
+FIRST = slice(1)
+LATER = slice(1, None)
+# The operands with which a set grows, each of its elements needing finitely many of theirs.
+GROWING = dict.fromkeys([Kind.CUP, Kind.PRODUCT, Kind.RECORD_SET], ALL) | {Kind.FUNCTION_SET: LATER}
+GROWING |= dict.fromkeys([Kind.FILTER, Kind.MAP, Kind.DIFFERENCE, Kind.CAP], FIRST)
+# The operands of an action that may give values to variables.
+ASSIGNING = {Kind.AND: ALL, Kind.OR: ALL, Kind.COMPOSE: ALL, Kind.ACTION: FIRST}
+ASSIGNING |= dict.fromkeys([Kind.IF, Kind.IMPLIES, Kind.EXISTS], LATER)
+
+
+def limit_numbers(formula: Term, top: Term, target: Kind | None = None) -> Term:
+    """target: the kind of the variables to which the formula gives values, as in `x' \\in Nat`."""
+
+    def limit_quantifier(term: Term) -> Term:
+        if term.kind not in QUANTIFIERS:
+            return term
+        return with_operands(term, [_limit_set(term.operands[0], top), term.operands[1]])
+
+    def limit_assignments(term: Term) -> Term:
+        operands = list(term.operands)
+        if term.kind is Kind.IN and operands[0].kind is target:
+            operands[1] = _limit_set(operands[1], top)
+        elif part := ASSIGNING.get(term.kind):
+            operands[part] = map(limit_assignments, operands[part])
+        return with_operands(term, operands)
+
+    return limit_assignments(forms.rewrite(formula, limit_quantifier))
+
+
+def _limit_set(collection: Term, top: Term) -> Term:
+    if operator(collection) in ("Nat", "Int"):
+        low = number(0) if operator(collection) == "Nat" else forms.call("-.", top)
+        return forms.call("..", low, top)
+    operands = list(collection.operands)
+    if operator(collection) == "Seq":
+        return forms.call("BoundedSeq", _limit_set(operands[0], top), top)
+    if part := GROWING.get(collection.kind):
+        operands[part] = [_limit_set(operand, top) for operand in operands[part]]
+    return with_operands(collection, operands)
+
+
+def is_infinite(collection: Term) -> bool:
+    return _limit_set(collection, number(0)) is not collection
+
+
+def check_nesting(formula: Term, truth: bool) -> None:
+    """Raises Untranslatable unless `limit_numbers` is sound.
+
+    truth: the value of the formula in a counterexample."""
+    for quantifier in list_quantifiers(formula, truth):
+        if quantifier.alternates and not quantifier.is_universal:
+            reason = "quantifiers over infinite sets alternate here"
+            raise Untranslatable(reason, quantifier.term.location)
+
+
+class Quantifier(NamedTuple):
+    """A quantifier over an infinite set. A false `\\E` is universal, like a true `\\A`."""
+
+    term: Term
+    is_universal: bool
+    alternates: bool
+    """Is the next such quantifier around it of the other kind?"""
+
+
+def list_quantifiers(formula: Term, truth: bool) -> list[Quantifier]:
+    found = []
+
+    @cache
+    def visit(term: Term, truth: bool, outer: bool | None) -> None:
+        if term.kind in QUANTIFIERS and is_infinite(term.operands[0]):
+            is_universal = (term.kind is Kind.FORALL) == truth
+            found.append(Quantifier(term, is_universal, outer not in (None, is_universal)))
+            outer = is_universal
+        for position, operand in enumerate(term.operands):
+            for value in _list_polarities(term, position, truth):
+                visit(operand, value, outer)
+
+    visit(formula, truth, None)
+    return found
+
+
+def _list_polarities(term: Term, position: int, truth: bool) -> list[bool]:
+    """The values of an operand that may help to give a formula this value."""
+    if term.kind in (Kind.NOT, Kind.IMPLIES) and position == 0:
+        return [not truth]
+    is_body = position > 0 and term.kind in (Kind.IF, Kind.IMPLIES, *QUANTIFIERS)
+    return [truth] if is_body or term.kind in (Kind.AND, Kind.OR, Kind.ACTION) else [True, False]

@@ -1,0 +1,209 @@
+"""Splits an action into paths, each with its choices, its tests and one value for each variable.
+
+`\\E n \\in Node : x' = n /\\ (y' = x' \\/ y' = 0)` has two paths. The first chooses n, and gives it
+to both variables. As in TLC, an action is read from left to right.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from itertools import islice
+from typing import NamedTuple
+
+from spectrace.core.tla.semantics.terms import (
+    BINDERS,
+    FALSE,
+    TRUE,
+    Kind,
+    Location,
+    Term,
+    make,
+    new_bound,
+    substitute,
+    walk,
+)
+from spectrace.proofs.tla.translation import forms
+from spectrace.proofs.tla.translation.forms import Untranslatable
+
+MAX_PATHS = 500
+LAZY = (Kind.IF, Kind.AND, Kind.OR, Kind.IMPLIES)  # only their first operand is always evaluated
+
+
+class Choice(NamedTuple):
+    name: Term
+    collection: Term
+
+
+@dataclass(frozen=True)
+class Path:
+    name: str = ""
+    location: Location | None = None
+    steps: tuple[Choice | Term, ...] = ()
+    values: Mapping[Term, Term] = field(default_factory=dict)
+    loosened: tuple[Term, ...] = ()
+    """The CHOOSE expressions for which it allows every candidate."""
+
+    def then(self, step: Choice | Term) -> Path:
+        return replace(self, steps=(*self.steps, step))
+
+    def can_evaluate(self, term: Term) -> bool:
+        chosen = {step.name for step in self.steps if isinstance(step, Choice)}
+        return all(name.kind is Kind.VARIABLE for name in term.free - chosen)
+
+    def as_condition(self) -> Term:
+        """The formula that the path can be taken."""
+        formula = TRUE
+        for step in reversed(self.steps):
+            if isinstance(step, Choice):
+                formula = make(Kind.EXISTS, step.collection, formula, data=step.name)
+            else:
+                formula = make(Kind.AND, step, formula)
+        return formula
+
+    def list_values(self, target: Term) -> Term:
+        """The set of the values that the path can give to a variable."""
+        values = make(Kind.SET, self.values[target])
+        for step in reversed(self.steps):
+            if isinstance(step, Choice) and step.name in values.free:
+                values = make(Kind.UNION, make(Kind.MAP, step.collection, values, data=step.name))
+        return values
+
+
+def split_paths(action: Term, targets: Collection[Term], loosen: bool = False) -> list[Path]:
+    """targets: the variables that get values. loosen: let CHOOSE take every candidate."""
+    splitter = _Splitter(frozenset(targets), loosen)
+    paths = list(islice(splitter.split([action], Path(location=action.location)), MAX_PATHS + 1))
+    if len(paths) > MAX_PATHS:
+        raise Untranslatable(f"it has more than {MAX_PATHS} combinations of cases", action.location)
+    return paths
+
+
+@dataclass
+class _Splitter:
+    targets: frozenset[Term]
+    loosen: bool
+
+    def split(self, pending: list[Term], path: Path) -> Iterator[Path]:
+        """The ways to continue a path with some conjuncts."""
+        if not pending:
+            yield path
+            return
+        term = substitute(pending[0], dict(path.values))
+        rest = pending[1:]
+        operands = term.operands
+        if term.kind is Kind.ACTION:
+            path = replace(path, name=term.data, location=term.location)
+            yield from self.split([operands[0], *rest], path)
+        elif term.kind is Kind.AND:
+            yield from self.split([*operands, *rest], path)
+        elif choose := self._find_choose(term, path):
+            yield from self._split_choose(choose, [term, *rest], path)
+        elif extreme := self._find_extreme(term, path):
+            yield from self._split_extreme(extreme, [term, *rest], path)
+        elif term.kind is Kind.FAIL:
+            yield path.then(forms.UNDEFINED)
+        elif not self._is_known(term):
+            for first, longer in self._list_branches(term, path):
+                yield from self.split([*first, *rest], longer)
+        elif term is not FALSE:
+            yield from self.split(rest, path.then(term))
+        elif any(x.kind is Kind.FAIL for x in walk(x for x in path.steps if isinstance(x, Term))):
+            yield path.then(FALSE).then(forms.UNDEFINED)  # an earlier Assert must still hold
+
+    def _is_known(self, term: Term) -> bool:
+        return self.targets.isdisjoint(term.free)
+
+    def _list_branches(self, term: Term, path: Path) -> list[tuple[list[Term], Path]]:
+        operands = term.operands
+        match term.kind:
+            case Kind.OR:
+                return [([operand], path) for operand in operands]
+            case Kind.IF | Kind.IMPLIES if self._is_known(operands[0]):
+                otherwise = [forms.negation(operands[0]), *operands[2:]]
+                return [(list(operands[:2]), path), (otherwise, path)]
+            case Kind.EXISTS if self._is_known(operands[0]):
+                name = new_bound(term.data.data.text)
+                return [([forms.body_at(term, name)], path.then(Choice(name, operands[0])))]
+            case Kind.FORALL if operands[0].kind is Kind.SET:
+                return [([forms.body_at(term, value) for value in operands[0].operands], path)]
+            case Kind.COMPOSE if self.loosen and not path.values:
+                return [self._continue(x, operands[1]) for x in self.split([operands[0]], path)]
+        if not is_assignment(term, self.targets):
+            raise Untranslatable("it reads a variable that has no value yet", term.location)
+        target, value = operands
+        if term.kind is not Kind.EQUAL:
+            options = value if term.kind is Kind.IN else make(Kind.POWERSET, value)
+            value = new_bound(target.data.name)
+            path = path.then(Choice(value, options))
+        return [([], replace(path, values={**path.values, target: value}))]
+
+    def _continue(self, first: Path, second: Term) -> tuple[list[Term], Path]:
+        """In `A \\cdot B`, B reads the values that a path of A gives to the variables."""
+        if any(part.kind is Kind.COMPOSE for part in walk([second])):
+            raise Untranslatable(
+                "only the left operand of `\\cdot` may use it too", second.location
+            )
+        middle = {make(Kind.VARIABLE, data=x.data): value for x, value in first.values.items()}
+        then = substitute(second, middle) if len(middle) == len(self.targets) else forms.UNDEFINED
+        return [then], replace(first, values={})
+
+    def _find_choose(self, term: Term, path: Path) -> Term | None:
+        """A CHOOSE that the next step evaluates, and that depends on no name bound inside it."""
+        if not self.loosen:
+            return None
+        if term.kind is Kind.EXISTS and not self._is_known(term):
+            term = term.operands[0]
+        elif not (self._is_known(term) or is_assignment(term, self.targets)):
+            return None
+        for part in walk([term]):
+            if part.kind in (Kind.CALL, Kind.COMPOSE):
+                break
+            if part.kind is Kind.CHOOSE and path.can_evaluate(part):
+                return part
+        return None
+
+    def _split_choose(self, choose: Term, pending: list[Term], path: Path) -> Iterator[Path]:
+        name = new_bound(choose.data.data.text)
+        candidates = make(Kind.FILTER, *choose.operands, data=choose.data, location=choose.location)
+        path = replace(path, loosened=(*path.loosened, choose))
+        return self._split_choice(choose, Choice(name, candidates), candidates, pending, path)
+
+    def _find_extreme(self, term: Term, path: Path) -> Term | None:
+        """A maximum or minimum that an assignment evaluates under no condition."""
+        parts = [term] if self.loosen and is_assignment(term, self.targets) else []
+        for part in (part for part in parts if part.kind is not Kind.COMPOSE):
+            is_extreme = forms.operator(part) in ("Max", "Min")
+            if is_extreme and part.operands[0].kind is not Kind.SET and path.can_evaluate(part):
+                return part
+            is_lazy = part.kind in LAZY or (part.kind in BINDERS and part.operands[0].free)
+            parts += [x for x in part.operands[: 1 if is_lazy else None] if x not in parts]
+        return None
+
+    def _split_extreme(self, extreme: Term, pending: list[Term], path: Path) -> Iterator[Path]:
+        """The solver does much better if it has a name for the number."""
+        (numbers,) = extreme.operands
+        name = new_bound("extreme")
+        sign = ">=" if forms.operator(extreme) == "Max" else "<="
+        test = forms.binder(Kind.FORALL, numbers, lambda other: forms.call(sign, name, other))
+        choice = Choice(new_bound("extreme"), make(Kind.FILTER, numbers, test, data=name))
+        return self._split_choice(extreme, choice, numbers, pending, path)
+
+    def _split_choice(
+        self, old: Term, choice: Choice, source: Term, pending: list[Term], path: Path
+    ) -> Iterator[Path]:
+        """Replaces a term by a choice, which has a candidate unless the set `source` is empty."""
+        branches: list[tuple[Term, Choice | Term]] = [
+            (choice.name, choice),
+            (forms.UNDEFINED, forms.equals(source, forms.EMPTY_SET)),
+        ]
+        for value, step in branches:
+            rest = [forms.replace_part(term, old, value) for term in pending]
+            yield from self.split(rest, path.then(step))
+
+
+def is_assignment(term: Term, targets: Collection[Term]) -> bool:
+    """Is it `x = e`, `x \\in e` or `x \\subseteq e`, where only x is one of the targets?"""
+    if term.kind not in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ):
+        return False
+    return term.operands[0] in targets and term.operands[1].free.isdisjoint(targets)

@@ -1,0 +1,195 @@
+"""Rewrites terms to equal ones with fewer kinds of operators."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from functools import cache
+
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.tla.language.constants import quote_value
+from spectrace.core.tla.language.load import LoadedSpec, load
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.terms import (
+    FALSE,
+    TRUE,
+    Kind,
+    Term,
+    Variable,
+    make,
+    new_bound,
+    substitute,
+    walk,
+)
+from spectrace.core.tla.semantics.values import Boolean, LazySet, ModelValue
+from spectrace.proofs.tla.translation import forms
+from spectrace.proofs.tla.translation.forms import is_same, operator
+from spectrace.proofs.tla.translation.paths import split_paths
+from spectrace.proofs.tla.translation.recursion import combine, read_fold
+
+FOLDING_UNITS = 200_000  # of work, for the value of a constant expression
+# Library operators with the arguments a, b, c and d. `a[x]` also calls an operator.
+DEFINITIONS = {
+    "TLCEval": "a",
+    "Print": "b",
+    "PrintT": "TRUE",
+    "Assert": "CASE a -> TRUE",
+    ":>": r"[x \in {a} |-> b]",
+    "@@": r"[x \in DOMAIN a \cup DOMAIN b |-> IF x \in DOMAIN a THEN a[x] ELSE b[x]]",
+    "Range": r"{a[x] : x \in DOMAIN a}",
+    "ToSet": "Range(a)",
+    "Restrict": r"[x \in b |-> a[x]]",
+    "IsInjective": r"\A x, y \in DOMAIN a : a[x] = a[y] => x = y",
+    "Head": "a[1]",
+    "Last": "a[Len(a)]",
+    "Front": "SubSeq(a, 1, Len(a) - 1)",
+    "Append": r"a \o <<b>>",
+    "Cons": r"<<a>> \o b",
+    "Contains": r"\E x \in 1..Len(a) : a[x] = b",
+    "Reverse": r"[x \in 1..Len(a) |-> a[(Len(a) - x) + 1]]",
+    "RemoveAt": r"SubSeq(a, 1, b - 1) \o SubSeq(a, b + 1, Len(a))",
+    "IsPrefix": r"Len(a) <= Len(b) /\ \A x \in 1..Len(a) : a[x] = b[x]",
+    "Quantify": r"Cardinality({x \in a : b[x]})",
+    "kSubset": r"{x \in SUBSET b : Cardinality(x) = a}",
+    "SumSet": r"SumFunction([x \in a |-> x])",
+    "SumFunctionOnSet": "SumFunction(Restrict(a, b))",
+    "MapThenSumSet": "SumFunction(Restrict(a, b))",
+}
+# They are only equal if the order does not matter, and only then is FoldSet translated.
+FOLDS = {
+    "ReduceSet": "FoldSet(LAMBDA x, y : a[x, y], c, b)",
+    "FoldFunction": "FoldSet(LAMBDA x, y : a[c[x], y], b, DOMAIN c)",
+    "FoldFunctionOnSet": "FoldSet(LAMBDA x, y : a[c[x], y], b, d)",
+    "FoldSeq": "FoldSet(LAMBDA x, y : a[c[x], y], b, DOMAIN c)",
+    "FoldLeft": "FoldSet(LAMBDA x, y : a[y, c[x]], b, 1..Len(c))",
+    "FoldRight": "FoldSet(LAMBDA x, y : a[b[x], y], c, 1..Len(b))",
+}
+# The library operators that are evaluated on constants. Others may hide a CHOOSE, or read a file.
+EXACT_MODULES = ("Naturals", "Integers", "Sequences", "FiniteSets", "Bitwise", "Combinatorics")
+EXACT_OPERATORS = ("Max", "Min", "SumFunction", "Permutations", "BoundedSeq", *DEFINITIONS)
+
+
+@cache
+def _load_library() -> LoadedSpec:
+    text = "---- MODULE Library ----\nEXTENDS SequencesExt\n===="
+    return load("<library>/Library.tla", text=text, config_text="")
+
+
+class Rewriter:
+    """Rewrites the terms of one model."""
+
+    def __init__(self, evaluator: Evaluator) -> None:
+        self.evaluator = evaluator
+        self.frozen: dict[Term, Term] = {}
+        """For an arbitrary constant or a constant CHOOSE, a variable that never changes."""
+
+    def freeze(self, term: Term, name: str) -> Term:
+        for known, variable in self.frozen.items():
+            if is_same(known, term):
+                return variable
+        self.frozen[term] = make(Kind.VARIABLE, data=Variable(name, -1, term.location))
+        return self.frozen[term]
+
+    def rewrite(self, term: Term) -> Term:
+        return forms.rewrite(term, self._rewrite_head)
+
+    def _rewrite_head(self, term: Term) -> Term:
+        name = operator(term)
+        operands = term.operands
+        if name in DEFINITIONS:
+            return self._expand(term, DEFINITIONS[name])
+        match term.kind:
+            case Kind.BUILTIN if name in FOLDS:
+                expanded = self._expand(term, FOLDS[name])
+                return term if operator(expanded) == "FoldSet" else expanded
+            case Kind.BUILTIN if name == "FoldSet":
+                step, base, keys = operands
+                total = combine(step.operands[0], step.data[1], base, keys, step.data[0])
+                return self.rewrite(total) if total else term
+            case Kind.APPLY if operands[0].kind is Kind.LAMBDA:
+                names = operands[0].data
+                arguments = operands[1].operands if names[1:] else operands[1:]
+                body = substitute(operands[0].operands[0], dict(zip(names, arguments, strict=True)))
+                return self.rewrite(body)
+            case Kind.DOMAIN if operands[0].kind is Kind.FUNCTION:
+                return operands[0].operands[0]
+            case Kind.IF if operands[0] in (TRUE, FALSE):
+                return operands[1 if operands[0] is TRUE else 2]
+            case Kind.IF if operands[0].kind is Kind.IN:  # as in `F[T \in SUBSET S]` for T = S
+                element, collection = operands[0].operands
+                if is_same(collection, make(Kind.POWERSET, element)):
+                    return operands[1]
+            case Kind.ENABLED:
+                paths = split_paths(operands[0], term.data)
+                return make(Kind.OR, *(x.as_condition() for x in paths), location=term.location)
+            case Kind.CHOOSE:
+                return self._rewrite_choose(term)
+            case Kind.CALL if total := read_fold(term):
+                return self.rewrite(total)
+        return self.frozen.get(term) or self._fold(term) or forms.select(term)
+
+    def _expand(self, term: Term, definition: str) -> Term:
+        arguments = dict(zip(map(new_bound, "abcd"), term.operands, strict=False))
+
+        def relocate(part: Term) -> Term:
+            location = part.location and term.location
+            return make(part.kind, *part.operands, data=part.data, location=location)
+
+        body = forms.rewrite(_load_library().expression(definition, list(arguments)), relocate)
+        return self.rewrite(substitute(body, arguments))
+
+    def _rewrite_choose(self, term: Term) -> Term:
+        candidates = self._fold(make(Kind.FILTER, *term.operands, data=term.data))
+        if candidates and len(candidates.operands) == 1:
+            return candidates.operands[0]
+        if extreme := _read_extreme(term):
+            return extreme
+        if term.free.issubset(self.frozen.values()):
+            return self.freeze(term, "chosen")
+        return term
+
+    def _fold(self, term: Term) -> Term | None:
+        """The value of a constant expression, where that is simpler than its form."""
+        if term.free or not term.operands or term.kind in (Kind.LAMBDA, Kind.ACTION):
+            return None
+        if not all(map(_is_exact, walk([term]))):
+            return None
+        with suppress(EvaluationError, WorkLimitExceeded), Meter(FOLDING_UNITS).running():
+            value = self.evaluator.evaluate(term)
+            is_listed = term.kind in (Kind.FILTER, Kind.MAP, Kind.DIFFERENCE, Kind.UNION, Kind.CAP)
+            if isinstance(value, LazySet) and not value.is_finite():
+                return None
+            is_atom = isinstance(value, int | str | Boolean | ModelValue)
+            if is_atom or is_listed or any(x.kind is Kind.CALL for x in walk([term])):
+                return forms.rewrite(quote_value(value, self.evaluator, term.location), self._quote)
+        return None
+
+    def _quote(self, term: Term) -> Term:
+        """Turns the `:>` and `@@` of a quoted value into records, or else expands them."""
+        name = operator(term)
+        if name == ":>" and term.operands[0].kind is Kind.STRING:
+            return make(Kind.RECORD, term.operands[1], data=(term.operands[0].data,))
+        if name == "@@" and all(part.kind is Kind.RECORD for part in term.operands):
+            left, right = term.operands
+            return make(Kind.RECORD, *left.operands, *right.operands, data=left.data + right.data)
+        return self._rewrite_head(term) if name else term
+
+
+def _is_exact(term: Term) -> bool:
+    """Does TLA+ define the value that the evaluator gives to this operator?"""
+    if operator(term):
+        return operator(term) in EXACT_OPERATORS or term.data.partition("!")[0] in EXACT_MODULES
+    return term.kind is not Kind.CHOOSE and not forms.symbol_name(term)
+
+
+def _read_extreme(choose: Term) -> Term | None:
+    """Recognises `CHOOSE x \\in S : \\A y \\in S : x >= y`."""
+    collection, test = choose.operands
+    if test.kind is not Kind.FORALL or not is_same(collection, test.operands[0]):
+        return None
+    comparison = test.operands[1]
+    sign = operator(comparison)
+    if sign not in ("<=", ">=") or set(comparison.operands) != {choose.data, test.data}:
+        return None
+    name = "Max" if (sign == ">=") == (comparison.operands[0] is choose.data) else "Min"
+    return make(Kind.BUILTIN, collection, data=f"FiniteSetsExt!{name}", location=choose.location)

@@ -1,0 +1,374 @@
+"""Writes quantifiers and sets by the form of the set, which decides what the solver can prove.
+
+`\\E m \\in msgs : m.type = "vote" /\\ m.from = n` first becomes one quantifier over the fields of
+each kind of message. Only that for votes remains, and n replaces its first field:
+`exists b: Ballot. Vote(n, b) in msgs`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
+from itertools import product, repeat
+from math import prod
+from typing import NamedTuple
+
+from spectrace.core.tla.semantics.terms import TRUE, Kind, Term, make, number, substitute
+from spectrace.proofs.tla.translation import code, forms
+from spectrace.proofs.tla.translation import types as t
+from spectrace.proofs.tla.translation.access import NoValue
+from spectrace.proofs.tla.translation.bounds import ZERO, Linear
+from spectrace.proofs.tla.translation.forms import UNDEFINED, body_at, is_in, negation, operator
+from spectrace.proofs.tla.translation.types import INT, Type
+from spectrace.proofs.tla.translation.values import ValueWriter
+
+MAX_PATTERN_VALUES = 1_000  # at the configured size; a larger record is not split into its fields
+MAX_SUMMANDS = 12  # of a sum that is written out
+SET_OPERATORS = {Kind.CUP: "|", Kind.CAP: "&", Kind.DIFFERENCE: "-"}
+
+
+class Loop(NamedTuple):
+    name: str
+    leaf: Term
+    domain: str
+    is_type: bool
+
+
+class Generator(NamedTuple):
+    """Some elements of a set, as nested loops and tests."""
+
+    steps: tuple[Loop | Term, ...]
+    element: Term
+
+    def where(self, test: Term) -> Generator:
+        return Generator((*self.steps, test), self.element)
+
+    def after(self, *steps: Loop | Term) -> Generator:
+        return Generator((*steps, *self.steps), self.element)
+
+
+class SetWriter(ValueWriter):
+    def name_family(self, term: Term) -> str | None:
+        """The name of a set of quorums: a constant, or the subsets of a sort with certain sizes."""
+        if (name := forms.symbol_name(term)) in self.types.families:
+            return self.declared.constant(name)
+        if term.kind is not Kind.FILTER or term.free or term.operands[0].kind is not Kind.POWERSET:
+            return None
+        sort = forms.symbol_name(term.operands[0].operands[0])
+        size = forms.call("Cardinality", term.data)
+        test = forms.replace_part(term.operands[1], size, self.leaf("len(q)", INT))
+        if sort not in self.types.bounds.sorts or term.data in test.free:
+            return None
+        family = Family(sort, self.formula(test))
+        rest = f"(q) of {self.declared.constant(sort)} where {family.condition}"
+        return self.declared.name(family, "Quorum", lambda name: f"quorum {name}{rest}")
+
+    def name_sequences(self, term: Term) -> str | None:
+        """The name of a finite type that includes a set of sequences of limited length."""
+        if term.kind in (Kind.FILTER, Kind.CAP, Kind.DIFFERENCE):
+            return self.name_sequences(term.operands[0])
+        if operator(term) != "BoundedSeq":
+            return None
+        item = self.types.element_of(term.operands[0])
+        limit = self.types.bounds.read(term.operands[1])
+        if not (item and t.is_finite(item) and limit and self.types.bounds.is_ordered(ZERO, limit)):
+            return None
+        text = f"seq[{self.declared.type(item)}, {self.declared.bound(limit)}]"
+        return self.declared.name(text, "Type", lambda name: f"type {name} = {text}")
+
+    def generate(self, collection: Term, stem: str = "x") -> list[Generator]:
+        """Together they give exactly the elements of a set. Those of an error are UNDEFINED."""
+        with forms.locating(collection.location):
+            term = self.split(collection, lambda case: t.name_kinds(case.type) == {"set"})
+            if family := self.name_family(term):
+                return [self._loop(stem, self.types.element_of(term), family, is_type=True)]
+            if term.kind is Kind.IF:
+                test, then, otherwise = term.operands
+                first = [x.after(test) for x in self.generate(then, stem)]
+                return first + [x.after(negation(test)) for x in self.generate(otherwise, stem)]
+            try:
+                return self._generate(term, stem)
+            except NoValue:
+                return [Generator((UNDEFINED,), UNDEFINED)]
+
+    def _generate(self, term: Term, stem: str) -> list[Generator]:
+        if t.name_kinds(self.type_of(term)) != {"set"}:
+            raise NoValue
+        item = self.types.element_of(term)
+        operands = term.operands
+        if self.types.is_whole(term):
+            return self._list_patterns(item, stem)
+        match term.kind:
+            case Kind.SET:
+                return [Generator((), element) for element in operands]
+            case Kind.CUP:
+                return [x for part in operands for x in self.generate(part, stem)]
+            case Kind.FILTER | Kind.CAP | Kind.DIFFERENCE:
+                return [x.where(is_kept(term, x.element)) for x in self.generate(operands[0], stem)]
+            case Kind.MAP:
+                sources = self.generate(operands[0], stem)
+                return [Generator(steps, body_at(term, element)) for steps, element in sources]
+            case Kind.UNION:
+                sources = self.generate(operands[0], stem)
+                return [
+                    x.after(*steps) for steps, part in sources for x in self.generate(part, stem)
+                ]
+            case Kind.PRODUCT | Kind.RECORD_SET:
+                return _combine([self.generate(part, stem) for part in operands], term.data)
+            case Kind.POWERSET if item == t.NO_ELEMENTS.type:
+                return [Generator((), operands[0])]
+        if not item:
+            raise NoValue
+        if sequences := self.name_sequences(term):
+            every = self._loop(stem, item, sequences, is_type=True)
+            return [every.where(is_in(every.element, term))]
+        is_stored = term in self.leaves and not any(map(self._is_small_product, item))
+        if t.is_finite(item) and not is_stored:
+            return [x.where(is_in(x.element, term)) for x in self._list_patterns(item, stem)]
+        steps, element = self._loop(stem, item, self._write_domain(term, item), is_type=False)
+        if operator(term) == "..":  # the test is redundant, but saves one at each index
+            return [Generator(steps, element).where(is_in(element, term))]
+        if not all(map(t.is_record, item)):
+            return [Generator(steps, element)]
+        variants = {
+            x: self.declared.project(self.leaves[element], x, item) for x in t.list_cases(item)
+        }
+        return [
+            Generator((*steps, self.leaf(test)), self.leaf(text, case.type))
+            for case, (test, text) in variants.items()
+        ]
+
+    def _write_domain(self, term: Term, item: Type) -> str:
+        if term in self.leaves:
+            return self.leaves[term]
+        if term.kind is Kind.POWERSET:
+            return f"subsets({self.value(term.operands[0], item)})"
+        if operator(term) == "..":
+            return f"({code.infix('..', *(self.value(end, INT) for end in term.operands))})"
+        if term.kind is Kind.FUNCTION_SET:
+            reason = "to list these functions, both sets must be constant and not infinite"
+            raise forms.Untranslatable(reason)
+        raise forms.Untranslatable("this set may be infinite, and its elements are needed")
+
+    def _loop(self, stem: str, type: Type, domain: str, is_type: bool) -> Generator:
+        name = self.new_name(stem)
+        leaf = self.leaf(name, type)
+        return Generator((Loop(name, leaf, domain, is_type),), leaf)
+
+    def _list_patterns(self, type: Type, stem: str, splits_options: bool = True) -> list[Generator]:
+        """All values of a finite type, with a name for each field of a record."""
+        case = t.only_case(type)
+        if isinstance(case, t.Literal):
+            return [Generator((), forms.literal(case.value))]
+        if isinstance(case, t.Product):
+            fields = [self._list_patterns(x, f"{key}", False) for key, x in case.fields.items()]
+            return _combine(fields, None if case.is_tuple else case.keys)
+        if splits_options and not case and not all(isinstance(x, t.Literal) for x in type):
+            return [x for part in t.list_cases(type) for x in self._list_patterns(part.type, stem)]
+        return [self._loop(stem, type, self.declared.type(type), is_type=True)]
+
+    def _is_small_product(self, case: t.Case) -> bool:
+        return isinstance(case, t.Product) and self._count(case) <= MAX_PATTERN_VALUES
+
+    def _count(self, case: t.Case) -> float:
+        sizes = self.types.bounds.sizes
+        match case:
+            case t.Literal() | t.Boolean():
+                return 1 if isinstance(case, t.Literal) else 2
+            case t.Sort(name):
+                return sizes[name]
+            case t.Range(Linear() as low, Linear() as high):
+                return high.evaluate(sizes) - low.evaluate(sizes) + 1
+            case t.Product(_, items):
+                return prod(sum(map(self._count, item)) for item in items)
+        return float("inf")
+
+    def quantify(
+        self, kind: Kind, collection: Term, body: Callable[[Term], Term], stem: str = "x"
+    ) -> str:
+        combine = code.all_of if kind is Kind.FORALL else code.any_of
+        generators = self.generate(collection, stem)
+        return combine(self._quantify(kind, steps, body(x)) for steps, x in generators)
+
+    def _quantify(self, kind: Kind, steps: tuple[Loop | Term, ...], body: Term) -> str:
+        is_universal = kind is Kind.FORALL
+        steps, body = self._eliminate_loops(steps, body, is_universal)
+        written = self.write_steps(steps)
+        neutral = code.truth(is_universal)
+        text = neutral if code.FALSE in written else self.formula_after(written, body)
+        for step in reversed(written):
+            if not isinstance(step, Loop):
+                text = code.implies(step, text) if is_universal else code.all_of([step, text])
+            elif text in (code.TRUE, code.FALSE) and self._is_over_type(step):
+                continue  # no type is empty
+            elif text != neutral:
+                domain = f": {step.domain}" if step.is_type else f" in {step.domain}"
+                text = f"({kind.name.lower()} {step.name}{domain}. {text})"
+        return text
+
+    def _is_over_type(self, loop: Loop) -> bool:
+        return loop.is_type and loop.domain == self.declared.type(self.type_of(loop.leaf))
+
+    def write_steps(self, steps: Iterable[Loop | Term]) -> list[Loop | str]:
+        """Each test may rely on those before it. A false one is the last."""
+        written: list[Loop | str] = []
+        for step in steps:
+            if code.FALSE not in written:
+                written.append(
+                    step if isinstance(step, Loop) else self.formula_after(written, step)
+                )
+        return written
+
+    def _eliminate_loops(
+        self, steps: tuple[Loop | Term, ...], body: Term, is_universal: bool
+    ) -> tuple[tuple[Loop | Term, ...], Term]:
+        """`\\E x \\in T : x = y /\\ P(x)` is `P(y)`, if y is a name of the type T."""
+        loops = {step.leaf: step for step in steps if isinstance(step, Loop)}
+        tests = [step for step in steps if not isinstance(step, Loop)]
+        witness = make(Kind.AND, *tests, negation(body) if is_universal else body)
+        # No substitution reaches what is translated already.
+        texts = [self.leaves.get(name, "") for name in witness.free - loops.keys()]
+        texts += [loop.domain for loop in loops.values()]
+        for name, value in _list_equations(witness, True):
+            loop = loops.get(name)
+            is_outer_name = value not in loops and self.leaves.get(value, "").isidentifier()
+            if not (loop and is_outer_name) or any(loop.name in text for text in texts):
+                continue
+            type = self.type_of(name)
+            if not self._is_over_type(loop) or any(
+                other.name == self.leaves[value] for other in loops.values()
+            ):
+                continue
+            fits = self.leaf(self.fits(value, type))
+            rest = [step for step in steps if step is not loop]
+            rest = [x if isinstance(x, Loop) else substitute(x, {name: value}) for x in rest]
+            return self._eliminate_loops(
+                (fits, *rest), substitute(body, {name: value}), is_universal
+            )
+        return steps, body
+
+    def set_value(self, term: Term, item: Type) -> str:
+        operands = term.operands
+        if term.kind is Kind.SET:
+            return f"{{{', '.join(self.value(element, item) for element in operands)}}}"
+        if self.types.is_whole(term) and self.types.element_of(term) == item != t.BOOL:
+            return self.declared.type(item)
+        if self.is_set_operation(term, item):
+            parts = [self.value(operand, t.set_of(item)) for operand in operands]
+            return code.infix(SET_OPERATORS[term.kind], *parts)
+        parts = [self._comprehend(generator, item) for generator in self.generate(term)]
+        return code.infix("|", *[part for part in parts if part != "{}"] or ["{}"])
+
+    def is_set_operation(self, term: Term, item: Type) -> bool:
+        """Is it a union, intersection or difference whose operands can have this type?"""
+        if term.kind not in SET_OPERATORS:
+            return False
+        elements = map(self.types.element_of, term.operands)
+        return term.kind is Kind.CUP or all(self.types.includes(item, x) for x in elements)
+
+    def _comprehend(self, generator: Generator, item: Type) -> str:
+        written = self.write_steps(generator.steps)
+        try:
+            with self.assuming(*written):
+                element = self.value(generator.element, item)
+        except NoValue:
+            is_empty = code.negate(self._quantify(Kind.EXISTS, generator.steps, TRUE))
+            return self.require(is_empty, "{}")
+        before, loops = self._write_loops(written)
+        if before == code.FALSE:
+            return "{}"
+        text = f"{{{element}{loops}}}"
+        return text if before == code.TRUE else code.choose(before, text, "{}")
+
+    def _write_loops(self, steps: list[Loop | str]) -> tuple[str, str]:
+        """The test before the first loop, and the rest as ` for x in S if P …`."""
+        text = ""
+        test = code.TRUE
+        for step in reversed(steps):
+            if not isinstance(step, Loop):
+                test = code.all_of([step, test])
+            elif test != code.FALSE:
+                condition = "" if test == code.TRUE else f" if {test}"
+                domain = "{false, true}" if step.domain == "bool" else step.domain
+                text = f" for {step.name} in {domain}{condition}{text}"
+                test = code.TRUE
+        return test, text
+
+    def sum_value(self, function: Term) -> str:
+        keys = self.resolve(forms.domain(function))
+        item_at = partial(body_at if function.kind is Kind.FUNCTION else forms.apply, function)
+        if listed := self._list_elements(keys):  # some of them may be equal
+            repeats = [is_in(x, make(Kind.SET, *listed[:n])) for n, x in enumerate(listed)]
+            items = map(forms.conditional, repeats, repeat(number(0)), map(item_at, listed))
+            return code.infix("+", *(self.value(item, INT) for item in items))
+        type = self.types.element_of(keys) or t.BOOL
+        name = self.new_name("k")
+        key = self.leaf(name, type)
+        summand = item_at(key)
+        if type == INT and operator(keys) == "..":
+            # It counts from 0, as the solver must find the very positions of a sequence.
+            domain = f"({code.infix('..', *map(self.position, keys.operands))})"
+            summand = item_at(forms.call("+", key, number(1)))
+        elif not t.is_finite(type) or type == t.BOOL:
+            domain = self.value(keys, t.set_of(type))
+        else:
+            domain = self.declared.type(type)
+            summand = forms.conditional(is_in(key, keys), summand, number(0))
+        return f"sum({self.value(summand, INT)} for {name} in {domain})"
+
+    def _list_elements(self, term: Term) -> list[Term]:
+        """The elements of a set if the text lists them, and otherwise none."""
+        if term.kind is Kind.MAP:
+            return [body_at(term, x) for x in self._list_elements(term.operands[0])]
+        if operator(term) == "..":
+            low, high = map(self.resolve, term.operands)
+            if low.kind is high.kind is Kind.NUMBER and high.data - low.data < MAX_SUMMANDS:
+                return list(map(number, range(low.data, high.data + 1)))
+        is_listed = term.kind is Kind.SET and len(term.operands) <= MAX_SUMMANDS
+        return list(term.operands) if is_listed else []
+
+
+class Family(NamedTuple):
+    """The meaning of the name of a family that is defined by sizes."""
+
+    sort: str
+    condition: str
+
+
+def is_kept(term: Term, element: Term) -> Term:
+    """Is an element of the first operand in a filter, an intersection or a difference?"""
+    if term.kind is Kind.FILTER:
+        return body_at(term, element)
+    test = is_in(element, term.operands[1])
+    return test if term.kind is Kind.CAP else negation(test)
+
+
+def _combine(parts: list[list[Generator]], fields: object) -> list[Generator]:
+    """The records with these fields, or else the tuples."""
+    kind = Kind.RECORD if fields else Kind.TUPLE
+    return [
+        Generator(
+            tuple(step for generator in chosen for step in generator.steps),
+            make(kind, *(generator.element for generator in chosen), data=fields),
+        )
+        for chosen in product(*parts)
+    ]
+
+
+def _list_equations(formula: Term, truth: bool) -> Iterator[tuple[Term, Term]]:
+    """Pairs of terms that are equal if a formula has this value."""
+    operands = formula.operands
+    if formula.kind is (Kind.AND if truth else Kind.OR):
+        for operand in operands:
+            yield from _list_equations(operand, truth)
+    elif formula.kind is Kind.NOT or (formula.kind is Kind.IMPLIES and not truth):
+        yield from _list_equations(operands[0], not truth)
+        for conclusion in operands[1:]:
+            yield from _list_equations(conclusion, False)
+    elif formula.kind is Kind.EQUAL and truth:
+        left, right = map(forms.select, operands)
+        yield from ((left, right), (right, left))
+        if left.kind is right.kind and left.data == right.data:
+            for pair in map(forms.equals, left.operands, right.operands):
+                if left.kind in (Kind.TUPLE, Kind.RECORD):
+                    yield from _list_equations(pair, True)

@@ -1,0 +1,320 @@
+"""Translates a whole model, and remembers where each line has come from."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+
+from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.source import Source, Span
+from spectrace.core.spec.language.load import load_model
+from spectrace.core.spec.typed import model as typed
+from spectrace.core.tla.replay import silence
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.terms import (
+    Kind,
+    Location,
+    Term,
+    Variable,
+    conjuncts,
+    make,
+    substitute,
+)
+from spectrace.proofs.tla.translation import code, forms
+from spectrace.proofs.tla.translation.access import NoValue
+from spectrace.proofs.tla.translation.bounds import TOP, Bounds
+from spectrace.proofs.tla.translation.declarations import Declarations, Variant
+from spectrace.proofs.tla.translation.forms import Untranslatable, locating, symbol
+from spectrace.proofs.tla.translation.formulas import Writer
+from spectrace.proofs.tla.translation.inference import Inference
+from spectrace.proofs.tla.translation.infinite import check_nesting, limit_numbers
+from spectrace.proofs.tla.translation.paths import Path, split_paths
+from spectrace.proofs.tla.translation.rewriting import Rewriter
+from spectrace.proofs.tla.translation.statements import (
+    INDENT,
+    InitialValues,
+    find_fixed_domain,
+    read_init,
+    write_path,
+    write_variable,
+)
+from spectrace.proofs.tla.translation.types import (
+    ABSENT,
+    BOOL,
+    Function,
+    describe,
+    list_cases,
+    only_case,
+)
+
+GENERATED_NAME = re.compile(r"\b[A-Za-z][A-Za-z0-9]*_\d+\b")
+CUT_OFF = make(Kind.VARIABLE, data=Variable("(the last step was cut off)", -1))
+
+
+@dataclass
+class Problem:
+    """A model in which symbols stand for the arbitrary constants."""
+
+    model: Model
+    unbounded: bool
+    sizes: Mapping[str, int]
+    """The configured values of the numbers, and the sizes of the sorts."""
+    sorts: Collection[str]
+    families: Mapping[str, str]
+    """The sort of each set of sets."""
+    frozen: Mapping[str, Term]
+    """The other constants, each with the assumption that gives its possible values."""
+    assumptions: Sequence[Formula]
+    """Clauses that may be used."""
+    type_invariants: Sequence[Term]
+    """They only suggest ranges."""
+    lemmas: Collection[str]
+    """The names of the invariants that only help the proof."""
+
+
+@dataclass(eq=False)
+class Origin:
+    """The meaning of the name of an action, or of a clause of a property."""
+
+    name: str
+
+
+class Translation:
+    """A problem in the typed language. Creating it raises Untranslatable."""
+
+    def __init__(self, problem: Problem) -> None:
+        self.problem = problem
+        model = problem.model
+        assert model.init
+        assert model.next
+        self.bounds = Bounds(problem.sizes, problem.sorts)
+        self.types = Inference(self.bounds, problem.families)
+        self.declared = Declarations(self.bounds)
+        self.writer = Writer(self.types, self.declared)
+        evaluator = silence(Evaluator(model))
+        self.variables = evaluator.unprimed
+        self._rewriter = Rewriter(evaluator)
+        self.frozen = self._rewriter.frozen
+        for name in problem.frozen:
+            self._rewriter.freeze(symbol(name), name)
+        self._lines: list[tuple[str, Location | None]] = [("protocol translation", None)]
+        self.rewritten: list[Term] = []
+        self.assumed: list[Formula] = []
+        self.constraints: list[Formula] = []
+        """Those that have a translation. To leave one out only claims more."""
+        self.cut_off = ""
+        """The name of CUT_OFF, if there is an ACTION_CONSTRAINT."""
+
+        init = self._prepare(model.init, True, Kind.VARIABLE)
+        action = self._prepare(model.next, True, Kind.NEXT)
+        formulas = (*model.invariants, *model.action_properties)
+        claims = [replace(x, term=self._prepare(x.term, False)) for x in formulas]
+        assumptions = self._rewrite_optional(problem.assumptions)
+        for assumption in [*assumptions.values()] * 2:  # one may refer to a later one
+            self.bounds.learn(assumption)
+        self.nonempty = self.bounds.exclude_empty_ranges([init, action])
+
+        paths = split_paths(action, evaluator.primed, loosen=True)
+        self.loosened = [choose for path in paths for choose in path.loosened]
+        conditions = [*self._list_frozen_values(), *conjuncts(init)]
+        variables = [*self.frozen.values(), *self.variables]
+        starts = [initial.as_path() for initial in read_init(conditions, variables)]
+        self.types.infer_variables([*starts, *paths], problem.type_invariants)
+
+        conditions = self._write_assumptions(assumptions, conditions)
+        self._write_behaviour(read_init(conditions, variables), self._constrain(paths))
+        for index, claim in enumerate(claims):
+            self._write_claim(claim, is_on_steps=index >= len(model.invariants))
+        self._write_instance()
+
+    def _prepare(self, formula: Term, truth: bool, target: Kind | None = None) -> Term:
+        """truth: its value in a counterexample."""
+        formula = self._rewriter.rewrite(formula)
+        self.rewritten.append(formula)
+        if not self.problem.unbounded:
+            return formula
+        check_nesting(formula, truth)
+        return limit_numbers(formula, symbol(TOP), target)
+
+    def _rewrite_optional(self, formulas: Sequence[Formula]) -> dict[Formula, Term]:
+        """Leaves out those that would add a variable."""
+        known = len(self.frozen)
+        terms = {}
+        for formula in formulas:
+            with suppress(Untranslatable):
+                terms[formula] = self._rewriter.rewrite(formula.term)
+            while len(self.frozen) > known:
+                self.frozen.popitem()
+                terms.pop(formula, None)
+        return terms
+
+    def _write_optional(self, term: Term) -> str | None:
+        with suppress(Untranslatable):
+            text = self.writer.formula(term)
+            return None if code.ERROR in text else text
+        return None
+
+    def _list_frozen_values(self) -> list[Term]:
+        conditions = [self._prepare(x, True, Kind.VARIABLE) for x in self.problem.frozen.values()]
+        for term, variable in self.frozen.items():
+            if term.kind is Kind.CHOOSE:
+                candidates = make(Kind.FILTER, *term.operands, data=term.data)
+                has_one = make(Kind.EXISTS, *term.operands, data=term.data)
+                values = forms.conditional(has_one, candidates)
+                conditions.append(make(Kind.IN, variable, values, location=term.location))
+        return conditions
+
+    def _add(self, text: str, location: Location | None = None) -> None:
+        self._lines.append((text, location))
+
+    def _name(self, origin: str) -> str:
+        return self.declared.name(Origin(origin), origin)
+
+    def _write_assumptions(
+        self, assumptions: Mapping[Formula, Term], init: list[Term]
+    ) -> list[Term]:
+        """Returns the conjuncts of Init, with the assumptions that are not only about sizes."""
+        conditions = []
+        for formula, term in assumptions.items():
+            text = self._write_optional(term)
+            if text is None:
+                continue
+            self.assumed.append(formula)
+            if text == code.TRUE:
+                continue
+            is_on_family = forms.find_symbols([term]) & self.problem.families.keys()
+            if term.free or is_on_family or "forall" in text or "exists" in text:
+                conditions.append(term)
+                self._add(f"lemma {self._name('ASSUME')}: {text}", formula.location)
+            else:
+                self._add(f"assume {text}", formula.location)
+        return init + conditions
+
+    def _constrain(self, paths: list[Path]) -> list[Path]:
+        """As in TLC, a state that a constraint cuts off is checked, but has no steps."""
+        model = self.problem.model
+        guards: list[Term] = []
+        on_steps: list[Term] = []
+        for formula, term in self._rewrite_optional(model.bounds).items():
+            if self._write_optional(term):
+                self.constraints.append(formula)
+                self.rewritten.append(term)
+                (guards if formula in model.constraints else on_steps).append(term)
+        if on_steps:
+            self.types.names[CUT_OFF] = BOOL
+            self.cut_off = self.writer.formula(CUT_OFF)
+            self._add(f"var {self.cut_off}: bool = false")
+            guards.append(forms.negation(CUT_OFF))
+            is_cut = forms.negation(make(Kind.AND, *on_steps))
+            paths = [
+                replace(x, values={**x.values, CUT_OFF: substitute(is_cut, dict(x.values))})
+                if len(x.values) == len(self.variables)
+                else x
+                for x in paths
+            ]
+        if guards:
+            self._add(f"terminal: {code.negate(self.writer.formula(make(Kind.AND, *guards)))}")
+        return [replace(path, steps=(*guards, *path.steps)) for path in paths]
+
+    def _write_behaviour(self, starts: list[InitialValues], paths: list[Path]) -> None:
+        for initial in starts:
+            with locating(initial.location):
+                try:
+                    self._add(write_variable(self.writer, initial), initial.location)
+                except NoValue:
+                    raise Untranslatable(f"`{initial.variable}` has no initial value") from None
+            # The type of `pc` may have further keys, and no user would think of excluding them.
+            case = only_case(self.types.type_of(initial.variable))
+            is_partial = isinstance(case, Function) and ABSENT in case.item
+            if is_partial and (keys := find_fixed_domain(initial, paths)):
+                text = self._write_optional(forms.equals(forms.domain(initial.variable), keys))
+                self._add(f"lemma {self._name('DOMAIN')}: {text or code.TRUE}", initial.location)
+        for path in paths:
+            with locating(path.location):
+                for parameters, body in write_path(self.writer, path, len(self.variables)):
+                    self._add(f"action {self._name(path.name)}{parameters}", path.location)
+                    self._lines += [(INDENT + line, path.location) for line in body]
+
+    def _write_claim(self, claim: Formula, is_on_steps: bool) -> None:
+        keyword = "lemma" if claim.name in self.problem.lemmas else "invariant"
+        if is_on_steps:
+            keyword = "step"
+        with locating(claim.location):
+            for clause in forms.split_clauses(claim.term):
+                for text in code.split("and", self.writer.formula(clause)):
+                    if text != code.TRUE:
+                        line = f"{keyword} {self._name(claim.name)}: {text}"
+                        self._add(line, clause.location or claim.location)
+
+    def _write_instance(self) -> None:
+        declared = self.declared
+        problem = self.problem
+        self.sizes = dict(problem.sizes)
+        self.sizes[TOP] = max(
+            [self.sizes[TOP], *(x.evaluate(self.sizes) for x in self.bounds.below_top)]
+        )
+        for bound in self.bounds.below_top:
+            self._add(f"assume {declared.constant(TOP)} >= {declared.bound(bound)}")
+        if symbol(TOP) not in declared.meanings.values():
+            del self.sizes[TOP]
+        for name in self.sizes:
+            own = declared.constant(name)
+            self._add(f"sort {own}" if name in problem.sorts else f"param {own}: int")
+            if name in self.bounds.least and name not in problem.sorts:
+                self._add(f"assume {own} >= {self.bounds.least[name]}")
+        for name, sort in problem.families.items():
+            self._add(f"quorum {declared.constant(name)} of {declared.constant(sort)}")
+        sizes = ", ".join(f"{declared.constant(name)} = {n}" for name, n in self.sizes.items())
+        self._add(f"instance configured: {sizes or 'expect holds'}")
+
+    @property
+    def text(self) -> str:
+        lines = [line for line, _ in self._lines]
+        return "\n".join([*lines, *self.declared.lines, ""])
+
+    def locate(self, span: Span | None) -> Location | None:
+        """The TLA+ expression from which a part of the text was made."""
+        return self.locate_line(span.line) if span else None
+
+    def locate_line(self, line: int) -> Location | None:
+        return self._lines[line - 1][1] if line <= len(self._lines) else None
+
+    def load(self, assumes: Sequence[str] = ()) -> typed.Model:
+        """The model, with further assumptions. Its families are arbitrary, though their
+        definitions sample them as majorities."""
+        text = self.text + "".join(f"assume {condition}\n" for condition in assumes)
+        try:
+            model = load_model(Source("<translation>", text))
+        except SpecErrors as errors:
+            first = next(x for x in errors.diagnostics if x.severity == "error")
+            reason = f"the prover has no type for it ({self.restore_names(first.message)})"
+            raise Untranslatable(reason, self.locate(first.span)) from None
+        arbitrary = {
+            name: replace(model.quorums[name], majority=False, predicate=None, meets=())
+            for name in map(self.declared.constant, self.problem.families)
+        }
+        return replace(model, quorums=model.quorums | arbitrary)
+
+    def restore_names(self, text: str) -> str:
+        """A message of the prover, with the names of the module."""
+
+        def restore(name: re.Match[str]) -> str:
+            meaning = self.declared.meanings.get(name[0])
+            if isinstance(meaning, Term):
+                return forms.symbol_name(meaning) or str(meaning)
+            if isinstance(meaning, Origin):
+                return meaning.name
+            if isinstance(
+                type := meaning.type if isinstance(meaning, Variant) else meaning, frozenset
+            ):
+                return " \\cup ".join(map(describe, list_cases(type)))
+            return name[0] if meaning is None else name[0].rpartition("_")[0]
+
+        def restore_place(place: re.Match[str]) -> str:
+            location = self.locate_line(int(place[1]))
+            return location.place if location else self.problem.model.name
+
+        return re.sub(r"<translation>:(\d+)", restore_place, GENERATED_NAME.sub(restore, text))

@@ -1,0 +1,232 @@
+"""Writes the initial values of variables, and the paths of actions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import partial, reduce
+
+from spectrace.core.tla.semantics.terms import (
+    FALSE,
+    Kind,
+    Location,
+    Term,
+    make,
+    new_bound,
+    substitute,
+)
+from spectrace.proofs.tla.translation import code, forms
+from spectrace.proofs.tla.translation import types as t
+from spectrace.proofs.tla.translation.access import NoValue
+from spectrace.proofs.tla.translation.declarations import Variant
+from spectrace.proofs.tla.translation.forms import Untranslatable
+from spectrace.proofs.tla.translation.formulas import Writer
+from spectrace.proofs.tla.translation.paths import Choice, Path, is_assignment, split_paths
+from spectrace.proofs.tla.translation.sets import Generator, Loop
+
+INDENT = "    "
+
+
+@dataclass
+class InitialValues:
+    """Those elements of a set that pass some tests. Both may read earlier variables."""
+
+    variable: Term
+    candidates: Term
+    location: Location | None
+    tests: list[Term] = field(default_factory=list)
+
+    def as_path(self) -> Path:
+        name = new_bound("x")
+        return Path("", self.location, (Choice(name, self.candidates),), {self.variable: name})
+
+
+def read_init(conditions: Iterable[Term], variables: Sequence[Term]) -> list[InitialValues]:
+    """The variables in the order in which the conjuncts of Init give them values."""
+    known: dict[Term, InitialValues] = {}
+    tests = []
+    for condition in conditions:
+        new = [x for x in variables if x in condition.free and x not in known]
+        if is_assignment(condition, new):
+            variable, values = condition.operands
+            if condition.kind is not Kind.IN:
+                values = make(Kind.SET if condition.kind is Kind.EQUAL else Kind.POWERSET, values)
+            known[variable] = InitialValues(variable, values, condition.location)
+            continue
+        tests.append(condition)
+        paths = [x for x in split_paths(condition, new) if forms.UNDEFINED not in x.steps]
+        for variable in new:
+            if paths and all(variable in path.values for path in paths):
+                values = reduce(partial(make, Kind.CUP), [x.list_values(variable) for x in paths])
+                known[variable] = InitialValues(variable, values, condition.location)
+    for variable in variables:
+        if variable not in known:
+            reason = f"no single conjunct of the initial predicate gives `{variable}` its value"
+            raise Untranslatable(reason, variable.data.location)
+    for test in tests:
+        *_, last = (variable for variable in known if variable in test.free or not test.free)
+        known[last].tests.append(test)
+    return list(known.values())
+
+
+def find_fixed_domain(initial: InitialValues, paths: Iterable[Path]) -> Term | None:
+    """The constant domain of a function whose values are all that the actions change."""
+    first = initial.candidates
+    first = first.operands[0] if first.kind is Kind.SET and len(first.operands) == 1 else first
+    kind = Kind.FUNCTION_SET if first is initial.candidates else Kind.FUNCTION
+    if first.kind is not kind or any(x.data.index >= 0 for x in first.operands[0].free):
+        return None
+
+    def keeps_domain(value: Term) -> bool:
+        if value.kind is Kind.FUNCTION:
+            return forms.is_same(value.operands[0], first.operands[0])
+        if value.kind is Kind.IF:
+            return all(map(keeps_domain, value.operands[1:]))
+        is_update = value.kind is Kind.EXCEPT
+        return keeps_domain(value.operands[0]) if is_update else value is initial.variable
+
+    target = make(Kind.NEXT, data=initial.variable.data)
+    values = [path.values[target] for path in paths if target in path.values]
+    return first.operands[0] if all(map(keeps_domain, values)) else None
+
+
+def write_variable(writer: Writer, initial: InitialValues) -> str:
+    variable = initial.variable
+    candidates = initial.candidates
+    type = writer.type_of(variable)
+    item = writer.types.element_of(candidates)
+    if not item:
+        raise Untranslatable(f"`{variable}` has no initial value")
+    head = f"var {writer.declared.name(variable, variable)}: {writer.declared.type(type)}"
+    test = code.all_of(map(writer.formula, initial.tests))
+    if candidates.kind is Kind.SET and len(candidates.operands) == 1 and test == code.TRUE:
+        return f"{head} = {writer.value(candidates.operands[0], type)}"
+    # The solver cannot build a set of sets or maps, but it can test one of them.
+    whole = next((x for x in (item, type) if _can_filter(writer, item, x, type)), None)
+    values = writer.declared.type(whole) if whole and candidates.kind is not Kind.SET else None
+    if not whole and writer.is_stored_as(item, type):
+        values = writer.name_sequences(candidates)
+    if values:
+        name = writer.leaf(writer.declared.name(variable, variable), whole or item)
+        test = code.all_of([writer.member(name, candidates), test])
+    else:
+        values = writer.value(candidates, t.set_of(type))
+    return f"{head} in {values}" + ("" if test == code.TRUE else f" where {test}")
+
+
+def _can_filter(writer: Writer, item: t.Type, whole: t.Type, stored: t.Type) -> bool:
+    """Can the items be selected from all values of a type, and be stored as they are?"""
+    first = t.only_case(whole)
+    second = t.only_case(stored)
+    if isinstance(first, t.Function) and isinstance(second, t.Function) and not t.is_finite(stored):
+        is_stored = first.key == second.key and writer.is_stored_as(first.item, second.item)
+    else:
+        is_stored = whole == stored and t.depth_of(whole) > 0
+    return is_stored and t.is_finite(whole) and writer.types.includes(whole, item)
+
+
+def write_path(writer: Writer, path: Path, variables: int) -> Iterator[tuple[str, list[str]]]:
+    """The parameters and statements of one action for each form of the elements that it chooses."""
+    for steps, chosen in _expand_choices(writer, [], path.steps, {}):
+        parameters = []
+        body = []
+        for step in steps:
+            if not isinstance(step, Loop):
+                body += [f"require {x}" for x in code.split("and", step) if x != code.TRUE]
+            elif step.is_type:
+                parameters.append(f"{step.name}: {step.domain}")
+            else:
+                body.append(f"choose {step.name} in {step.domain}")
+        values = {
+            make(Kind.VARIABLE, data=target.data): substitute(value, chosen)
+            for target, value in path.values.items()
+        }
+        try:
+            if len(values) < variables or code.FALSE in steps:
+                raise NoValue
+            with writer.assuming(*steps):
+                body += _write_assignments(writer, values)
+        except NoValue:
+            body += [f"require {code.ERROR}", f"require {code.FALSE}"]
+        yield f"({', '.join(parameters)})" if parameters else "", body or ["pass"]
+
+
+def _expand_choices(
+    writer: Writer,
+    done: list[Loop | str],
+    pending: Sequence[Choice | Loop | Term],
+    chosen: dict[Term, Term],
+) -> Iterator[tuple[list[Loop | str], dict[Term, Term]]]:
+    for index, step in enumerate(pending):
+        if isinstance(step, Choice):
+            collection = substitute(step.collection, chosen)
+            generators = writer.generate(collection, step.name.data.text)
+            for first, element in generators or [Generator((FALSE,), forms.UNDEFINED)]:
+                rest = [*first, *pending[index + 1 :]]
+                yield from _expand_choices(writer, done[:], rest, chosen | {step.name: element})
+            return
+        done.append(
+            step if isinstance(step, Loop) else writer.formula_after(done, substitute(step, chosen))
+        )
+        if done[-1] == code.FALSE:
+            if any(code.ERROR in x for x in done):  # an earlier Assert must still hold
+                yield done, chosen
+            return
+    yield done, chosen
+
+
+def _write_assignments(writer: Writer, values: Mapping[Term, Term]) -> list[str]:
+    """They are simultaneous in TLA+. So each comes after those that read its variable."""
+    names = {x: writer.declared.name(x, x) for x in values}
+    pending = {
+        x: _assign(writer, x, names[x], writer.type_of(x), value)
+        for x, value in values.items()
+        if value is not x
+    }
+
+    def is_read(variable: Term) -> bool:
+        others = [lines for other, lines in pending.items() if other is not variable]
+        return any(names[variable] in line for lines in others for line in lines)
+
+    first = []
+    last = []
+    while pending:
+        variable = min(pending, key=is_read)
+        lines = pending.pop(variable)
+        if is_read(variable):
+            name = writer.new_name("new")
+            lines = [f"let {name} = {writer.value(values[variable], writer.type_of(variable))}"]
+            last.append(f"{names[variable]} := {name}")
+        first += lines
+    return first + last
+
+
+def _assign(writer: Writer, old: Term, place: str, type: t.Type, new: Term) -> list[str]:
+    """Statements that change only the part of a place that differs."""
+    case = t.only_case(type)
+    if new.kind in (Kind.EXCEPT, Kind.CUP, Kind.DIFFERENCE) and forms.is_same(new.operands[0], old):
+        operand = new.operands[1]
+        if isinstance(case, t.Set) and writer.is_set_operation(new, case.item):
+            return [
+                f"{place} {'+' if new.kind is Kind.CUP else '-'}= {writer.value(operand, type)}"
+            ]
+        if case and t.is_record(case) and new.kind is Kind.EXCEPT and operand.kind is Kind.STRING:
+            for stored in Variant(type).fields:
+                if stored.key == operand.data:
+                    cell = f"{place}.{writer.declared.field(stored)}"
+                    return _assign(
+                        writer, forms.apply(old, operand), cell, stored.type, new.operands[2]
+                    )
+        if isinstance(case, t.Function | t.Seq) and new.kind is Kind.EXCEPT:
+            is_key = writer.member(operand, forms.domain(old))
+            if is_key == code.FALSE:
+                return ["pass"]
+            key = (
+                writer.position(operand)
+                if isinstance(case, t.Seq)
+                else writer.value(operand, case.key)
+            )
+            cell = f"{place}[{key}]"
+            lines = _assign(writer, forms.apply(old, operand), cell, case.item, new.operands[2])
+            return lines if is_key == code.TRUE else [f"if {is_key}", *(INDENT + x for x in lines)]
+    return [f"{place} := {writer.value(new, type)}"]

@@ -1,0 +1,297 @@
+"""The types of TLA+ values.
+
+A type is a set of cases, no two of which share a value: `Node \\cup {Nil}` is a `Sort` and a
+`Literal`. Tuples, sequences, records and functions can be equal in TLA+, so joining types merges
+those that may be. The empty type is that of an expression that never has a value.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from typing import TypeAlias
+
+from spectrace.core.tla.semantics.printing import show
+from spectrace.core.tla.semantics.values import ModelValue, Value
+from spectrace.proofs.tla.translation.bounds import GREATEST, ONE, ZERO, Bounds, Linear
+from spectrace.proofs.tla.translation.forms import Untranslatable
+
+Type: TypeAlias = "frozenset[Case]"
+
+
+class Case:
+    @property
+    def type(self) -> Type:
+        """The type with only this case."""
+        return frozenset([self])
+
+
+@dataclass(frozen=True)
+class Boolean(Case):
+    pass
+
+
+@dataclass(frozen=True)
+class Literal(Case):
+    """One string or model value, `<<>>` or `{}`."""
+
+    value: Value
+
+
+@dataclass(frozen=True)
+class Range(Case):
+    """It is not empty, whatever the constants are. Without bounds, it has all integers."""
+
+    low: Linear | None = None
+    high: Linear | None = None
+
+
+@dataclass(frozen=True)
+class Sort(Case):
+    """The elements of an arbitrary constant set."""
+
+    name: str
+
+
+@dataclass(frozen=True)
+class Set(Case):
+    item: Type
+
+
+@dataclass(frozen=True)
+class Seq(Case):
+    item: Type
+
+
+@dataclass(frozen=True)
+class Function(Case):
+    """Its domain is all of `key`, except where the item is ABSENT."""
+
+    key: Type
+    item: Type
+
+
+@dataclass(frozen=True)
+class Product(Case):
+    """A tuple with the keys 1, 2, …, or a record with its field names in order."""
+
+    keys: tuple[int | str, ...]
+    items: tuple[Type, ...]
+
+    @property
+    def is_tuple(self) -> bool:
+        return self.keys[0] == 1
+
+    @property
+    def fields(self) -> dict[int | str, Type]:
+        return dict(zip(self.keys, self.items, strict=True))
+
+
+NOTHING: Type = frozenset()
+BOOL = Boolean().type
+INT = Range().type
+NAT = Range(ZERO, GREATEST)
+ABSENT = Literal(ModelValue("(absent)"))
+NO_ELEMENTS = Literal(frozenset())
+NO_ITEMS = Literal(())
+# It is a case of its own only beside NAT, so that ballots stay an order without arithmetic.
+MINUS_ONE = Literal(-1)
+
+
+def set_of(item: Type) -> Type:
+    return (Set(item) if item else NO_ELEMENTS).type
+
+
+def seq_of(item: Type) -> Type:
+    return (Seq(item) if item else NO_ITEMS).type
+
+
+def product_of(fields: dict[int | str, Type]) -> Type:
+    if not all(fields.values()):
+        return NOTHING
+    if fields.keys() <= {1}:
+        return seq_of(fields.get(1, NOTHING))
+    keys = tuple(sorted(fields))
+    return Product(keys, tuple(fields[key] for key in keys)).type
+
+
+def type_of_key(key: int | str) -> Type:
+    return (Literal(key) if isinstance(key, str) else Range(Linear(key), Linear(key))).type
+
+
+def only_case(type: Type) -> Case | None:
+    return next(iter(type)) if len(type) == 1 else None
+
+
+def list_cases(type: Type) -> list[Case]:
+    """In the same order in every run, with the literals first."""
+    return sorted(type, key=lambda case: (not isinstance(case, Literal), describe(case)))
+
+
+def list_parts(case: Case) -> tuple[Type, ...]:
+    if isinstance(case, Function):
+        return case.key, case.item
+    if isinstance(case, Set | Seq):
+        return (case.item,)
+    return case.items if isinstance(case, Product) else ()
+
+
+def is_finite(type: Type) -> bool:
+    return all(
+        case != Range() and not isinstance(case, Seq) and all(map(is_finite, list_parts(case)))
+        for case in type
+    )
+
+
+def depth_of(type: Type) -> int:
+    return max((1 + depth_of(part) for case in type for part in list_parts(case)), default=0)
+
+
+def is_record(case: Case) -> bool:
+    return isinstance(case, Product) and not case.is_tuple
+
+
+def name_kinds(type: Type) -> set[str]:
+    """TLA+ does not say whether values of two kinds are equal. A model value has no kind."""
+    kinds = {Boolean: "boolean", Range: "number", int: "number", str: "string"}
+    kinds |= {Set: "set", frozenset: "set", Sort: "", ModelValue: ""}
+    examples = [case.value if isinstance(case, Literal) else case for case in type]
+    return {kinds.get(example.__class__, "function") for example in examples} - {""}
+
+
+def describe(case: Case) -> str:
+    """Its values as a set in TLA+, for messages."""
+    parts = [" \\cup ".join(sorted(map(describe, part - {ABSENT}))) for part in list_parts(case)]
+    match case:
+        case Literal(value):
+            return f"{{{show(value)}}}"
+        case Range(low, high):
+            return f"{low.show()}..{high.show()}" if low and high else "Int"
+        case Sort(name):
+            return name
+        case Set() | Seq():
+            return f"{'SUBSET ' if isinstance(case, Set) else 'Seq'}({parts[0]})"
+        case Function():
+            return f"[{parts[0]} -> {parts[1]}]"
+        case Product(is_tuple=True):
+            return " \\X ".join(f"({part})" for part in parts)
+        case Product(keys):
+            return f"[{', '.join(map('{} : {}'.format, keys, parts))}]"
+    return "BOOLEAN"
+
+
+class Lattice:
+    """Joins types. Its methods raise Untranslatable."""
+
+    def __init__(self, bounds: Bounds) -> None:
+        self.bounds = bounds
+
+    def range(self, low: Linear | None, high: Linear | None) -> Type:
+        """A type that has the numbers from `low` to `high`."""
+        if low and high and high != GREATEST and not self.bounds.lower(low, high):
+            high = self.bounds.upper(low, high)  # `1..N - F` is a part of `1..N`
+        if low is None or high is None or (low := self.bounds.lower(low, high)) is None:
+            return INT
+        if high == GREATEST and low == Linear(-1):
+            return frozenset([MINUS_ONE, NAT])
+        is_natural = high == GREATEST and self.bounds.is_ordered(ZERO, low)
+        return (NAT if is_natural else Range(low, high)).type
+
+    def numbers_of(self, type: Type) -> Range | None:
+        if MINUS_ONE in type:
+            return Range(Linear(-1), GREATEST if NAT in type else Linear(-1))
+        return next((case for case in type if isinstance(case, Range)), None)
+
+    def includes(self, whole: Type, part: Type) -> bool:
+        return part <= whole or self.join(whole, part) == whole
+
+    def join(self, *types: Type) -> Type:
+        if len(set(types)) == 1:
+            return types[0]
+        cases: list[Case] = []
+        for case in list_cases(NOTHING.union(*types)):
+            cases = self._add(cases, case)
+        parts = (self.range(x.low, x.high) if isinstance(x, Range) else x.type for x in cases)
+        return NOTHING.union(*parts)
+
+    def _add(self, cases: list[Case], new: Case) -> list[Case]:
+        for old in cases:
+            if merged := self.merge(old, new):
+                return self._add([case for case in cases if case is not old], merged)
+        return [*cases, new]
+
+    def may_overlap(self, one: Case, other: Case) -> bool:
+        first = self.numbers_of(one.type)
+        second = self.numbers_of(other.type)
+        if first and second:
+            gaps = [(first.high, second.low), (second.high, first.low)]
+            return not any(self.bounds.is_ordered(below, above, 1) for below, above in gaps)
+        return self.merge(one, other) is not None
+
+    def merge(self, one: Case, other: Case) -> Case | None:
+        """A case with the values of both; None only if they have no value in common."""
+        if one == other:
+            return one
+        first = self.numbers_of(one.type)
+        second = self.numbers_of(other.type)
+        if not (first and second):
+            return self._merge_ordered(one, other) or self._merge_ordered(other, one)
+        if not (first.low and first.high and second.low and second.high):
+            return Range()
+        low = self.bounds.lower(first.low, second.low)
+        high = self.bounds.upper(first.high, second.high)
+        return Range(low, high) if low and high else Range()
+
+    def _merge_ordered(self, one: Case, other: Case) -> Case | None:
+        match one, other:
+            case Set(first), Set(second):
+                return Set(self.join(first, second))
+            case Set(), Literal(frozenset()):
+                return one
+            case Product(keys, firsts), Product(others, seconds) if keys == others:
+                return Product(keys, tuple(map(self.join, firsts, seconds)))
+            case Function(key, item), _ if self.keys_of(other) == key and _is_total(other):
+                return Function(key, self.join(item, self.items_of([other])))
+            case Seq() | Function(), _ if is_sequence(one) and is_sequence(other):
+                return Seq(self.items_of([one, other]))
+            case Function(), Function() | Product() | Seq() | Literal(tuple()):
+                assert isinstance(one, Function)
+                return self._merge_functions(one, other)
+        return None
+
+    def _merge_functions(self, one: Function, other: Case) -> Case | None:
+        keys = self.join(one.key, self.keys_of(other))
+        are_disjoint = len(keys) == len(one.key) + len(self.keys_of(other))
+        if are_disjoint and isinstance(other, Product):
+            return None
+        if isinstance(other, Seq):
+            raise Untranslatable(
+                f"a value here may be a function in {describe(one)} "
+                f"or a sequence in {describe(other)}"
+            )
+        return Function(keys, self.items_of([one, other]) | {ABSENT})
+
+    def keys_of(self, case: Case) -> Type:
+        if isinstance(case, Product):
+            return self.join(*map(type_of_key, case.keys))
+        if isinstance(case, Function):
+            return case.key
+        return INT if isinstance(case, Seq) else NOTHING
+
+    def items_of(self, cases: Iterable[Case]) -> Type:
+        """The elements of sets, and the values of functions."""
+        items: list[Type] = []
+        for case in cases:
+            items += [case.item - {ABSENT}] if isinstance(case, Function) else list_parts(case)
+        return self.join(*items)
+
+
+def _is_total(case: Case) -> bool:
+    return isinstance(case, Product) or (isinstance(case, Function) and ABSENT not in case.item)
+
+
+def is_sequence(case: Case) -> bool:
+    if isinstance(case, Function):
+        key = only_case(case.key)
+        return isinstance(key, Range) and key.low == ONE and _is_total(case)
+    return case.is_tuple if isinstance(case, Product) else isinstance(case, Seq) or case == NO_ITEMS

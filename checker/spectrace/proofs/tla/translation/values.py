@@ -1,0 +1,199 @@
+"""Writes terms as values of given types, and converts between types."""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from collections.abc import Callable
+from functools import partial
+
+from spectrace.core.tla.semantics.terms import Kind, Term, number, substitute
+from spectrace.proofs.tla.translation import code, forms
+from spectrace.proofs.tla.translation import types as t
+from spectrace.proofs.tla.translation.access import Accessor, NoValue
+from spectrace.proofs.tla.translation.declarations import Variant, layout_of
+from spectrace.proofs.tla.translation.forms import apply, call, domain, is_in, literal, operator
+from spectrace.proofs.tla.translation.types import INT, Case, Type
+
+ARITHMETIC = {"+": "+", "-": "-", "*": "*", "\\div": "//", "%": "%"}
+
+
+class ValueWriter(Accessor):
+    @abstractmethod
+    def fits_case(self, term: Term, case: Case) -> str:
+        """Like `fits`, for a resolved term whose one case may share values with this one."""
+
+    @abstractmethod
+    def set_value(self, term: Term, item: Type) -> str: ...
+
+    @abstractmethod
+    def sum_value(self, function: Term) -> str: ...
+
+    def value(self, term: Term, type: Type) -> str:
+        with forms.locating(term.location):
+            term = self.resolve(term)
+            if term in self.leaves and self.is_stored_as(self.type_of(term), type):
+                return self.leaves[term]
+            term = self.split(term, lambda case: self.list_overlapping(case.type, type))
+            if term.kind is not Kind.IF:
+                return self._convert(term, self.list_overlapping(self.type_of(term), type), type)
+            test, *branches = term.operands
+            return self._choose(
+                self.leaves[test], *(partial(self.value, x, type) for x in branches)
+            )
+
+    def list_overlapping(self, own: Type, type: Type) -> list[Case]:
+        """The cases of a type that may have a value of another."""
+        if own <= type:
+            return t.list_cases(own)
+        return [
+            x for x in t.list_cases(type) if any(self.types.may_overlap(x, case) for case in own)
+        ]
+
+    def is_stored_as(self, own: Type, type: Type) -> bool:
+        """Does the typed language convert from one to the other by itself?"""
+        if own == type:
+            return True
+        none = layout_of(type).none
+        own_none = layout_of(own).none
+        if none == t.MINUS_ONE:
+            return own == t.NAT.type == type - {none}
+        if none and own_none in (None, none):
+            return self.is_stored_as(own - {none}, type - {none}) and not (
+                own_none is None and self.list_overlapping(own, none.type)
+            )
+        match t.only_case(own), t.only_case(type):
+            case t.Range(), t.Range():
+                return True
+            case (t.Set(first), t.Set(second)) | (t.Seq(first), t.Seq(second)):
+                return all(isinstance(t.only_case(item), t.Range) for item in (first, second))
+        return False
+
+    def _choose(self, condition: str, then: Callable[[], str], otherwise: Callable[[], str]) -> str:
+        if condition in (code.TRUE, code.FALSE):
+            return then() if condition == code.TRUE else otherwise()
+        then = self.assuming(condition)(then)
+        otherwise = self.assuming(code.negate(condition))(otherwise)
+        try:
+            first = then()
+        except NoValue:
+            return self.require(code.negate(condition), otherwise())
+        try:
+            return code.choose(condition, first, otherwise())
+        except NoValue:
+            return self.require(condition, first)
+
+    def require(self, condition: str, text: str) -> str:
+        """The same value, with an error unless a condition holds."""
+        if self.is_checked(condition, text):
+            return text
+        return code.choose(code.any_of([condition, code.ERROR]), text, text)
+
+    def _convert(self, term: Term, cases: list[Case], type: Type) -> str:
+        """The term as a value of the first case that it fits."""
+        if not cases:
+            raise NoValue
+        case, *others = cases
+        is_checked_later = not others and _have_same_form(t.only_case(self.type_of(term)), case)
+        return self._choose(
+            code.TRUE if is_checked_later else self.fits_case(term, case),
+            lambda: self.declared.inject(self._build(term, case), case, type),
+            lambda: self._convert(term, others, type),
+        )
+
+    def _build(self, term: Term, case: Case) -> str:
+        if term in self.leaves and self.is_stored_as(self.type_of(term), case.type):
+            return self.leaves[term]
+        match case:
+            case t.Boolean():
+                return self.formula(term)
+            case t.Range():
+                return self._build_number(term)
+            case t.Set(item):
+                return self.set_value(term, item)
+            case t.Seq(item):
+                return self._build_sequence(term, item)
+            case t.Function():
+                return self._build_map(term, case)
+            case t.Product():
+                return self._build_product(term, case)
+        return ""
+
+    def _build_product(self, term: Term, case: t.Product) -> str:
+        items = {key: apply(term, literal(key)) for key in case.keys}
+        if case.is_tuple:
+            return f"({', '.join(map(self.value, items.values(), case.items))})"
+        stored = [self.value(items.pop(x.key or ""), x.type) for x in Variant(case.type).fields]
+        has_tags = code.all_of(self.fits(tag, case.fields[key]) for key, tag in items.items())
+        return self.require(has_tags, f"{self.declared.record(case.type)}({', '.join(stored)})")
+
+    def _build_number(self, term: Term) -> str:
+        if bound := self.types.bounds.read(term):
+            return self.declared.bound(bound)
+        name = operator(term)
+        if name == "SumFunction":
+            return self.sum_value(term.operands[0])
+        if name == "Cardinality":
+            item = self.types.element_of(term.operands[0]) or t.BOOL
+            return f"len({self.value(term.operands[0], t.set_of(item))})"
+        operands = [self.value(operand, INT) for operand in term.operands]
+        if name == "-.":
+            return code.infix("-", "0", *operands)
+        text = code.infix(ARITHMETIC[name], *operands)
+        if name in ("%", "\\div"):
+            return self.require(self.formula(call(">", term.operands[1], number(0))), text)
+        return text
+
+    def _build_sequence(self, term: Term, item: Type) -> str:
+        operands = term.operands
+        if term.kind is Kind.TUPLE:
+            return f"[{', '.join(self.value(operand, item) for operand in operands)}]"
+        name = self.new_name("i")
+        if term.kind is not Kind.BUILTIN:
+            positions = self.resolve(domain(term))
+            if operator(positions) == "..":
+                last = positions.operands[1]
+            elif term.kind is Kind.FUNCTION and not self.types.is_whole(term.operands[0]):
+                keys = term.operands[0]  # `Len(term)` would build this sequence again
+                is_domain = keys.kind is Kind.DOMAIN
+                last = call("Len", *keys.operands) if is_domain else call("Cardinality", keys)
+            else:
+                last = call("Len", term)
+            index = self.leaf(name, INT)
+            body = forms.body_at(term, index) if term.kind is Kind.FUNCTION else apply(term, index)
+            return f"[{self.value(body, item)} for {name} in 1..{self.value(last, INT)}]"
+        if operator(term) == "SelectSeq":
+            return self._select_items(term, name, item)
+        first = code.enclose(self.value(operands[0], t.seq_of(item)))
+        match operator(term):
+            case "\\o":
+                return code.infix("+", first, self.value(operands[1], t.seq_of(item)))
+            case "Tail":
+                return f"{first}[1:]"
+        part = f"{first}[{self.position(operands[1])}:{self.value(operands[2], INT)}]"  # SubSeq
+        return code.choose(self.formula(call("<=", *operands[1:])), part, "[]")
+
+    def _select_items(self, term: Term, name: str, item: Type) -> str:
+        """The test sees the items in their own type: only those that pass must fit the new one."""
+        sequence, test = term.operands
+        own = self.types.items_of(self.type_of(sequence)) or item
+        source = code.enclose(self.value(sequence, t.seq_of(own)))
+        element = self.leaf(name, own)
+        is_kept = self.formula(substitute(test.operands[0], {test.data[0]: element}))
+        kept = name if own == item else self.value(element, item)
+        return f"[{kept} for {name} in {source} if {is_kept}]"
+
+    def _build_map(self, term: Term, case: t.Function) -> str:
+        self.declared.type(case.type)  # refuses infinitely many keys
+        name = self.new_name("k")
+        key = self.leaf(name, case.key)
+        item = forms.body_at(term, key) if term.kind is Kind.FUNCTION else apply(term, key)
+        item = forms.conditional(is_in(key, domain(term)), item, literal(t.ABSENT.value))
+        keys = self.declared.type(case.key)
+        return f"{{{name}: {self.value(item, case.item)} for {name} in {keys}}}"
+
+
+def _have_same_form(own: Case | None, case: Case) -> bool:
+    """Then a value can only fail to fit in its parts, whose conversions check that."""
+    if isinstance(own, t.Function) and isinstance(case, t.Function):
+        return own.key == case.key
+    return type(own) is type(case) and not isinstance(case, t.Literal)

@@ -1,0 +1,68 @@
+"""Finds capacities by a short search, for the solver, which cannot widen them while it runs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.errors import UnsupportedError
+from spectrace.core.engines.results import Limits
+from spectrace.core.sizing.exploring import explore_with
+from spectrace.core.sizing.widening import Capacities, capacities_of, measure_usage, rebind
+from spectrace.core.spec.typed.capacities import LOWER_PREFIX, Capacity
+from spectrace.core.spec.typed.types import Set, Type, card, children
+
+if TYPE_CHECKING:
+    from spectrace.core.spec.typed.instance import Instance
+
+MAX_MASK_BITS = 4096  # up to this many possible elements, the solver encodes a set as one bit each
+SIZING_LIMITS = Limits(max_states=20_000, time_limit=3.0)
+
+
+def with_trial_capacities(instance: Instance) -> tuple[Instance, bool]:
+    """The same instance with the capacities that a short search needs.
+
+    Also returns whether they are known to suffice for all reachable states.
+    """
+    masks: dict[str, int] = {}
+    for variable in instance.vars.values():
+        masks |= {capacity.name: MAX_MASK_BITS for capacity in _find_masks(variable.type)}
+    if masks:
+        instance = rebind(instance, {**instance.model.capacities, **masks})
+    if not capacities_of(instance):
+        return instance, True
+    with (
+        suppress(UnsupportedError),
+        explore_with(instance, SIZING_LIMITS, deadlock=False) as (exploration, result),
+    ):
+        if result.stopped_by not in (None, "event"):
+            return exploration.instance, False
+        needed, _ = measure_usage(exploration, result)
+        return _shrink_capacities(exploration.instance, needed)
+    return instance, False
+
+
+def _find_masks(t: Type) -> Iterator[Capacity]:
+    """The capacities of the sets that can be bitmasks, and so need no capacity."""
+    if isinstance(t, Set) and isinstance(t.cap, Capacity) and card(t.elem) <= MAX_MASK_BITS:
+        yield t.cap
+    for part in children(t):
+        yield from _find_masks(part)
+
+
+def _shrink_capacities(instance: Instance, needed: Capacities) -> tuple[Instance, bool]:
+    """Like `with_trial_capacities`, but starts from capacities just above `needed`.
+
+    Values within a step may need more, so it searches again.
+    """
+    capacities = dict(instance.model.capacities)
+    for name in capacities_of(instance):
+        size = needed.get(name, 0)
+        if name.startswith(LOWER_PREFIX):
+            capacities[name] = min(size, 0) - 1
+        else:
+            capacities[name] = max(size, 0) + 1
+    shrunk = rebind(instance, capacities | instance.depths)
+    with explore_with(shrunk, SIZING_LIMITS, deadlock=False) as (exploration, result):
+        return exploration.instance, result.stopped_by is None

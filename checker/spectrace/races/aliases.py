@@ -1,0 +1,84 @@
+"""Patches the references to a function that the code has taken before the run.
+
+To replace `time.monotonic` does not change `from time import monotonic as now`, or a default as in
+`def __init__(self, timer=time.monotonic)`. The garbage collector knows where those are.
+"""
+
+from __future__ import annotations
+
+import _thread
+import gc
+import os
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, suppress
+from importlib import import_module
+from types import BuiltinFunctionType, CellType, FunctionType
+from typing import Any
+
+from spectrace.drivers.aio.patches import SharedContext
+from spectrace.races.clocks import wrap_clocks
+from spectrace.races.files import lock_file
+from spectrace.races.patching import Replacement, wrap_for_tasks
+from spectrace.races.primitives import start_raw_thread
+
+# They need the originals, or have patches of their own.
+EXEMPT_MODULES = ("spectrace", "time", "fcntl", "_thread", "threading")
+
+
+def _find_holders(functions: list[Any]) -> Iterator[Any]:
+    """Dicts, classes, the cells of closures, and functions with defaults."""
+    parts = []
+    for holder in gc.get_referrers(*functions):
+        if type(holder) is tuple or (type(holder) is dict and "__module__" in holder):
+            parts.append(holder)  # only its function or class may change it
+        elif type(holder) is dict:
+            if str(holder.get("__name__")).partition(".")[0] not in EXEMPT_MODULES:
+                yield holder
+        elif type(holder) is CellType:
+            yield holder
+        else:
+            with suppress(AttributeError, TypeError):
+                yield object.__getattribute__(holder, "__dict__")
+    for owner in gc.get_referrers(*parts) if parts else ():
+        if issubclass(type(owner), type | FunctionType):
+            yield owner
+
+
+def _replace(holder: Any, new_by_id: dict[int, Any]) -> None:
+    if isinstance(holder, FunctionType):
+        holder.__defaults__ = tuple(new_by_id.get(id(x), x) for x in holder.__defaults__ or ())
+    elif isinstance(holder, CellType):
+        with suppress(KeyError, ValueError):  # the code has changed or deleted it
+            holder.cell_contents = new_by_id[id(holder.cell_contents)]
+    elif isinstance(holder, type):
+        for name, value in vars(holder).copy().items():
+            if id(value) in new_by_id:
+                type.__setattr__(holder, name, new_by_id[id(value)])
+    else:
+        for name, value in holder.copy().items():
+            if id(value) in new_by_id:
+                holder[name] = new_by_id[id(value)]
+
+
+def _patch() -> ExitStack:
+    others: list[Any] = [(_thread, "start_new_thread", start_raw_thread)]
+    if os.name == "posix":
+        others += [(import_module("fcntl"), name, lock_file) for name in ("flock", "lockf")]
+    functions = [getattr(time, name) for name in wrap_clocks()]
+    functions += [getattr(module, name) for module, name, _ in others]
+    # The wrappers are made after the search, which would find their own references.
+    holders = list(_find_holders([x for x in functions if isinstance(x, BuiltinFunctionType)]))
+    patched = list(wrap_clocks().values())
+    for module, name, wrapper in others:
+        patched.append(Replacement(module, name, wrap_for_tasks(getattr(module, name), wrapper)))
+    pairs = [pair for pair in zip(functions, patched) if isinstance(pair[0], BuiltinFunctionType)]
+    with ExitStack() as stack:
+        stack.callback(pairs.clear)  # their ids must not be reused until then
+        for holder in holders:
+            stack.callback(_replace, holder, {id(new): old for old, new in pairs})
+            _replace(holder, {id(old): new for old, new in pairs})
+        return stack.pop_all()
+
+
+ALIASES = SharedContext(_patch)

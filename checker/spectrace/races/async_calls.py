@@ -1,0 +1,207 @@
+"""Plays a schedule of a driver with async actions. Its callers post their calls to one event loop.
+
+The loop runs in the thread of `setup`, and lasts as long as that, since the pools and locks of a
+module belong to the loop that has first used them.
+
+Blocking statements cannot interleave on one loop, but they do between threads and workers. So in
+half of the scenarios, an action that makes several in a row runs in the thread of its caller.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import os
+import sqlite3
+import sys
+import threading
+from collections.abc import Callable, Hashable
+from contextlib import suppress
+from contextvars import copy_context
+from typing import Any, cast
+
+from spectrace.drivers.aio import controls
+from spectrace.drivers.aio.loop import Incarnation, without_running_loop
+from spectrace.drivers.aio.runtime import CANCEL_ROUNDS, CLEANUP_TURNS, refuse_generator
+from spectrace.drivers.aio.watchdog import Interrupted
+from spectrace.drivers.driver import Input
+from spectrace.races.findings import Limit
+from spectrace.races.loops import ACTION
+from spectrace.races.tasks import Stuck, Task, local
+from spectrace.races.threads import ThreadRun
+
+DJANGO_GUARD = "DJANGO_ALLOW_ASYNC_UNSAFE"
+
+
+class _DriverLoop(asyncio.SelectorEventLoop):
+    """Also has what `self.now`, `self.tick` and `self.kill` need."""
+
+    _ready: Any
+    _scheduled: Any
+    is_in_turn = property(asyncio.SelectorEventLoop.is_running)
+
+    def reset(self) -> None:
+        self._ready.clear()
+        self._scheduled.clear()
+        self._incarnations: dict[Hashable, Incarnation] = {}
+        self._default_executor = None
+        self.set_debug(False)
+        self.set_task_factory(None)
+        self.set_exception_handler(None)
+
+    @property
+    def now(self) -> float:
+        return local.task.scheduler.now if local.task else 0.0
+
+    @now.setter
+    def now(self, due: float) -> None:
+        if local.task:
+            local.task.scheduler.advance(due)
+
+    @property
+    def has_ready(self) -> bool:
+        due = self.next_timer()
+        return bool(self._ready) or (due is not None and due <= self.now)
+
+    def next_timer(self) -> float | None:
+        delays = (timer.when() - self.time() for timer in self._scheduled if not timer.cancelled())
+        return min((self.now + delay for delay in delays), default=None)
+
+    def turn(self) -> None:
+        with without_running_loop():
+            self.stop()
+            self.run_forever()
+
+    def incarnation(self, process: Hashable) -> Incarnation:
+        return self._incarnations.setdefault(process, Incarnation(process))
+
+    def kill(self, process: Hashable) -> None:
+        self.incarnation(process).killed = True
+        del self._incarnations[process]
+
+    def add_signal_handler(self, *args: Any) -> None:  # type: ignore[override]
+        """Does nothing: no signal reaches the code under test."""
+
+    def __del__(self) -> None:
+        with suppress(Exception):  # at exit, its sockets may be closed first
+            self.close()
+
+
+class _Controls(controls.Scheduler):
+    def patch_time(self) -> None:
+        """The clocks follow the scheduler already."""
+
+
+_loops = threading.local()
+
+
+class AsyncRun(ThreadRun):
+    def _make_controls(self) -> Any:
+        if not hasattr(_loops, "loop") or _loops.loop.is_closed():
+            _loops.loop = _DriverLoop()
+        self._loop: _DriverLoop = _loops.loop
+        self._loop.reset()
+        self._run_loop = self._loop.run_forever
+        self._scheduler.loops.shared.add(self._loop)
+        self._context = copy_context()
+        return _Controls(cast(Any, self._loop), bool)
+
+    def _play(self) -> None:
+        with without_running_loop():  # such as that of an async test
+            super()._play()
+        self._scheduler.findings.blocking |= self._scheduler.loops.blocking
+
+    def _complete(self, function: Callable[[], Any]) -> Any:
+        """A plain method may start tasks, and still use Django's ORM."""
+        asyncio._set_running_loop(self._loop)
+        lifts_guard = "django.db" in sys.modules and DJANGO_GUARD not in os.environ
+        try:
+            if lifts_guard:
+                os.environ[DJANGO_GUARD] = "1"
+            result = function()
+        finally:
+            asyncio._set_running_loop(None)
+            if lifts_guard:
+                del os.environ[DJANGO_GUARD]
+        self._context = copy_context()
+        if inspect.iscoroutine(result):
+            result = self._loop.run_until_complete(result)
+        for _ in range(CLEANUP_TURNS if self.driver.settle else 0):
+            if not self._loop._ready:
+                break
+            self._loop.turn()
+        refuse_generator(result)
+        return result
+
+    def _call(self, task: Task, position: int) -> None:
+        scheduler, loop = self._scheduler, self._loop
+        name = self.scenario.calls[position][1].name
+        if name in scheduler.findings.blocking and self.scenario.seed % 2:
+            super()._call(task, position)
+            return
+        call = asyncio.Task(
+            self._await_call(position, name), loop=loop, context=self._context.copy()
+        )
+        scheduler.loops.futures[call] = True
+        self._awaiting[task.number] = call
+        # The task that makes a call may have been ready before or after the others.
+        loop._ready.rotate((self.scenario.seed >> (1 + position % 16)) % 2)
+        task.wait(lambda: call.done() and not call.cancelled() and call.result())
+
+    async def _await_call(self, position: int, name: str) -> bool:
+        """False if the call has not ended."""
+        if self._is_judged:
+            return False
+        ACTION.set(name)
+        step = self._begin(position)
+        actor = [step.actor] * bool(step.process)
+        own: Any = asyncio.current_task()
+        self.driver._scheduler.name_task(own, (step.action, *actor, *step.arguments.values()))
+        result = error = None
+        try:
+            result = self.driver.perform(step)
+            if inspect.isawaitable(result):
+                result = await result
+            refuse_generator(result)
+        except (KeyboardInterrupt, GeneratorExit):
+            raise
+        except BaseException as raised:
+            error = raised
+        if isinstance(error, Stuck | Interrupted):
+            self._has_lost_call = True
+        if self._is_judged or isinstance(error, Stuck | Interrupted):
+            return False
+        self._finish(position, result, error)
+        return True
+
+    def _perform(self, step: Input) -> Any:
+        """Outside the driver's loop."""
+        excuse = Limit(
+            f"fails if the blocking statements of `{step.action}` overlap, as with several workers",
+            "on one event loop they cannot overlap. To test several workers, make all actions "
+            "plain methods that call `asyncio.run`; for a single one, put the statements into a "
+            "function and name it in `clients`, with `switch_at`",
+        )
+        try:
+            result = self.driver.perform(step)
+        except (RuntimeError, sqlite3.ProgrammingError):  # it needs the loop or its thread
+            self._scheduler.excuse = excuse
+            raise
+        if not inspect.iscoroutine(result):
+            return result
+        self._scheduler.excuse = excuse
+        with asyncio.Runner(loop_factory=asyncio.SelectorEventLoop) as runner:
+            self._scheduler.loops.shared.add(runner.get_loop())
+            return runner.run(result)
+
+    def _tear_down(self) -> None:
+        super()._tear_down()
+        for _ in range(CANCEL_ROUNDS):
+            futures = self._scheduler.loops.futures
+            left = [x for x in futures if x.get_loop() is self._loop and x.cancel()]
+            self.stopped += [x.get_name() for x in left if isinstance(x, asyncio.Task)]
+            if not (left or self._loop._ready or self._list_lasting()):
+                return
+            self._drain()
+            if not left:
+                return

@@ -1,0 +1,298 @@
+"""Waits for the locks of PostgreSQL, with any library.
+
+If a statement has no answer yet, a second connection asks the server what it waits for. Other
+threads go on only if that is a connection of the code under test; any other wait ends by itself,
+or makes the run inconclusive. If one commit wakes several statements, their order is the server's.
+
+The server looks for a deadlock only after `deadlock_timeout`, and its victim depends on timing. So
+the schedule chooses the victim: its statement is cancelled, which aborts the transaction in the
+same way, and the library raises `DeadlockDetected`.
+
+In autocommit mode, another statement can begin between a write and its commit. To switch there,
+the write is sent between BEGIN and COMMIT, which means the same to the server.
+"""
+
+from __future__ import annotations
+
+import re
+import select
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterable
+from contextlib import ExitStack, closing
+from functools import partial
+from typing import Any
+from weakref import WeakKeyDictionary, WeakSet
+
+from spectrace.drivers.aio.watchdog import deferring_interrupt
+from spectrace.races.findings import Limit
+from spectrace.races.statements import describe
+from spectrace.races.tasks import (
+    FIRST_BACKGROUND,
+    Scheduler,
+    Task,
+    local,
+    switch,
+    uncontrolled,
+    wait_until,
+)
+
+POLL_MILLISECONDS = 1  # how often the server is asked; no result depends on it
+IDLE, ACTIVE, IN_TRANSACTION, IN_ERROR = range(4)  # libpq's PGTransactionStatusType
+DEADLOCK_CODE, DEADLOCK_TEXT = "40P01", "deadlock detected"
+
+# An error is sent before its transaction releases the locks, so an answer alone proves nothing.
+ASK_ACTIVITY = """
+    SELECT p, pg_blocking_pids(p) || pg_safe_snapshot_blocking_pids(p), EXISTS (
+        SELECT FROM pg_stat_get_activity(p)
+        WHERE state = 'active' AND wait_event_type IS DISTINCT FROM 'Client')
+    FROM unnest('{%s}'::int[]) AS p"""
+ASK_WANTED_LOCKS = """
+    SELECT pid, (locktype, database, relation, page, tuple, virtualxid, transactionid, classid,
+                 objid, objsubid)::text
+    FROM pg_locks WHERE NOT granted AND pid = ANY('{%s}'::int[])"""
+
+ASK_TIMEOUTS = """
+    SELECT name FROM pg_settings
+    WHERE name IN ('lock_timeout', 'statement_timeout') AND setting <> '0'"""
+# A SELECT may write through a function, but is not taken to do so for each row of a table.
+WRITE = re.compile(
+    r"(?is)(\s|/\*.*?\*/|--[^\n]*\n)*(insert|update|delete|merge|with"
+    r"|select(?=\s+(\*\s+from\s+)?[\w.]+\((?!.*\bfrom\b)|.*\bfor\s+(no key )?update))\b"
+)
+ENDS_TRANSACTION = re.compile(r"(?i);\s*(begin|start|commit|end|rollback|abort)\b")
+IMPLICIT_COMMIT = "COMMIT (autocommit)"
+MIXED_DEADLOCK = Limit(
+    "deadlocks in PostgreSQL between different clients, where the victim is not scheduled",
+    "take the locks in one order, or connect with one library to one address",
+)
+
+Waits = dict[int, set[int]]  # for each blocked backend, those that it waits for
+
+
+def delays_commit(statement: object, connection: object = None) -> bool:
+    """Should other calls run between this statement in autocommit mode and its commit?"""
+    task = local.task
+    if not (task and task.can_switch() and task.scheduler.has_calls):
+        return False
+    text = statement if isinstance(statement, str) else describe(statement, None, connection)
+    return bool(WRITE.match(text)) and not ENDS_TRANSACTION.search(text)
+
+
+class Library(ABC):
+    """The connections of one library, and which of them wait for each other."""
+
+    def __init__(self, module: Any) -> None:
+        self.module = module
+        self.victims: WeakSet[Any] = WeakSet()
+        """The connections whose statement was cancelled to end a deadlock."""
+        self._users: WeakKeyDictionary[Any, int | None] = WeakKeyDictionary()
+        self._servers: dict[tuple[str, int], Server] = {}
+
+    @abstractmethod
+    def connect_beside(self, connection: Any) -> Any:
+        """A further connection to the same server, in autocommit mode."""
+
+    @abstractmethod
+    def roll_back(self, connection: Any) -> None: ...
+
+    def open_monitor(self, model: Any, opened: ExitStack) -> Callable[[str], Any]:
+        cursor = opened.enter_context(closing(self.connect_beside(model))).cursor()
+
+        def query(text: str) -> Any:
+            cursor.execute(text)
+            return cursor.fetchall()
+
+        return query
+
+    def close(self) -> None:
+        for server in self._servers.values():
+            server.close()
+
+    def note_user(self, connection: Any, task: Task) -> None:
+        """The transactions that threads leave open are rolled back when the schedule ends."""
+        self.victims.discard(connection)
+        if not connection.closed:
+            task.scheduler.findings.backends.add(connection.info.backend_pid)
+        if not task.scheduler.is_settling:
+            self._users.setdefault(connection, None)
+            return
+        # A thread of the code may end at any time, and its locks must outlive it.
+        owner = task if task.number < FIRST_BACKGROUND else task.scheduler.main
+        self._users[connection] = owner.number
+        owner.cleanups.setdefault(self, partial(self._end_transactions, owner.number))
+
+    def _end_transactions(self, owner: int) -> None:
+        for connection, user in list(self._users.items()):
+            if user == owner and not connection.closed:
+                self._users[connection] = None
+                if connection.info.transaction_status in (IN_TRANSACTION, IN_ERROR):
+                    self.roll_back(connection)
+
+    def wait_for_answer(self, connection: Any) -> None:
+        """Lets other threads run while the server makes the statement wait for one of them."""
+        if connection in self.victims or _has_answer([connection], POLL_MILLISECONDS):
+            return
+        info = connection.info
+        server = self._servers.setdefault((info.host, info.port), _SyncServer(self))
+        pid = info.backend_pid
+        server.add_pending(pid, connection)
+        try:
+            while True:
+                wait_until(partial(server.can_go_on, pid), "a lock in PostgreSQL")
+                if _has_answer([connection]):
+                    return
+                switch("deadlock")  # another thread in the cycle may be the victim
+                if server.is_deadlocked(pid):
+                    self.victims.add(connection)
+                    connection.cancel()
+                    return
+        finally:
+            del server.pending[pid]
+
+
+def _has_answer(connections: Iterable[Any], milliseconds: int = 0) -> bool:
+    sockets = select.poll()
+    for connection in connections:
+        if connection.closed:
+            return True
+        sockets.register(connection.fileno(), select.POLLIN)
+    return bool(sockets.poll(milliseconds))
+
+
+class Server(ABC):
+    """Finds out which statements wait for each other."""
+
+    _scheduler: Scheduler
+
+    def __init__(self) -> None:
+        self.pending: dict[int, Any] = {}
+        """What waits for an answer, by the pid of its backend."""
+        self._blocked_at: dict[int, int] = {}  # by pid, the number of events at the last reading
+        self._opened = ExitStack()
+        self._monitor: Callable[[str], Any] | None = None
+
+    @abstractmethod
+    def _open_monitor(self, opened: ExitStack) -> Callable[[str], Any]:
+        """A further connection, as a function from a query to its rows."""
+
+    def add_pending(self, pid: int, statement: Any) -> None:
+        self.pending[pid] = statement
+        self._blocked_at.clear()
+        if local.task:
+            self._scheduler = local.task.scheduler
+
+    def _has_answer(self, pending: Iterable[Any], milliseconds: int = 0) -> bool:
+        return _has_answer(pending, milliseconds)
+
+    def close(self) -> None:
+        self._opened.close()
+
+    def can_go_on(self, pid: int) -> bool:
+        """Event loops make many choices between two statements, at which nothing has changed."""
+        scheduler = self._scheduler
+        events = len(scheduler.schedule.events)
+        if self._blocked_at.get(pid) == events and not scheduler.is_idle:
+            return False
+        self._blocked_at.pop(pid, None)
+        waits = scheduler.database_waits[self] = self._settle()
+        if _has_mixed_deadlock(scheduler.database_waits):
+            scheduler.excuse = MIXED_DEADLOCK
+            scheduler.findings.add_limit(MIXED_DEADLOCK.reason, MIXED_DEADLOCK.remedy)
+        is_blocked = pid in waits and pid not in self._find_victims(waits)
+        if is_blocked and scheduler.loops.futures:
+            self._blocked_at[pid] = events
+        return not is_blocked
+
+    def is_deadlocked(self, pid: int) -> bool:
+        return pid in self._find_victims(self._settle())
+
+    def _settle(self) -> Waits:
+        """Returns when each pending statement has its answer or waits for one of the code's."""
+        previous = None
+        while True:
+            with deferring_interrupt():  # asyncpg can crash if it is interrupted while it reads
+                waits = self._read_waits()
+            # The backends are not read at one instant, so a reading of several has to repeat.
+            is_stable = len(self.pending) == 1 or waits == previous
+            previous = waits
+            # The server ends a cycle without a victim, by reordering a queue.
+            if waits is None or (_find_cycles(waits) and not self._find_victims(waits)):
+                with deferring_interrupt():
+                    silent = [x for x in self.pending.values() if not self._has_answer([x])]
+                    self._has_answer(silent, POLL_MILLISECONDS)
+            elif is_stable:
+                return waits
+
+    def _read_waits(self) -> Waits | None:
+        """None while a backend is working."""
+        answered = {pid for pid, each in self.pending.items() if self._has_answer([each])}
+        if len(answered) == len(self.pending):
+            return {}
+        ours = self._scheduler.findings.backends
+        waits = {}
+        for pid, (blockers, is_working) in self._ask(ASK_ACTIVITY).items():
+            holders = ours.intersection(blockers)
+            if holders and pid not in answered:
+                waits[pid] = holders
+            elif pid not in answered or (is_working and not blockers):
+                return None
+        return waits
+
+    def _find_victims(self, waits: Waits) -> set[int]:
+        """The backends in cycles that no other order of the queue for a lock can end."""
+        if not _find_cycles(waits):
+            return set()
+        wanted = self._ask(ASK_WANTED_LOCKS)
+        return _find_cycles(
+            {
+                pid: {other for other in holders if wanted.get(other) != wanted.get(pid)}
+                for pid, holders in waits.items()
+            }
+        )
+
+    def _ask(self, query: str) -> dict[int, list[Any]]:
+        """The row for each pending backend."""
+        return {pid: rest for pid, *rest in self.query(query % ",".join(map(str, self.pending)))}
+
+    def query(self, text: str) -> Any:
+        with uncontrolled():
+            monitor = self._monitor or self._open_monitor(self._opened)
+            for (name,) in () if self._monitor else monitor(ASK_TIMEOUTS):
+                self._scheduler.findings.note_statement(name)
+            self._monitor = None  # it is of no further use if the watchdog interrupts the query
+            rows = monitor(text)
+            self._monitor = monitor
+            return rows
+
+
+class _SyncServer(Server):
+    """What is pending are connections."""
+
+    def __init__(self, library: Library) -> None:
+        super().__init__()
+        self._library = library
+
+    def _open_monitor(self, opened: ExitStack) -> Callable[[str], Any]:
+        model = next(each for each in self.pending.values() if not each.closed)
+        return self._library.open_monitor(model, opened)
+
+
+def _has_mixed_deadlock(readings: dict[Server, Waits]) -> bool:
+    """Is there a cycle of which each library sees only a part?"""
+    joined: Waits = {}
+    for server, waits in readings.items():
+        joined |= {pid: waits[pid] for pid in server.pending.keys() & waits}
+    return bool(_find_cycles(joined).difference(*map(_find_cycles, readings.values())))
+
+
+def _find_cycles(waits: Waits) -> set[int]:
+    """The backends that wait for themselves."""
+    found = set()
+    for pid, holders in waits.items():
+        reached: set[int] = set()
+        while holders:
+            reached |= holders
+            holders = {other for each in holders for other in waits.get(each, ())} - reached
+        if pid in reached:
+            found.add(pid)
+    return found

@@ -1,0 +1,245 @@
+"""asyncpg and psycopg's `AsyncConnection`: switches around each statement, and waits for locks."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+import traceback
+from collections import defaultdict
+from collections.abc import Awaitable, Callable, Iterable, Iterator
+from contextlib import ExitStack, closing, contextmanager, suppress
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from spectrace.drivers.aio.loop import without_running_loop
+from spectrace.drivers.aio.patches import wrapping
+from spectrace.drivers.aio.watchdog import deferring_interrupt
+from spectrace.races.clients.postgresql import (
+    DEADLOCK_TEXT,
+    IMPLICIT_COMMIT,
+    IN_ERROR,
+    IN_TRANSACTION,
+    Server,
+    delays_commit,
+)
+from spectrace.races.clients.psycopg3_library import (
+    Psycopg,
+    describe_steps,
+    is_autocommit_write,
+)
+from spectrace.races.patching import describe_unknown_version, require_members
+from spectrace.races.round_trips import (
+    CANCEL_SECONDS,
+    POLL_SECONDS,
+    Job,
+    RoundTrips,
+    find_round_trips,
+    run_at_once,
+)
+from spectrace.races.statements import describe
+from spectrace.races.transactions import note_statement
+
+# The methods of asyncpg's protocol. What its caches may save is no switch, for the sake of replays.
+STATEMENTS = ("query", "bind_execute", "bind_execute_many", "execute", "copy_in", "copy_out")
+SILENT = ("prepare", "bind", "close_portal", "close_statement")
+
+
+Statement = Callable[[], Awaitable[Any]]
+
+
+@dataclass
+class _Backend:
+    """A connection, in terms that do not depend on its library."""
+
+    trips: RoundTrips
+    pid: int
+    open_monitor: Callable[[ExitStack], Callable[[str], Any]]
+    """Returns a function from a query to its rows."""
+    send: Callable[[str], Awaitable[Any]]
+    roll_back: Callable[[], object]
+    make_deadlock: Callable[[], Exception]
+    timeout: float | None = None
+    """The virtual seconds for which its statement may wait."""
+
+
+class _AsyncServer(Server):
+    """What is pending are jobs, each with the `RoundTrips` of its loop."""
+
+    _model: _Backend
+
+    def _open_monitor(self, opened: ExitStack) -> Callable[[str], Any]:
+        return self._model.open_monitor(opened)
+
+    def _has_answer(self, pending: Iterable[Any], milliseconds: int = 0) -> bool:
+        return any(trips.poll([job], milliseconds / 1000) for trips, job in pending)
+
+    async def run(
+        self, backend: _Backend, text: str | None, statement: Statement, commits: bool
+    ) -> Any:
+        request = partial(self._commit_later if commits else self._send, backend, statement)
+        return await (backend.trips.exchange(request, text) if text else request())
+
+    async def _commit_later(self, backend: _Backend, statement: Statement) -> Any:
+        backend.trips.finish(backend.send("BEGIN"))
+        try:
+            result = await self._send(backend, statement)
+        except BaseException:
+            with suppress(Exception):
+                backend.roll_back()
+            raise
+        try:
+            await backend.trips.switch(IMPLICIT_COMMIT)
+        finally:  # the server commits even if the caller is cancelled
+            await self._send(backend, partial(backend.send, "COMMIT"))
+        return result
+
+    async def _send(self, backend: _Backend, statement: Statement) -> Any:
+        trips = backend.trips
+        trips.scheduler.findings.backends.add(backend.pid)
+        if trips.scheduler.is_settling:  # the transactions of `setup` are its own
+            trips.scheduler.loops.cleanups[self, backend.pid] = backend.roll_back
+        if self.pending:  # or it might overtake a statement that was woken in this turn
+            self._settle()
+        job = trips.start(statement())
+        if not trips.poll([job], POLL_SECONDS):
+            async with asyncio.timeout(backend.timeout):
+                await self._wait(backend, job)
+        return job.result()
+
+    async def _wait(self, backend: _Backend, job: Job) -> None:
+        pid, trips = backend.pid, backend.trips
+        self._model = backend
+        self.add_pending(pid, (trips, job))
+        abort = partial(self._abort, trips, pid, job)
+        trips.scheduler.loops.cleanups[job] = abort  # `finally` may be interrupted
+        try:
+            while True:
+                await trips.wait_until(partial(self.can_go_on, pid), "a lock in PostgreSQL")
+                if job.done():
+                    return
+                await trips.switch("deadlock")  # another caller may be the victim
+                if self.is_deadlocked(pid):
+                    raise backend.make_deadlock()
+        finally:
+            del self.pending[pid]
+            abort()
+
+    @deferring_interrupt()
+    def _abort(self, trips: RoundTrips, pid: int, job: Job) -> None:
+        if not job.done():  # it is the victim, or its caller is cancelled
+            self.query(f"SELECT pg_cancel_backend({pid})")
+            trips.poll([job], CANCEL_SECONDS)
+        trips.cancel(job)
+
+
+class _Client:
+    def __init__(self, module: Any) -> None:
+        self._module = module
+        self._servers: dict[object, _AsyncServer] = defaultdict(_AsyncServer)
+
+    def close(self) -> None:
+        for server in self._servers.values():
+            server.close()
+
+
+class _AsyncPsycopg(_Client):
+    async def wait(
+        self, original: Callable[..., Any], connection: Any, steps: Any, *args: Any, **kwargs: Any
+    ) -> Any:
+        statement = partial(original, connection, steps, *args, **kwargs)
+        if (trips := find_round_trips()) is None or connection.closed:
+            return await statement()
+        library, info = Psycopg(self._module), connection.info
+
+        def roll_back() -> None:
+            if info.transaction_status in (IN_TRANSACTION, IN_ERROR):
+                library.roll_back(connection)
+
+        def send(command: str) -> Any:
+            return original(connection, connection._exec_command(command.encode()))
+
+        monitor = partial(library.open_monitor, connection)
+        backend = _Backend(trips, info.backend_pid, monitor, send, roll_back, library.make_deadlock)
+        if text := describe_steps(connection, steps):
+            note_statement(connection, text)
+        commits = is_autocommit_write(connection, steps)
+        return await self._servers[info.host, info.port].run(backend, text, statement, commits)
+
+
+class _Asyncpg(_Client):
+    def _open_monitor(self, model: Any, opened: ExitStack) -> Callable[[str], Any]:
+        loop = opened.enter_context(closing(asyncio.SelectorEventLoop()))
+        finish = without_running_loop()(loop.run_until_complete)
+        origin = {"addr": model._addr, "params": model._params, "config": model._config}
+        classes = {"connection_class": self._module.Connection, "record_class": self._module.Record}
+        monitor = finish(self._module.connect_utils._connect_addr(loop=loop, **origin, **classes))
+        opened.callback(lambda: finish(asyncio.sleep(0)))  # closes the socket
+        opened.callback(monitor.terminate)
+        return lambda query: finish(monitor.fetch(query))
+
+    def _find_connection(self) -> Any:
+        """A protocol does not tell its connection, but whatever calls it has that."""
+        for frame, _ in traceback.walk_stack(sys._getframe()):
+            owner = frame.f_locals.get("self")
+            owner = getattr(owner, "_connection", owner)
+            if isinstance(owner, self._module.Connection):
+                return owner
+        raise describe_unknown_version("asyncpg sends a statement without a connection")
+
+    async def call(
+        self, name: str, original: Callable[..., Any], protocol: Any, /, *args: Any, **kwargs: Any
+    ) -> Any:
+        statement = partial(original, protocol, *args, **kwargs)
+        if (trips := find_round_trips()) is None:
+            return await statement()
+        connection = self._find_connection()
+        if connection._loop is not trips.loop:
+            raise RuntimeError("a connection of asyncpg is attached to a different loop")
+
+        def send(command: str) -> Any:
+            return protocol.query(command, None)
+
+        def roll_back() -> None:
+            if protocol.is_in_transaction() and not protocol.is_closed():
+                trips.finish(send("ROLLBACK"))
+
+        deadlock = partial(self._module.DeadlockDetectedError, DEADLOCK_TEXT)
+        monitor, pid = partial(self._open_monitor, connection), protocol.get_server_pid()
+        given = kwargs["timeout"] if "timeout" in kwargs else args[-1]
+        timeout = (
+            None if given is self._module.protocol.NO_TIMEOUT else protocol._get_timeout(given)
+        )
+        backend = _Backend(trips, pid, monitor, send, roll_back, deadlock, timeout)
+        text, commits = None, False
+        if name in STATEMENTS:
+            query, values, *_ = *args, *kwargs.values()
+            sql = getattr(query, "query", query)
+            text = describe(sql, "bind" in name and values)
+            note_statement(protocol, text)
+            commits = not protocol.is_in_transaction() and delays_commit(sql)
+            if commits and getattr(query, "name", None) == "":  # BEGIN makes the server forget it
+                query.mark_unprepared()
+        return await self._servers[connection._addr].run(backend, text, statement, commits)
+
+
+@contextmanager
+def patch(module: Any) -> Iterator[None]:
+    client: _Asyncpg | _AsyncPsycopg
+    wrappers: list[tuple[object, str, Callable[..., Any]]]
+    if module.__name__ == "asyncpg":
+        client, protocol = _Asyncpg(module), module.protocol.Protocol
+        wrappers = [(protocol, name, partial(client.call, name)) for name in STATEMENTS + SILENT]
+        wrappers.append((protocol, "close", run_at_once))
+        wrappers.append((module.connect_utils, "_connect_addr", run_at_once))
+        require_members(module.Connection, "_addr", "_params", "_config", "_loop")
+        require_members(module.protocol.protocol.PreparedStatementState, "mark_unprepared")
+        require_members(protocol, "_get_timeout")
+    else:
+        client = _AsyncPsycopg(sys.modules["psycopg"])
+        wrappers = [(module.AsyncConnection, "wait", client.wait)]
+        wrappers.append((module.AsyncConnection, "connect", run_at_once))
+    with closing(client), ExitStack() as stack:
+        for wrapper in wrappers:
+            stack.enter_context(wrapping(*wrapper))
+        yield

@@ -1,0 +1,138 @@
+"""Lets calls share the test client of a web framework, and shows their requests in a failure.
+
+Test clients are written for one request at a time. Flask's keeps the context of the last request,
+and Django's takes the exception of any request for its own. Here each call gets its own such state.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
+from typing import Any
+
+from spectrace.drivers.aio.patches import wrapping
+from spectrace.races.events import AWAITED_AT, CALL, find_origin
+from spectrace.races.patching import require_members
+from spectrace.races.schedules import Event
+from spectrace.races.tasks import uncontrolled
+
+
+@contextmanager
+def patch(module: Any) -> Iterator[None]:
+    with ExitStack() as stack:
+        for each in _list_patches(module):
+            stack.enter_context(each)
+        yield
+
+
+def _list_patches(module: Any) -> Iterator[AbstractContextManager[None]]:
+    if module.__name__ == "asgiref.sync":
+        yield wrapping(module.SyncToAsync, "__call__", _run_in_thread)
+    elif module.__name__ == "flask.testing":
+        client = module.FlaskClient(None)
+        require_members(client, "preserve_context", "_new_contexts", "_context_stack")
+        yield wrapping(module.Client, "run_wsgi_app", _send_wsgi)
+        yield _keeping_per_call(module.FlaskClient, "preserve_context")
+        yield _keeping_per_call(module.FlaskClient, "_new_contexts", lambda call: [])
+        yield _keeping_per_call(module.FlaskClient, "_context_stack", lambda call: call.opened)
+    elif module.__name__ == "django.test.client":
+        require_members(module.Client(), "exc_info", "extra")
+        yield wrapping(module.ClientHandler, "__call__", _send_wsgi)
+        yield wrapping(module.AsyncClientHandler, "__call__", _send_asgi)
+        for name in ("exc_info", "extra", "headers"):
+            yield _keeping_per_call(module.ClientMixin, name)
+        signal = type(module.request_started)
+        yield wrapping(signal, "connect", _connect_receiver)
+        for name in ("connect", "disconnect", "_live_receivers"):
+            yield wrapping(signal, name, _run_without_switch)
+    else:
+        yield wrapping(module.Client, "send", _send_httpx)
+        yield wrapping(module.AsyncClient, "send", _send_httpx_async)
+
+
+@contextmanager
+def _keeping_per_call(
+    kind: type, name: str, make: Callable[[Any], object] | None = None
+) -> Iterator[None]:
+    """Gives each call its own value of an attribute: at first `make(call)`, or the shared one."""
+
+    def read(client: object) -> Any:
+        shared = vars(client).get(name)
+        if call := CALL.get(None):
+            return call.attributes.setdefault((client, name), make(call) if make else shared)
+        return shared
+
+    def write(client: object, value: object) -> None:
+        if (call := CALL.get(None)) and name in vars(client):
+            call.attributes[client, name] = value
+        else:
+            vars(client)[name] = value
+
+    setattr(kind, name, property(read, write))
+    try:
+        yield
+    finally:
+        delattr(kind, name)
+
+
+def _note_request(method: str, path: str, query: object = None) -> None:
+    if call := CALL.get(None):
+        text = f"{method} {path}?{query}" if query else f"{method} {path}"
+        call.has_request = True
+        call.events.append(Event(call.thread, "request", text, None, find_origin(sys._getframe(2))))
+
+
+def _send_wsgi(original: Any, client: Any, environ: Any, *args: Any, **kwargs: Any) -> Any:
+    _note_request(environ["REQUEST_METHOD"], environ["PATH_INFO"], environ.get("QUERY_STRING"))
+    return original(client, environ, *args, **kwargs)
+
+
+def _send_httpx(original: Any, client: Any, request: Any, **kwargs: Any) -> Any:
+    _note_request(request.method, request.url.raw_path.decode())
+    return original(client, request, **kwargs)
+
+
+async def _send_httpx_async(original: Any, client: Any, request: Any, **kwargs: Any) -> Any:
+    _note_request(request.method, request.url.raw_path.decode())
+    return await original(client, request, **kwargs)
+
+
+# Django
+
+
+async def _send_asgi(original: Any, handler: Any, scope: Any) -> Any:
+    """A server has a thread for each request. The test client's single one would hide races."""
+    _note_request(scope["method"], scope["path"], scope.get("query_string"))
+    own_thread = sys.modules["asgiref.sync"].ThreadSensitiveContext
+    async with own_thread() if CALL.get(None) else nullcontext():
+        return await original(handler, scope)
+
+
+def _connect_receiver(original: Any, signal: Any, receiver: Any, *args: Any, **kwargs: Any) -> Any:
+    """The test client listens to signals, which the requests of other calls send, too."""
+    call = CALL.get(None)
+
+    def receive(**arguments: Any) -> None:
+        if CALL.get(None) is call:
+            receiver(**arguments)
+
+    if str(kwargs.get("dispatch_uid")).startswith(("template-render-", "request-exception-")):
+        return original(signal, receive, weak=False, **kwargs)
+    return original(signal, receiver, *args, **kwargs)
+
+
+def _run_without_switch(original: Any, /, *args: Any, **kwargs: Any) -> Any:
+    """The lock of a signal guards only its list of receivers."""
+    with uncontrolled():
+        return original(*args, **kwargs)
+
+
+async def _run_in_thread(original: Any, /, *args: Any, **kwargs: Any) -> Any:
+    """The query of an async view runs in a thread whose stack lacks the view."""
+    outer = AWAITED_AT.get()
+    AWAITED_AT.set(find_origin(sys._getframe(1)))
+    try:
+        return await original(*args, **kwargs)
+    finally:
+        AWAITED_AT.set(outer)

@@ -1,0 +1,113 @@
+"""Makes the clocks of scheduled threads show the real time plus all that was skipped."""
+
+from __future__ import annotations
+
+import sys
+import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
+from datetime import UTC, date, datetime
+from functools import partial
+from typing import Any
+
+from spectrace.drivers.aio.patches import SharedContext
+from spectrace.races.patching import Replacement, replacing_builtin
+from spectrace.races.primitives import find_site
+from spectrace.races.tasks import local
+
+
+class _Skipped:
+    monotonic = 0.0
+    wall = 0.0
+    """Each run starts at the real date, with which fixtures and servers agree."""
+
+    def add(self, seconds: float) -> None:
+        self.monotonic += seconds
+        self.wall += seconds
+
+
+SKIPPED = _Skipped()
+
+
+def _sleep(original: Callable[..., Any], seconds: float) -> None:
+    if local.task is None or seconds < 0:
+        original(seconds)
+    else:
+        local.task.sleep(seconds, find_site("sleep")[1])
+
+
+def _read_clock(is_wall: bool, original: Callable[..., float], *args: int) -> float:
+    now = original(*args)
+    if local.task is None:
+        return now
+    skipped = SKIPPED.wall if is_wall else SKIPPED.monotonic
+    return now + (int(skipped * 10**9) if isinstance(now, int) else skipped)
+
+
+def _read_any_clock(original: Callable[..., float], clock: int) -> float:
+    if clock < 0 or clock in (time.CLOCK_PROCESS_CPUTIME_ID, time.CLOCK_THREAD_CPUTIME_ID):
+        return original(clock)
+    return _read_clock(clock == time.CLOCK_REALTIME, original, clock)
+
+
+def _convert(original: Callable[..., Any], seconds: float | None = None) -> Any:
+    return original(time.time() if seconds is None else seconds)
+
+
+def _format(original: Callable[..., str], form: str, *moment: Any) -> str:
+    return original(form, *(moment or [time.localtime()]))
+
+
+def _shift_date(original: Any) -> object:
+    def read(kind: Any, *args: Any, **kwargs: Any) -> Any:
+        real = original.__get__(None, kind)(*args, **kwargs)
+        if local.task is None or not SKIPPED.wall:
+            return real
+        if original.__name__ == "utcnow":
+            return kind.fromtimestamp(time.time(), UTC).replace(tzinfo=None)
+        return kind.fromtimestamp(time.time(), *args, **kwargs)
+
+    return classmethod(read)
+
+
+def wrap_clocks() -> dict[str, Replacement]:
+    wrappers: dict[str, Callable[..., Any]] = {"sleep": _sleep, "strftime": _format}
+    wrappers |= dict.fromkeys(("gmtime", "localtime", "ctime"), _convert)
+    wrappers |= dict.fromkeys(
+        vars(time).keys() & {"clock_gettime", "clock_gettime_ns"}, _read_any_clock
+    )
+    for name in ("time", "monotonic", "perf_counter"):
+        wrappers |= dict.fromkeys((name, f"{name}_ns"), partial(_read_clock, name == "time"))
+    return {
+        name: Replacement(time, name, partial(wrapper, getattr(time, name)))
+        for name, wrapper in wrappers.items()
+    }
+
+
+@contextmanager
+def _wrapping_time() -> Iterator[None]:
+    SKIPPED.wall = 0.0
+    wrappers = wrap_clocks()
+    originals, patched = [getattr(time, name) for name in wrappers], wrappers.values()
+    aliases = {*wrappers, *(f"_{name}" for name in wrappers)}
+    try:
+        _replace_in_modules(aliases, dict(zip(map(id, originals), patched)))
+        with ExitStack() as stack:
+            for kind, name in ((datetime, "now"), (datetime, "utcnow"), (date, "today")):
+                read = _shift_date(vars(kind)[name])
+                stack.enter_context(replacing_builtin(kind, name, read))
+            yield
+    finally:
+        _replace_in_modules(aliases, dict(zip(map(id, patched), originals)))
+
+
+def _replace_in_modules(aliases: set[str], new_by_id: dict[int, Any]) -> None:
+    """Also reaches the names that modules have imported with `from time import`."""
+    for name, module in list(sys.modules.items()):
+        if type(module) is type(sys) and not name.startswith("spectrace."):
+            members = vars(module)
+            for alias in members.keys() & aliases:
+                members[alias] = new_by_id.get(id(members[alias]), members[alias])
+
+
+CLOCKS = SharedContext(_wrapping_time)

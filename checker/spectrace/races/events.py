@@ -1,0 +1,98 @@
+"""Finds out on whose behalf a thread acts: for which call, and at which line of the application.
+
+The innermost frame of a query is in psycopg, called by SQLAlchemy, called by a view, which FastAPI
+runs in a worker thread. The report needs the view's line, in the lane of the caller whose request
+it serves. The line is on the stack. The caller is in a context variable, since frameworks pass
+those on to their workers.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Iterator
+from contextlib import ExitStack
+from contextvars import ContextVar
+from dataclasses import dataclass, field
+from functools import cache
+from types import FrameType
+
+from spectrace.drivers.result import STANDARD_FOLDER
+from spectrace.races.schedules import Event, Origin
+
+Place = tuple[str, int] | None
+
+
+@dataclass(eq=False)
+class CallContext:
+    """What the threads and tasks that work for one call have in common."""
+
+    events: list[Event]
+    """Those of the whole schedule."""
+    thread: int
+    has_request: bool = False
+    attributes: dict[tuple[object, str], object] = field(default_factory=dict)
+    """Its own values for the attributes of test clients."""
+    opened: ExitStack = field(default_factory=ExitStack)
+    """What is closed when it ends."""
+
+
+CALL: ContextVar[CallContext] = ContextVar("call")
+AWAITED_AT: ContextVar[Origin] = ContextVar("awaited_at", default=())
+"""The line of async code for which a thread works."""
+HIDDEN = -1  # in place of a caller, for events that no report shows
+
+FRAMEWORKS = {
+    *("django", "asgiref", "flask", "werkzeug", "fastapi", "starlette", "anyio", "uvicorn"),
+    *("httpx", "httpx2", "httpcore", "requests", "urllib3", "sqlalchemy", "flask_sqlalchemy"),
+    *("sqlmodel", "psycopg", "psycopg2", "psycopg_pool", "asyncpg", "aiosqlite", "redis"),
+}
+# The frames outside these modules have started a request or a job, and are not a part of it.
+BOUNDARIES = (f"{__package__}.clients.web_requests", "asgiref.sync")
+OWN_PACKAGE = os.path.join(sys.modules["spectrace"].__path__[0], "")
+
+
+def make_event(thread: int, kind: str, text: str, place: Place = None) -> Event:
+    """Must be called by the thread or task that acts."""
+    call = CALL.get(None)
+    return Event(call.thread if call else thread, kind, text, place, find_origin(sys._getframe(1)))
+
+
+def find_origin(innermost: FrameType | None) -> Origin:
+    """The innermost frames of the user's project, or else one of an installed application."""
+    own: Origin = ()
+    installed: Origin = ()
+    for frame in _walk_outwards(innermost):
+        code = frame.f_code
+        kind = classify_file(code.co_filename)
+        if kind == "project":
+            own = ((code.co_filename, frame.f_lineno, code.co_name), *own)
+        elif own and code.co_name not in ("__enter__", "__exit__", "__aenter__", "__aexit__"):
+            break
+        elif kind == "installed":
+            installed = installed or ((code.co_filename, frame.f_lineno, code.co_name),)
+        elif frame.f_globals.get("__name__") in BOUNDARIES:
+            break
+    return own or AWAITED_AT.get() or installed
+
+
+def _walk_outwards(frame: FrameType | None) -> Iterator[FrameType]:
+    """The async sessions of SQLAlchemy work in a greenlet, which has a stack of its own."""
+    module = sys.modules.get("greenlet")
+    parent = module.getcurrent().parent if module and hasattr(module, "getcurrent") else None
+    for current in (frame, parent.gr_frame if parent else None):
+        while current:
+            yield current
+            current = current.f_back
+
+
+@cache
+def classify_file(file: str) -> str:
+    """Returns "project", "installed", or "framework", which includes Python and spectrace."""
+    if file.startswith((OWN_PACKAGE, "<frozen", "<string>", "<sqlalchemy")):
+        return "framework"
+    for folder in ("site-packages", "dist-packages"):
+        _, found, inside = file.rpartition(folder + os.sep)
+        if found:
+            return "framework" if inside.partition(os.sep)[0] in FRAMEWORKS else "installed"
+    return "framework" if file.startswith(STANDARD_FOLDER) else "project"

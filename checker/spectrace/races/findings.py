@@ -1,0 +1,191 @@
+"""What a run learns about the code across its schedules, above all what it cannot control."""
+
+from __future__ import annotations
+
+import inspect
+import mmap
+import os
+import re
+import sys
+from collections.abc import Iterable
+from functools import cache
+from importlib.machinery import EXTENSION_SUFFIXES
+from types import FrameType
+from typing import Any, NamedTuple
+
+from spectrace.drivers.result import STANDARD_FOLDER
+from spectrace.races.events import CALL, OWN_PACKAGE, Place, classify_file
+from spectrace.races.schedules import Event
+from spectrace.races.tasks import Task, local
+
+# Their locks and queues only pass a call from thread to thread, so no switch there shows anything.
+RELAYS = {"asyncio", "anyio", "asgiref", "starlette", "fastapi", "aiosqlite", "http"}
+# Below a web request, their locks guard only their own pools and caches.
+BELOW_REQUESTS = {"sqlalchemy", "psycopg_pool", "flask", "werkzeug", "jinja2", "httpx", "httpx2"}
+# Native extensions that have an adapter, or that share nothing between calls.
+KNOWN_EXTENSIONS = {"psycopg2", "psycopg_binary", "psycopg_c", "asyncpg", "greenlet", "coverage"}
+NATIVE_CLIENTS = {
+    *("apsw", "MySQLdb", "_mysql_connector", "mariadb", "pyodbc", "cx_Oracle", "_duckdb"),
+    *("duckdb", "lmdb", "pycurl", "_pylibmc", "cimpl", "pysqlite3", "sqlcipher3", "_gdbm", "_dbm"),
+}
+# A profiler is not told of calls into Cython, but it sees the Python around them.
+CYTHON_CLIENTS = {"grpc", "zmq", "oracledb"}
+SERVER_TIMEOUT = re.compile(r"(lock|lock_wait|statement|transaction|session)_timeout", re.I)
+NOW = r"(now\(|(current|clock|statement)_timestamp|unixepoch\(|\w+\('now')"
+# An expiry in Redis, or SQL that computes with the time. To store it alone is harmless.
+SERVER_CLOCK = re.compile(
+    rf"\b(P?EXPIRE|P?SETEX|[EP]X)(AT)? |(?i:[<>]=? *\(?{NOW}|{NOW}\S* *[-+<>])"
+)
+REAL_SECONDS = 10.0  # that a run really sleeps, for the sake of a server's clock
+AS_ONE_STEP = (
+    "if each use is atomic, name the function that makes it in `clients`, with `switch_at`"
+)
+
+
+class Limit(NamedTuple):
+    """Why a failure may be due to the scheduler."""
+
+    reason: str
+    remedy: str
+    is_final: bool = False
+    """Would further schedules be slow or useless?"""
+
+
+class Findings:
+    """traced: the modules in `switch_in`."""
+
+    def __init__(self, traced: Iterable[str]) -> None:
+        self._traced = {name.partition(".")[0] for name in traced}
+        self.parked: list[Task] = []
+        """The lasting threads that have had no work in this schedule."""
+        self.loops: set[Any] = set()
+        """Those that are older than the run."""
+        self.limits: dict[str, str] = {}
+        """Why the run is inconclusive: for each remedy, the first reason."""
+        self.warnings: dict[str, None] = {}
+        self.written: set[object] = set()
+        """The files that the code changes. All others are resources."""
+        self.descriptors: dict[object, Any] = {}
+        """The paths that were given to `os.open`, by device and inode."""
+        self.backends: set[int] = set()
+        """The processes of PostgreSQL that serve the code."""
+        self.blocking: set[str] = set()
+        """The actions that take several steps in one callback of the driver's event loop."""
+        self.extensions: set[str] = set()
+        self.is_profiling = False
+        self.server_clock: str | None = None
+        """A statement that depends on a server's clock."""
+        self.has_server_timeout = False
+        self.real_seconds = REAL_SECONDS
+
+    def is_relay(self, place: Place) -> bool:
+        package = place and find_package(place[0])
+        if not package or package in self._traced:
+            return False
+        call = CALL.get(None)
+        return package in RELAYS or bool(call and call.has_request and package in BELOW_REQUESTS)
+
+    def add_limit(self, reason: str, remedy: str) -> None:
+        if call := CALL.get(None):
+            begun = (x for x in reversed(call.events) if x[:2] == (call.thread, "call"))
+            reason += next((f", in `{event.text}`" for event in begun), "")
+        self.limits.setdefault(remedy, reason)
+
+    def note_statement(self, text: str) -> None:
+        self.has_server_timeout |= "_timeout" in text.lower() and bool(SERVER_TIMEOUT.search(text))
+        if not self.server_clock and (self.has_server_timeout or SERVER_CLOCK.search(text)):
+            self.server_clock = text
+
+    def spend_real_time(self, seconds: float) -> bool:
+        """A server's clock cannot be moved, so time really passes as long as that is affordable."""
+        if self.server_clock is None or seconds > self.real_seconds:
+            return False
+        self.real_seconds -= seconds
+        return True
+
+    def note_shared_memory(self) -> None:
+        if CALL.get(None) and local.task and not (self._traced or local.task.is_in_client):
+            remedy = "name the modules that use it in `switch_in`"
+            self.add_limit("uses `mmap`, whose reads and writes are no switch", remedy)
+
+    def watch_native_calls(self) -> None:
+        """Profiles this thread in the first schedules of each action."""
+        if self.is_profiling and sys.getprofile() is None:
+            sys.setprofile(self._note_native_call)
+
+    def _note_native_call(self, frame: FrameType, event: str, function: Any) -> None:
+        if not self.is_profiling:
+            sys.setprofile(None)
+        if event == "call" and CALL.get(None) is not None and _names_shared_memory(frame):
+            self.note_shared_memory()
+        if event == "c_call":
+            name = _find_extension(function.__module__ or type(function.__self__).__module__)
+        elif event == "call" and find_package(frame.f_code.co_filename) in CYTHON_CLIENTS:
+            name = find_package(frame.f_code.co_filename)
+        else:
+            return
+        if name and local.task and not local.task.is_in_client and CALL.get(None):
+            self.extensions.add(name)
+            if name in NATIVE_CLIENTS | CYTHON_CLIENTS and not _is_below_orm(frame):
+                self.add_limit(f"uses `{name}`, whose native I/O is no switch", AS_ONE_STEP)
+
+
+def _names_shared_memory(frame: FrameType) -> bool:
+    """Does a function of the user name a writable `mmap`, as a global or an attribute of `self`?"""
+    code = frame.f_code
+    if find_package(code.co_filename) or code.co_filename.startswith(OWN_PACKAGE):
+        return code.co_qualname == "SharedMemory.buf"
+    owner = frame.f_locals.get("self")
+    for name in code.co_names:
+        for value in (frame.f_globals.get(name), inspect.getattr_static(owner, name, None)):
+            if type(value) is mmap.mmap and not (value.closed or memoryview(value).readonly):
+                return True
+    return False
+
+
+def _is_below_orm(frame: FrameType | None) -> bool:
+    while frame and find_package(frame.f_code.co_filename) not in ("django", "sqlalchemy", None):
+        frame = frame.f_back
+    return bool(frame and find_package(frame.f_code.co_filename))
+
+
+@cache
+def _find_extension(module: str) -> str | None:
+    package = module.partition(".")[0]
+    if package in NATIVE_CLIENTS:
+        return package
+    if package in sys.stdlib_module_names or package in KNOWN_EXTENSIONS:
+        return None
+    parts = [each for name, each in list(sys.modules.items()) if name.startswith(module)]
+    files = (str(getattr(part, "__file__", "")) for part in parts)
+    return package if any(file.endswith(tuple(EXTENSION_SUFFIXES)) for file in files) else None
+
+
+@cache
+def find_package(file: str) -> str | None:
+    """None for a file of the user's project."""
+    for folder in (f"site-packages{os.sep}", f"dist-packages{os.sep}", STANDARD_FOLDER):
+        if folder in file:
+            return file.rpartition(folder)[2].partition(os.sep)[0].removesuffix(".py")
+    return None
+
+
+def list_sites(events: Iterable[Event]) -> dict[tuple[str, str], bool]:
+    """What kind of switch was reached in which file or package, and whether that is a framework."""
+    sites = {}
+    distinct = {(x.place, x.text) if x.place else id(x): x for x in events}
+    for event in distinct.values():
+        if event.place:
+            file = event.place[0]
+            kind = "sleeps" if event.text.startswith("sleep(") else "locks"
+            kind = {"": "lines", "store": "lines", "call": "lines", "after": "awaits"}.get(
+                event.text, kind
+            )
+            is_unrelated = kind == "locks" and classify_file(file) == "framework"
+            sites[kind, find_package(file) or os.path.basename(file)] = is_unrelated
+        elif event.kind in ("step", "wait"):
+            sites[
+                "statements and I/O",
+                os.path.basename(event.origin[-1][0]) if event.origin else "libraries",
+            ] = False
+    return sites

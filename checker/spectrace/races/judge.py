@@ -1,0 +1,139 @@
+"""Decides whether some order of overlapping calls explains what the code has done.
+
+The order must respect real time and give the results (linearizability). It must end in a state
+that has the observed values, and in which the spec disables each call that still waits.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from spectrace.core.models.plain.scalars import show_plain
+from spectrace.drivers.errors import Mismatch
+from spectrace.drivers.graph import AbstractInput, InputGraph, Node
+from spectrace.drivers.models.machine import Label
+from spectrace.drivers.observing import Observer
+from spectrace.drivers.tracking import MAX_SHOWN, Link, has_result, show_result
+from spectrace.races.scenarios import MAX_CONFIGURATIONS, list_next
+
+
+@dataclass(eq=False)
+class Call:
+    """One call of the code. Its times are those of a counter."""
+
+    thread: int
+    input: AbstractInput
+    start: int
+    end: int | None = None
+    """None while it waits."""
+    result: Any = None
+    is_aborted: bool = False
+
+
+class Stall(Mismatch):
+    """A call stays waiting although the spec enables it."""
+
+
+class MissingWait(Mismatch):
+    """A call returns although the spec disables it."""
+
+
+class OrderJudge:
+    """Judges one history."""
+
+    def __init__(self, graph: InputGraph, starts: Sequence[Node], calls: Sequence[Call]) -> None:
+        self._graph = graph
+        self._starts = starts
+        self._waiting = [call for call in calls if call.end is None]
+        self._calls = [call for call in calls if call.end is not None and not call.is_aborted]
+        self._predecessors = [
+            sum(1 << i for i, other in enumerate(self._calls) if (other.end or 0) < call.start)
+            for call in self._calls
+        ]
+        self._all = (1 << len(self._calls)) - 1
+
+    def explain(self, observer: Observer, observation: Mapping[str, Any]) -> Link:
+        """The end of an order that fits. Raises Mismatch if there is none."""
+        differences = []
+        stalled = None
+        for link in self._list_ends():
+            if difference := observer.compare(observation, link.node.key, False):
+                observer.converted.clear()
+                differences.append(difference)
+            enabled = self._graph.expand(link.node) if self._waiting else {}
+            due = next((call for call in self._waiting if call.input in enabled), None)
+            if not (difference or due):
+                return link
+            if due and not difference:
+                stalled = due
+        if stalled:
+            text = f"`{stalled.input.text}` stays waiting, although the spec enables it"
+            raise Stall(text)
+        if differences:
+            raise self._describe_state(differences)
+        raise self._describe_results()
+
+    def _list_steps(self, done: int, node: Node) -> Iterator[tuple[int, Label, Node]]:
+        inputs = self._graph.expand(node)
+        for i in list_next(done, self._predecessors):
+            for label, target in inputs.get(self._calls[i].input, ()):
+                if self._graph.spec.is_known(target):
+                    yield i, label, self._graph.node(target)
+
+    def _list_ends(self) -> Iterator[Link]:
+        """One order for each state in which the calls can end with their results."""
+        returning = self._graph.methods.returning
+        todo = [(0, Link(node)) for node in self._starts]
+        seen = set()
+        while todo:
+            done, link = todo.pop()
+            if done == self._all:
+                yield link
+                continue
+            for i, label, node in self._list_steps(done, link.node):
+                if (done | 1 << i, node) in seen:
+                    continue
+                if label.signature not in returning or has_result(label, self._calls[i].result):
+                    seen.add((done | 1 << i, node))
+                    todo.append((done | 1 << i, Link(node, label, link)))
+
+    def _describe_state(self, differences: Sequence[Mismatch]) -> Mismatch:
+        first = differences[0]
+        allowed = [d.expected or "" for d in differences if d.text == first.text]
+        text = f"no order of the calls gives this final state: {first.text}"
+        if self._waiting:
+            text += f", and `{self._waiting[0].input.text}` stays waiting"
+        return Mismatch(text, _join_choices(allowed), first.actual)
+
+    def _describe_results(self) -> Mismatch:
+        returning = self._graph.methods.returning
+        shown = [i for i, call in enumerate(self._calls) if call.input.signature in returning]
+        queue = [(0, node, ("",) * len(self._calls)) for node in self._starts]
+        seen = set(queue)
+        for done, node, results in queue:
+            for i, label, target in self._list_steps(done, node):
+                result = show_result(label) if i in shown else ""
+                following = (done | 1 << i, target, (*results[:i], result, *results[i + 1 :]))
+                if following not in seen and len(seen) < MAX_CONFIGURATIONS:
+                    seen.add(following)
+                    queue.append(following)
+
+        def describe(results: Sequence[str]) -> str:
+            return ", ".join(f"{self._calls[i].input.text} → {results[i]}" for i in shown)
+
+        allowed = [describe(results) for done, _, results in queue if done == self._all]
+        if allowed or len(seen) >= MAX_CONFIGURATIONS:
+            actual = describe([show_plain(call.result) for call in self._calls])
+            text = "no order of the calls gives these results"
+            return Mismatch(text, _join_choices(allowed) or "…", actual)
+        furthest = max((done for done, _, _ in queue), key=int.bit_count)
+        call = self._calls[next(list_next(furthest, self._predecessors))]
+        text = "no order of the calls is possible: the spec disables one that has returned"
+        return MissingWait(text, f"{call.input.text} waits", "it returns")
+
+
+def _join_choices(texts: Sequence[str]) -> str:
+    different = list(dict.fromkeys(texts))
+    return "  or  ".join(different[:MAX_SHOWN] + ["…"] * (len(different) > MAX_SHOWN))

@@ -1,0 +1,359 @@
+"""Schedules asyncio's own event loops: each is a thread that waits in its selector.
+
+Callbacks keep their order. The schedule decides only what varies in reality: when another thread
+posts a callback, when an answer arrives, and when time passes. A loop's clock stands still in
+between, so that no timer depends on the speed of the machine.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import os
+import re
+import selectors
+import stat
+import threading
+from collections import deque
+from collections.abc import Callable, Hashable, Iterator
+from concurrent.futures import Future
+from contextlib import ExitStack, closing, contextmanager, suppress
+from contextvars import ContextVar
+from functools import partial
+from time import monotonic
+from types import SimpleNamespace
+from typing import Any
+
+from spectrace.core.system.clocks import perf_counter
+from spectrace.drivers.aio.loop import INCARNATION, without_running_loop
+from spectrace.drivers.aio.patches import SharedContext
+from spectrace.races.adoption import adopt
+from spectrace.races.clocks import SKIPPED
+from spectrace.races.events import CALL, OWN_PACKAGE, Place
+from spectrace.races.findings import find_package
+from spectrace.races.patching import require_members, wrapping_all
+from spectrace.races.sockets import await_answer, is_readable
+from spectrace.races.tasks import MAIN, MAX_STOPS, Scheduler, Stuck, Task, uncontrolled
+
+TICK = 1e-7  # between two timers, so that equal delays end in the order in which they began
+BUSY_TURNS = 50  # after which a loop that never rests looks for answers
+SLEEP_CALLBACK = "_set_result_unless_cancelled"
+TIMEOUT_CALLBACK = re.compile(r"(?i)timed?_?out|cancel|exception|_release_waiter")
+ONE_WORKER = (
+    "blocking statements cannot overlap on the event loop that the calls share, so races between "
+    "workers were not tested; give each call its own loop, as a `TestClient` without `with` does"
+)
+
+ACTION: ContextVar[str] = ContextVar("action")
+"""The name of the action for which the driver's loop works."""
+
+
+class Loops:
+    """What the loops do in one schedule."""
+
+    def __init__(self) -> None:
+        self.epoch = monotonic() + SKIPPED.monotonic
+        self.futures: dict[Any, bool] = {}
+        """Tasks and the jobs of executors, and whether a call has started them."""
+        self.timers: dict[int, tuple[float, float]] = {}
+        """By the id of a timer: the virtual time at which it is due, and its delay."""
+        self.asides: dict[Any, Aside] = {}
+        self.cleanups: dict[Hashable, Callable[[], object]] = {}
+        """For the end of the calls, before `teardown`."""
+        self.shared: set[Any] = set()
+        """The loops of the harness. In production they are one, so they may share locks."""
+        self.has_parallel_jobs = False
+        self.blocking_steps: dict[Task, int] = {}
+        """For each thread that runs a loop, those of its current callback."""
+        self.blocking: set[str] = set()
+
+    def note_blocking_step(self, task: Task, text: str) -> None:
+        if task not in self.blocking_steps or text in ("commit", "rollback"):  # of SQLite
+            return
+        self.blocking_steps[task] += 1
+        if self.blocking_steps[task] == 1 or not CALL.get(None):
+            return
+        if task.number == MAIN:
+            self.blocking.add(ACTION.get(""))
+        elif not task.is_of_call:
+            task.scheduler.findings.warnings[ONE_WORKER] = None
+
+    def select(self, task: Task, loop: Any, poll: Callable[..., Any], timeout: float | None) -> Any:
+        scheduler = task.scheduler
+        if task.is_stopped and timeout == 0 and task.stops < MAX_STOPS // 2:
+            task.stops += 1  # it may cancel its tasks
+            return []
+        if "-portal-" in task.thread.name:  # of a test client
+            self.shared.add(loop)
+        outside = None
+        if timeout != 0 or task.points % BUSY_TURNS == 0:
+            outside = _expect_answers(task, loop)
+        is_due, has_sockets = timeout == 0, len(loop._selector.get_map()) > 1
+
+        def ring() -> None:
+            nonlocal is_due
+            is_due = True
+            self.epoch = max(self.epoch, timer.when() - scheduler.now + TICK)
+
+        def is_ready() -> object:
+            if is_due or (loop._ready and loop in task.scheduler.loops.shared):
+                return True
+            events = _list_events(task.scheduler, loop, poll) if loop._ready or has_sockets else []
+            # Whether an old wake-up is still in the loop's pipe depends on timing.
+            is_woken = loop._ready or getattr(loop, "_signal_handlers", None)
+            return any(is_woken or key.fd != loop._ssock.fileno() for key, _ in events)
+
+        timer: Any = loop._scheduled[0] if loop._scheduled else None
+        alarm = timer and self._add_alarm(task, loop, timer, ring)
+        try:
+            task.wait(is_ready, None, outside, is_relaying=True)
+        finally:
+            if alarm:
+                scheduler.remove_event(alarm)
+        if task.number == MAIN and scheduler.is_at_rest:
+            raise Stuck
+        with uncontrolled():
+            return _list_events(task.scheduler, loop, poll)
+
+    def _add_alarm(self, task: Task, loop: Any, timer: Any, ring: Callable[[], None]) -> Any:
+        scheduler = task.scheduler
+        due, delay = self.timers.get(id(timer), (timer.when() - self.epoch, scheduler.patience))
+        sleeps = [each for each in loop._scheduled if _is_delay(each)]
+        is_short = delay < scheduler.patience and task.can_switch()
+        return scheduler.add_event(
+            task,
+            ring,
+            ready=bool,
+            due=due,
+            is_deadline=CALL in timer._context and not (is_short or timer in sleeps),
+            is_sleeping=bool(sleeps) and (scheduler.has_calls or not scheduler.is_settling),
+            is_impatient=(is_short or timer in sleeps) and scheduler.has_calls,
+            serves_call=any(CALL in each._context for each in sleeps),
+        )
+
+
+def _is_delay(timer: Any) -> bool:
+    """Rather than a timeout, which only the name of its callback can tell."""
+    name = getattr(timer._callback, "__qualname__", type(timer._callback).__name__)
+    return name == SLEEP_CALLBACK or not (timer.cancelled() or TIMEOUT_CALLBACK.search(name))
+
+
+def _expect_answers(task: Task, loop: Any) -> str | None:
+    """Makes an event of each answer that is due. Returns what else may wake the loop by itself."""
+    scheduler, keys = task.scheduler, loop._selector.get_map()
+    if len(keys) == 1:  # the socket through which other threads wake it
+        return None
+    outside = None
+    for channel in scheduler.sockets.list_channels(keys):
+        outside = f"an answer from {channel.peer}"
+        if channel.is_asking and not channel.event:
+            ready = await_answer(task, channel, partial(is_readable, channel.socket))
+            arrive = partial(scheduler.sockets.note_answer, channel)
+            channel.event = scheduler.add_event(task, arrive, ready=ready, is_relaying=not ready)
+    for key in keys.values():
+        with suppress(OSError):
+            if key.events & selectors.EVENT_WRITE or not stat.S_ISSOCK(os.fstat(key.fd).st_mode):
+                return "a pipe, a child process or a connection"
+    return outside
+
+
+def _list_events(scheduler: Scheduler, loop: Any, poll: Callable[..., Any]) -> list[Any]:
+    """Leaves out the answers that the schedule has not delivered yet."""
+    events: list[Any] = sorted(poll(0), key=lambda event: event[0].fd)
+    if not events:
+        return events
+    sockets, aside = scheduler.sockets, scheduler.loops.asides.get(loop)
+    if aside and not all(job.done() for job in aside.jobs):
+        own = _list_scheduled(scheduler, loop)
+        events = [event for event in events if event[0].fd in own]
+    held = {x.socket.fileno() for x in sockets.channels.values() if x.is_asking}
+    return [x for x in events if x[0].fd not in held or x[1] & selectors.EVENT_WRITE]
+
+
+def _list_scheduled(scheduler: Scheduler, loop: Any) -> set[int]:
+    """The descriptors that belong to no adapter."""
+    sockets = [
+        *scheduler.sockets.inner.values(),
+        *(x.socket for x in scheduler.sockets.channels.values()),
+    ]
+    return {socket.fileno() for socket in (loop._ssock, *sockets)}
+
+
+class Aside:
+    """A second set of callbacks and timers for a loop, which runs in real time and unscheduled."""
+
+    def __init__(self, loop: Any, scheduler: Scheduler) -> None:
+        self.loop = loop
+        self.scheduler = scheduler
+        self.jobs: list[asyncio.Future[Any]] = []
+        self._members = {"_ready": deque(), "_scheduled": [], "_timer_cancelled_count": 0}
+
+    @contextmanager
+    def running(self) -> Iterator[deque[Any]]:
+        """Yields the loop's usual callbacks."""
+        loop, members = self.loop, vars(self.loop)
+        own = {
+            "_thread_id": threading.get_ident(),
+            "_stopping": False,
+            "_default_executor": _INLINE,
+        }
+        usual = {name: members[name] for name in (*self._members, *own)}
+        with uncontrolled(), without_running_loop(), ExitStack() as stack:
+            asyncio._set_running_loop(loop)
+            if paused := asyncio.current_task():  # before Python 3.14, that of another thread
+                asyncio._leave_task(loop, paused)
+                stack.callback(asyncio._enter_task, loop, paused)
+            members.update(self._members | own)
+            try:
+                yield usual["_ready"]
+            finally:
+                self._members = {name: members[name] for name in self._members}
+                members.update(usual)
+
+    def run_until(self, is_done: Callable[[], bool], seconds: float | None) -> bool:
+        loop = self.loop
+        if is_done() or loop.is_closed():
+            return is_done()
+        selector, hidden = loop._selector, _list_scheduled(self.scheduler, loop)
+        end = perf_counter() + (60 * 60 if seconds is None else seconds)
+
+        def select(timeout: float | None) -> list[Any]:
+            left = max(0, end - perf_counter())
+            events = type(selector).select(
+                selector, left if timeout is None else min(timeout, left)
+            )
+            return [event for event in events if event[0].fd not in hidden]
+
+        with self.running() as usual:
+            selector.select = select
+            loop._read_from_self()  # or `select` would never wait
+            try:
+                while True:
+                    loop._run_once()
+                    for handle in [
+                        x for x in loop._ready if _get_owner(x) in self.scheduler.loops.futures
+                    ]:
+                        loop._ready.remove(handle)  # a notification has woken a task of the code
+                        usual.append(handle)
+                    if not loop._ready and (is_done() or perf_counter() >= end):
+                        return is_done()
+            finally:
+                del selector.select
+                if usual:
+                    loop._write_to_self()
+
+
+def _run_inline(function: Callable[..., Any], *args: Any) -> Future[Any]:
+    job: Future[Any] = Future()
+    try:
+        job.set_result(function(*args))
+    except Exception as error:
+        job.set_exception(error)
+    return job
+
+
+_INLINE = SimpleNamespace(submit=_run_inline)  # an executor, mostly for `getaddrinfo`
+
+
+def _get_owner(handle: Any) -> Any:
+    """The task that a callback resumes, or None."""
+    owner = getattr(handle._callback, "__self__", None)
+    return owner if isinstance(owner, asyncio.Task) else None
+
+
+def find_await(owner: Any) -> Place:
+    """The innermost line outside asyncio at which a task waits."""
+    awaited, place = owner.get_coro(), None
+    while inspect.iscoroutine(awaited) and awaited.cr_suspended and (frame := awaited.cr_frame):
+        file = frame.f_code.co_filename
+        if file.startswith(OWN_PACKAGE):  # a statement says more than a line of its library
+            place = None
+        elif find_package(file) not in ("asyncio", "anyio", "contextlib"):
+            place = (file, frame.f_lineno)
+        awaited = awaited.cr_await
+    return place
+
+
+def _run_callback(task: Task, original: Callable[..., Any], handle: Any) -> None:
+    task.scheduler.loops.blocking_steps[task] = 0
+    if (incarnation := handle._context.get(INCARNATION)) and incarnation.killed:
+        return
+    if (owner := _get_owner(handle)) and (place := find_await(owner)):
+        handle._context.run(task.note, "step", "after", place)
+    original(handle)
+
+
+def _read_time(task: Task, original: Callable[..., Any], loop: Any) -> float:
+    return float(task.scheduler.loops.epoch + task.scheduler.now)
+
+
+def _call_at(task: Task, original: Any, loop: Any, when: float, *args: Any, **kwargs: Any) -> Any:
+    timer = original(loop, when, *args, **kwargs)
+    loops, delay = task.scheduler.loops, round(when - loop.time(), 5)
+    loops.timers[id(timer)] = (task.scheduler.now + delay, delay)
+    loops.epoch += TICK
+    return timer
+
+
+def _post(task: Task, original: Any, loop: Any, /, *args: Any, **kwargs: Any) -> Any:
+    if loop._thread_id in task.scheduler.other_threads:
+        adopt(task, [loop._thread_id], loop._write_to_self)
+        task.scheduler.findings.loops.add(loop)
+        shift_timers(loop, SKIPPED.monotonic)
+    return original(loop, *args, **kwargs)
+
+
+def shift_timers(loop: Any, seconds: float) -> None:
+    """For a loop that changes between the real clock and ours."""
+    for timer in loop._scheduled:
+        timer._when += seconds
+
+
+def _create_task(task: Task, original: Any, /, *args: Any, **kwargs: Any) -> Any:
+    future = original(*args, **kwargs)
+    task.scheduler.loops.futures[future] = CALL.get(None) is not None
+    return future
+
+
+def _run_in_executor(
+    task: Task, original: Any, loop: Any, executor: Any, func: Any, *args: Any
+) -> Any:
+    loops = task.scheduler.loops
+    if getattr(executor, "_max_workers", None) != 1:
+        loops.has_parallel_jobs |= any(
+            type(x) is asyncio.Future and not x.done() for x in loops.futures
+        )
+    return _create_task(task, original, loop, executor, func, *args)
+
+
+def _bind_to_loop(task: Task, original: Any, primitive: Any) -> Any:
+    """A lock or queue of a module meets the loops of many tests and requests."""
+    if asyncio.get_running_loop() in task.scheduler.loops.shared:
+        return asyncio.get_running_loop()
+    return original(primitive)
+
+
+def _patch() -> ExitStack:
+    require_members(asyncio.mixins, "_LoopBoundMixin")
+    require_members(asyncio.Lock, "_get_loop")
+    require_members(asyncio.futures, SLEEP_CALLBACK)
+    require_members(asyncio.TimerHandle, "_run", "_callback", "_context", "_when")
+    require_members(asyncio.Future, "_log_traceback")
+    with closing(asyncio.SelectorEventLoop()) as loop:
+        require_members(loop, "_ready", "_scheduled", "_timer_cancelled_count", "_stopping")
+        require_members(loop, "_selector", "_ssock", "_read_from_self", "_write_to_self")
+        require_members(loop, "_run_once", "_thread_id", "_default_executor")
+    base = asyncio.BaseEventLoop
+    wrappers: list[tuple[Any, str, Callable[..., Any]]] = [
+        (base, "time", _read_time),
+        (base, "call_at", _call_at),
+        (base, "call_soon_threadsafe", _post),
+        (base, "create_task", _create_task),
+        (base, "run_in_executor", _run_in_executor),
+        (asyncio.Handle, "_run", _run_callback),
+        (asyncio.mixins._LoopBoundMixin, "_get_loop", _bind_to_loop),
+    ]
+    return wrapping_all(wrappers)
+
+
+LOOPS = SharedContext(_patch)

@@ -1,0 +1,127 @@
+"""Patches functions for scheduled threads only, also the methods of classes written in C."""
+
+from __future__ import annotations
+
+import ctypes
+import gc
+import os
+import pkgutil
+import platform
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, ExitStack, contextmanager
+from typing import Any
+
+from spectrace.drivers.errors import DriverError
+from spectrace.races.adoption import INVITED, accept_invitation
+from spectrace.races.tasks import Released, local
+
+
+def describe_unknown_version(change: str) -> DriverError:
+    python = f"{platform.python_implementation()} {platform.python_version()}"
+    text = f"`threads` does not work with this version of Python ({python}) or a library: {change}"
+    return DriverError(text, "update spectrace, or use an older version of the other")
+
+
+def require_members(owner: object, *names: str) -> None:
+    """Guards the use of a private interface."""
+    for name in names:
+        if not hasattr(owner, name):
+            kind = getattr(owner, "__name__", type(owner).__name__)
+            raise describe_unknown_version(f"`{kind}` has no `{name}`")
+
+
+def wrapping_builtin(
+    kind: Any, name: str, wrapper: Callable[..., Any]
+) -> AbstractContextManager[None]:
+    """As `wrapping`, for any class or module. `wrapper` also gets the task, before the original.
+
+    It is called only in controlled threads.
+    """
+    require_members(kind, name)
+    call = wrap_for_tasks(getattr(kind, name), wrapper)
+    if isinstance(kind, type):
+        return replacing_builtin(kind, name, call)
+    return _replacing_function(kind, name, Replacement(kind, name, call))
+
+
+class Replacement:
+    """Like a built-in function, it has a name, can be pickled, and becomes no method of a class."""
+
+    __call__ = property(lambda self: self.__wrapped__)  # adds no frame, since wrappers count them
+
+    def __init__(self, module: Any, name: str, function: Callable[..., Any]) -> None:
+        self.__wrapped__ = function
+        self.__module__ = module.__name__
+        self.__name__ = self.__qualname__ = name
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return pkgutil.resolve_name, (f"{self.__module__}:{self.__name__}",)
+
+
+def wrap_for_tasks(original: Any, wrapper: Callable[..., Any]) -> Callable[..., Any]:
+    def call(*args: Any, **kwargs: Any) -> Any:
+        task = local.task
+        if (task or INVITED) and not ("coverage" in sys.modules and _is_for_coverage(args)):
+            try:
+                if task := task or accept_invitation():
+                    return wrapper(task, original, *args, **kwargs)
+            except Released:
+                pass
+        return original(*args, **kwargs)
+
+    return call
+
+
+def _is_for_coverage(args: tuple[Any, ...]) -> bool:
+    """Its tracer takes a lock at any line, even at those of the scheduler, and may do so from C."""
+    if sys._getframe(2).f_globals.get("__package__") == "coverage":
+        return True
+    collector = getattr(sys.modules.get("coverage.collector"), "Collector", None)
+    locks = [getattr(each, "data_lock", None) for each in getattr(collector, "_collectors", ())]
+    return bool(args) and id(args[0]) in map(id, locks)
+
+
+@contextmanager
+def _replacing_function(module: object, name: str, replacement: Any) -> Iterator[None]:
+    original = getattr(module, name)
+    abilities = (os.supports_fd, os.supports_dir_fd, os.supports_follow_symlinks)  # shutil asks
+    for functions in abilities:
+        if original in functions:
+            functions.add(replacement)
+    setattr(module, name, replacement)
+    try:
+        yield
+    finally:
+        setattr(module, name, original)
+        for functions in abilities:
+            functions.discard(replacement)
+
+
+@contextmanager
+def replacing_builtin(kind: type, name: str, replacement: object) -> Iterator[None]:
+    members = next(iter(gc.get_referents(vars(kind))), None)  # the dict behind the read-only view
+    if not isinstance(members, dict) or name not in members:
+        raise describe_unknown_version(f"`{kind.__name__}.{name}` cannot be replaced")
+    original = members[name]
+
+    def install(member: object) -> None:
+        previous = members[name]  # the interpreter's caches point to it until they are cleared
+        members[name] = member
+        ctypes.pythonapi.PyType_Modified(ctypes.py_object(kind))
+        del previous
+
+    try:
+        install(replacement)
+        yield
+    finally:
+        install(original)
+
+
+def wrapping_all(wrappers: list[tuple[Any, str, Callable[..., Any]]]) -> ExitStack:
+    """Each row has an owner, the names of its functions on any platform, and their wrapper."""
+    with ExitStack() as stack:
+        for owner, names, wrapper in wrappers:
+            for name in vars(owner).keys() & names.split():
+                stack.enter_context(wrapping_builtin(owner, name, wrapper))
+        return stack.pop_all()

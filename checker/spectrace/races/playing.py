@@ -1,0 +1,194 @@
+"""Records the calls of one schedule, and has them judged."""
+
+from __future__ import annotations
+
+import random
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from functools import partial
+from typing import Any
+
+from spectrace.core.models.plain.scalars import show_plain
+from spectrace.drivers.driver import Driver, Input, Session
+from spectrace.drivers.errors import DriverError, describe_exception
+from spectrace.drivers.graph import Node
+from spectrace.drivers.network import Mailbox
+from spectrace.drivers.player import Player, as_failure, check_observation, make_input
+from spectrace.drivers.tracking import Link, SpecSideError
+from spectrace.drivers.values import snapshot
+from spectrace.races.events import CALL, CallContext
+from spectrace.races.findings import Limit
+from spectrace.races.judge import Call, OrderJudge
+from spectrace.races.scenarios import Scenario
+from spectrace.races.schedules import Event, Schedule
+from spectrace.races.transactions import TRANSACTIONS, OpenTransactions
+
+
+class Run(ABC):
+    """One schedule of a scenario, on fresh objects of the code."""
+
+    driver: Driver
+
+    def __init__(self, player: Player, scenario: Scenario, schedule: Schedule) -> None:
+        self.player = player
+        self.graph = player.graph
+        self.scenario = scenario
+        self.schedule = schedule
+        self.starts: Sequence[Node] = [self.graph.node(self.graph.starts[scenario.start])]
+        self.calls: dict[int, Call] = {}
+        """Those that have begun, by their positions in the scenario."""
+        self.error: BaseException | None = None
+        self.has_raised = False
+        """Is the error an exception in a call?"""
+        self.order: Link | None = None
+        """The end of an order that explains the calls."""
+        self.has_overlap = False
+        self.has_parallel_jobs = False
+        """Would threads of an event loop's executor have run at once?"""
+        self.limit: Limit | None = None
+        self.stopped: list[str] = []
+        """The names of the code's threads and tasks that were stopped at the end."""
+        self.was_observed = False
+        self.is_hanging = False
+        self.was_helped = False
+        """Has a thread outside the scheduler ended a wait?"""
+        self.warnings: list[str] = []
+        self.transactions = OpenTransactions()
+        self._clock = 0
+        self._ended = 0
+
+    def play(self) -> None:
+        methods = self.graph.methods
+        random.seed(self.scenario.seed)
+        self.driver = driver = methods.driver.__new__(methods.driver)
+        mailbox = Mailbox(self.graph.spec, driver.translate, methods.ignored_messages)
+        driver._session = Session(self.graph.spec, self.starts[0].key, mailbox, methods.dispatch)
+        token = TRANSACTIONS.set(self.transactions)
+        try:
+            self._play()
+        except SpecSideError as carrier:
+            assert carrier.__cause__
+            raise carrier.__cause__ from None
+        finally:
+            TRANSACTIONS.reset(token)
+            del self.driver
+        if problem := self.transactions.describe():
+            self.warnings.append("; ".join(problem))
+
+    @abstractmethod
+    def _play(self) -> None: ...
+
+    @abstractmethod
+    def _evaluate(self, function: Callable[[], Any]) -> Any:
+        """Calls `setup`, `observe` or `teardown`."""
+
+    @contextmanager
+    def _catching_failure(self) -> Iterator[None]:
+        try:
+            yield
+        except BaseException as error:  # also `SystemExit` and `pytest.fail`
+            failure = as_failure(error)
+            if self.error is None:
+                self.error = failure
+
+    def _set_up(self) -> None:
+        driver = self.driver
+        player = self.player
+        self._evaluate(driver.__init__)  # type: ignore[misc]
+        self._evaluate(partial(driver.setup, **player.fixtures))
+        self.transactions.end_setup()
+        self._refuse_network()
+        starts = player.list_starts(self.starts[0].key, driver._session.dictated)
+        observation = self._observe() if self.scenario.observes_start else {}
+        differences = [player.observer.compare(observation, node.key, True) for node in starts]
+        self.starts = [node for node, difference in zip(starts, differences) if not difference]
+        if not self.starts and differences[0]:
+            self.starts = starts
+            raise differences[0]
+        player.observer.begin(self.starts[0].key)
+
+    def _refuse_network(self) -> None:
+        if self.driver._session.uses_network or self.driver._session.reports:
+            raise DriverError("`threads` cannot be combined with `self.network` or `self.did`")
+
+    def _observe(self) -> Mapping[str, Any]:
+        observation: Mapping[str, Any] = self._evaluate(self.driver.observe)
+        check_observation(observation)
+        return observation
+
+    def _judge(self, observation: Mapping[str, Any]) -> None:
+        self._refuse_network()
+        observer = self.player.observer
+        judge = OrderJudge(self.graph, self.starts, list(self.calls.values()))
+        self.order = judge.explain(observer, observation)
+        self.was_observed = observer.learn() < len(observation)
+
+    # calls
+
+    @property
+    def waiting(self) -> list[Call]:
+        return [call for call in self.calls.values() if call.end is None]
+
+    @property
+    def has_requests(self) -> bool:
+        return any(event.kind == "request" for event in self.schedule.events)
+
+    def describe_waiting(self) -> str:
+        return " and ".join({f"`{call.input.text}`": 0 for call in self.waiting}) or "the driver"
+
+    def _list_positions(self) -> dict[int, list[int]]:
+        """The calls of each thread."""
+        positions: dict[int, list[int]] = {}
+        for position, (thread, _) in enumerate(self.scenario.calls):
+            positions.setdefault(thread, []).append(position)
+        return positions
+
+    def _may_begin(self, position: int) -> bool:
+        return self._ended >= min(position, self.scenario.prefix)
+
+    def _begin(self, position: int) -> Input:
+        thread, input = self.scenario.calls[position]
+        CALL.set(CallContext(self.schedule.events, thread))
+        TRANSACTIONS.set(self.transactions)
+        self.has_overlap |= len(self.calls) > self._ended
+        self._clock += 1
+        self.calls[position] = Call(thread, input, self._clock)
+        self.schedule.events.append(Event(thread, "call", input.text))
+        assert input.label
+        return make_input(self.graph.methods, self.driver._session, input, input.label)
+
+    def _end(self, position: int, result: Any = None, error: BaseException | None = None) -> bool:
+        """False if the error is a failure."""
+        CALL.get().opened.close()
+        call = self.calls[position]
+        self._clock += 1
+        self._ended += 1
+        call.end = self._clock
+        text = "returns"
+        if error is not None:
+            call.is_aborted = _is_caused_by(error, self.driver.aborts)
+            self.has_raised |= not call.is_aborted
+            text = f"{'aborts with' if call.is_aborted else 'raises'} {describe_exception(error)}"
+        elif call.input.signature in self.graph.methods.returning:
+            call.result = snapshot(result)
+            text = f"returns {show_plain(call.result)}"
+        elif result is not None and not self.driver.checks_itself:
+            self.warnings.append(
+                f"what `{call.input.name}` returns is not compared; give the action a parameter "
+                "`result`, or return nothing"
+            )
+        self.schedule.events.append(Event(call.thread, "end", text))
+        return error is None or call.is_aborted
+
+
+def _is_caused_by(error: BaseException | None, kinds: tuple[type[BaseException], ...]) -> bool:
+    seen = []
+    while error is not None and error not in seen and not isinstance(error, DriverError):
+        if isinstance(error, kinds):
+            return True
+        if isinstance(error, AssertionError):  # the driver objects to the abort
+            return False
+        seen.append(error)
+        error = error.__cause__
+    return False

@@ -1,0 +1,348 @@
+"""Puts `threading` and `queue` under the scheduler. Other threads get the originals.
+
+The methods of the lock types themselves are replaced, so it does not matter when a lock was made.
+Conditions, events, semaphores, barriers, queues and futures are built on them.
+"""
+
+from __future__ import annotations
+
+import _thread
+import importlib
+import logging
+import queue
+import sys
+import threading
+from collections.abc import Callable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
+from types import FrameType
+from typing import Any
+
+from spectrace.drivers.aio.patches import SharedContext, wrapping
+from spectrace.races.adoption import adopt_waiter, list_other_threads
+from spectrace.races.events import Place
+from spectrace.races.patching import (
+    describe_unknown_version,
+    require_members,
+    wrapping_builtin,
+)
+from spectrace.races.tasks import Released, Stop, Task, local, uncontrolled
+
+RLock: Any = type(threading.RLock())
+LIBRARY = {"threading", "queue", "concurrent.futures._base", "concurrent.futures.thread"}
+INNER = {*LIBRARY, __name__, wrapping.__module__, wrapping_builtin.__module__}
+# A switch at their locks shows nothing, or would happen only in the first schedule.
+QUIET_MODULES = ("logging", "importlib._bootstrap", "_frozen_importlib", "functools", "tempfile")
+QUIET_FUNCTIONS = ("wait", "notify", "_is_owned", "_release_save", "_acquire_restore")
+LOCKED = ("locked",) if hasattr(RLock, "locked") else ()  # new in Python 3.14
+BOUND_BY_CONDITION = ("acquire", "release", *LOCKED, "_release_save", "_acquire_restore")
+JOB_READERS = ("result", "exception", "_get_snapshot")  # asyncio uses the last from Python 3.15 on
+
+# Their workers belong to a loop or a connection, which may outlive a schedule.
+LASTING_WORKERS = ("anyio._backends._asyncio", "aiosqlite.core")
+
+_ORIGINALS = {kind: dict(vars(kind)) for kind in (_thread.LockType, RLock)}
+_count_items = queue.SimpleQueue.qsize
+_locked = _thread.LockType.locked
+
+
+def find_site(operation: str) -> tuple[str, Place]:
+    """What the code has called, and where."""
+    frame: FrameType = sys._getframe(2)
+    module = frame.f_globals.get("__name__")
+    while module in INNER and (outer := frame.f_back):
+        if module in LIBRARY:
+            operation = frame.f_code.co_qualname
+        module = outer.f_globals.get("__name__")
+        if module == f"{__package__}.scheduler":  # a pool's own thread
+            break
+        frame = outer
+    return operation, (frame.f_code.co_filename, frame.f_lineno)
+
+
+def _may_switch() -> bool:
+    """May other threads run at the method of a lock whose wrapper asks this?"""
+    frame = sys._getframe(3)
+    module = frame.f_globals.get("__name__")
+    if module in LIBRARY:
+        return frame.f_code.co_name not in QUIET_FUNCTIONS
+    return module not in QUIET_MODULES
+
+
+# locks
+
+
+def _is_free(lock: Any) -> bool:
+    if type(lock) is _thread.LockType:
+        return not _locked(lock)
+    return str(RLock.__repr__(lock)).startswith("<unlocked")  # `locked` is new in Python 3.14
+
+
+def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: float = -1) -> bool:
+    acquire = _ORIGINALS[RLock if isinstance(lock, RLock) else type(lock)]["acquire"]
+    if timeout != -1 and (timeout < 0 or not blocking):
+        return bool(acquire(lock, blocking, timeout))  # raises ValueError
+    if _may_switch():
+        task.switch(*find_site("acquire"))
+    while not acquire(lock, False):
+        limit = None if timeout < 0 else timeout
+        if blocking and timeout != 0:
+            text, place = find_site("acquire")
+            if task.wait_until(partial(_is_free, lock), text, limit, place):
+                continue
+        if _may_switch():  # the holder may be gone by the time the code relies on it
+            task.switch(None, find_site("acquire")[1])
+        return False
+    task.scheduler.held[lock] = task
+    task.acquired_at = task.points
+    return True
+
+
+def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: object) -> None:
+    text, place = find_site("release") if _may_switch() else ("", None)
+    try:
+        # Others must get to see it held, since they may only try it. Nobody tries that of a queue.
+        if text == "release" and task.acquired_at == task.points:
+            task.switch(None, place)
+    finally:
+        adopt_waiter(task, lock, partial(original, lock, *exception))
+        if not (isinstance(lock, RLock) and lock._is_owned()):
+            task.scheduler.held.pop(lock, None)
+    if text:
+        task.note("step", text, place)
+        task.switch(None, place)
+
+
+def _acquire_restore(task: Task, original: Callable[..., Any], lock: Any, state: object) -> None:
+    if not _is_free(lock):
+        text, place = find_site("acquire")
+        task.wait_until(partial(_is_free, lock), text, None, place)
+    original(lock, state)
+
+
+class _LockMethod:
+    """A condition keeps bound methods of its lock, which would bypass the patches."""
+
+    def __init__(self, name: str) -> None:
+        self._name = name
+        self._default = vars(threading.Condition).get(name)
+
+    def __get__(self, condition: Any, kind: type) -> Any:
+        if condition is None:
+            return self._default
+        return getattr(condition._lock, self._name, None) or self._default.__get__(condition)  # type: ignore[union-attr]
+
+    def __set__(self, condition: Any, method: Any) -> None:
+        original = _ORIGINALS.get(type(condition._lock), {}).get(self._name)
+        vars(condition)[self._name] = original.__get__(condition._lock) if original else method
+
+
+@contextmanager
+def _rebinding_conditions() -> Iterator[None]:
+    before = dict(vars(threading.Condition))
+    try:
+        for name in BOUND_BY_CONDITION:
+            setattr(threading.Condition, name, _LockMethod(name))
+        yield
+    finally:
+        for name in BOUND_BY_CONDITION:
+            if name in before:
+                setattr(threading.Condition, name, before[name])
+            else:
+                delattr(threading.Condition, name)
+
+
+# `queue.SimpleQueue`, and questions that take no lock
+
+
+def _get(
+    task: Task,
+    original: Callable[..., Any],
+    items: Any,
+    block: bool = True,
+    timeout: float | None = None,
+) -> Any:
+    if timeout is not None and timeout < 0:
+        return original(items, block, timeout)  # raises ValueError
+    text, place = find_site("SimpleQueue.get")
+    task.switch(text, place)
+    while block and timeout != 0 and not _count_items(items):
+        if not task.wait_until(partial(_count_items, items), text, timeout, place):
+            break
+    return task.switch_after(partial(original, items, False), place)
+
+
+def _put(task: Task, original: Callable[..., Any], items: Any, *args: Any, **kwargs: Any) -> None:
+    put = partial(adopt_waiter, task, items, partial(original, items, *args, **kwargs))
+    task.switch_around(put, *find_site(original.__qualname__))
+
+
+def _use(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    text, place = find_site(original.__qualname__)
+    return task.switch_around(partial(original, *args, **kwargs), text, place)
+
+
+def _is_set(original: Callable[..., Any], event: threading.Event) -> Any:
+    if local.task is None or sys._getframe(2).f_globals is vars(threading):
+        return original(event)
+    return _use(local.task, original, event)
+
+
+# threads
+
+
+def _start(original: Callable[..., Any], thread: threading.Thread) -> None:
+    task = local.task
+    if task is None or thread.ident is not None or _find_task(thread):
+        original(thread)
+        return
+    text, place = find_site("Thread.start")
+    started = task.scheduler.start(thread)
+    started.is_relaying = task.scheduler.findings.is_relay(place)
+    starter = sys._getframe(2).f_globals.get("__name__")
+    started.is_lasting = starter in LASTING_WORKERS
+    task.note("step", text, place)
+    task.switch(None, place)
+
+
+def start_raw_thread(task: Task, original: Any, target: Any, args: Any, kwargs: Any = None) -> Any:
+    thread = threading.Thread(target=target, args=args, kwargs=kwargs)
+    thread.start()
+    return thread.ident
+
+
+def _find_task(thread: threading.Thread) -> Task | None:
+    tasks = local.task.scheduler.tasks.values() if local.task else ()
+    return next((task for task in tasks if task.thread is thread and not task.deliver), None)
+
+
+def _join(original: Callable[..., Any], thread: Any, timeout: float | None = None) -> None:
+    task, other = local.task, _find_task(thread)
+    if task is None or other is task or thread.ident is None:
+        original(thread, timeout)
+        return
+
+    def has_ended() -> bool:
+        return other.is_done if other else not thread.is_alive()
+
+    text, place = find_site("Thread.join")
+    with uncontrolled():
+        is_over = has_ended()
+    with suppress(Released):
+        if not (is_over or task.wait_until(has_ended, text, timeout, place)):
+            return
+    with uncontrolled():
+        original(thread)
+
+
+def _is_alive(original: Callable[..., Any], thread: threading.Thread) -> bool:
+    if local.task and (other := _find_task(thread)):
+        text, place = find_site("Thread.is_alive")
+        return not local.task.switch_around(lambda: other.is_done, text, place)
+    with uncontrolled():
+        return bool(original(thread))
+
+
+def _submit(original: Callable[..., Any], pool: Any, /, *args: Any, **kwargs: Any) -> Any:
+    if (task := local.task) is None:
+        return original(pool, *args, **kwargs)
+    task.scheduler.main.cleanups[pool] = partial(_forget_workers, pool)
+    job = original(pool, *args, **kwargs)
+    task.scheduler.jobs[job] = None
+    return job
+
+
+def _read_job(original: Callable[..., Any], job: Any, /, *args: Any, **kwargs: Any) -> Any:
+    try:
+        return original(job, *args, **kwargs)
+    finally:
+        if local.task and job._exception is not None:  # after a timeout, it may yet fail
+            local.task.scheduler.jobs.pop(job, None)
+
+
+def _add_callback(original: Callable[..., Any], job: Any, fn: Callable[[Any], object]) -> None:
+    """A future only logs the exceptions of its callbacks."""
+    task = local.task
+
+    def call(job: Any) -> None:
+        try:
+            fn(job)
+        except Exception as error:
+            if not (task and task.scheduler.scope.add(error)):
+                raise
+
+    original(job, call if task else fn)
+
+
+def _forget_workers(pool: Any) -> None:
+    """A pool that outlives the schedule has to start new threads."""
+    pool._threads = {thread for thread in pool._threads if thread.is_alive()}
+    if not pool._threads:
+        pool._idle_semaphore = threading.Semaphore(0)
+        pool._work_queue = queue.SimpleQueue()
+    else:  # those from before the run
+        pool._idle_semaphore = threading.Semaphore(len(pool._threads))
+
+
+def _import(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    """It happens in one schedule only, and the threads that it starts have to outlive that."""
+    if (task := local.task) is None:
+        return original(*args, **kwargs)
+    with uncontrolled():
+        module = original(*args, **kwargs)
+        known = [*task.scheduler.tasks.values(), *task.scheduler.findings.parked]
+        task.scheduler.other_threads = list_other_threads(known)
+    return module
+
+
+def _is_worth_logging(record: logging.LogRecord) -> bool:
+    return not (record.exc_info and record.exc_info[0] is Stop)
+
+
+def _patch() -> ExitStack:
+    require_members(threading.RLock(), "_is_owned", "_release_save", "_acquire_restore")
+    require_members(threading.Condition(), "_lock")
+    require_members(threading.current_thread(), "_started", "_daemonic", "_delete")
+    require_members(ThreadPoolExecutor(), "_threads", "_idle_semaphore", "_work_queue")
+    require_members(Future(), "_exception")
+    require_members(vars(importlib)["_bootstrap"], "_find_and_load")
+    if not _is_free(threading.RLock()):
+        raise describe_unknown_version("the `repr` of `RLock` has changed")
+    builtins: list[tuple[Any, tuple[str, ...], Callable[..., Any]]] = [
+        (_thread.LockType, ("acquire", "acquire_lock", "__enter__"), _acquire),
+        (_thread.LockType, ("release", "release_lock", "__exit__"), _release),
+        (RLock, ("acquire", "__enter__"), _acquire),
+        (RLock, ("release", "__exit__"), _release),
+        (RLock, ("_acquire_restore",), _acquire_restore),
+        (queue.SimpleQueue, ("get",), _get),
+        (queue.SimpleQueue, ("put", "put_nowait"), _put),
+        (queue.SimpleQueue, ("get_nowait", "empty", "qsize"), _use),
+        (_thread.LockType, ("locked", "locked_lock"), _use),
+        (RLock, LOCKED, _use),
+        (_thread, ("start_new_thread",), start_raw_thread),
+    ]
+    functions: list[tuple[object, str, Callable[..., Any]]] = [
+        (threading.Event, "is_set", _is_set),
+        (threading.Thread, "start", _start),
+        (threading.Thread, "join", _join),
+        (threading.Thread, "is_alive", _is_alive),
+        (ThreadPoolExecutor, "submit", _submit),
+        *((Future, name, _read_job) for name in JOB_READERS if hasattr(Future, name)),
+        (Future, "add_done_callback", _add_callback),
+        (vars(importlib)["_bootstrap"], "_find_and_load", _import),
+    ]
+    with ExitStack() as stack:
+        for kind, names, wrapper in builtins:
+            for name in vars(kind).keys() & names:  # the aliases are obsolete
+                stack.enter_context(wrapping_builtin(kind, name, wrapper))
+        for owner, name, wrapper in functions:
+            stack.enter_context(wrapping(owner, name, wrapper))
+        stack.enter_context(_rebinding_conditions())
+        logger = logging.getLogger("concurrent.futures")
+        logger.addFilter(_is_worth_logging)
+        stack.callback(logger.removeFilter, _is_worth_logging)
+        return stack.pop_all()
+
+
+PRIMITIVES = SharedContext(_patch)

@@ -1,0 +1,265 @@
+"""What `spectrace.drive` returns with `threads`. A failure is shown with a lane for each thread."""
+
+from __future__ import annotations
+
+import linecache
+import os
+import re
+import textwrap
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import asdict, dataclass, field
+from itertools import groupby
+from typing import Any
+
+from spectrace.core.report.text import STOPS
+from spectrace.core.report.units import format_count, format_seconds
+from spectrace.drivers.result import DriveResult
+from spectrace.races.events import HIDDEN, classify_file
+from spectrace.races.schedules import Event, Origin
+from spectrace.races.tasks import FIRST_BACKGROUND
+
+TEXT_WIDTH = 100
+MIN_LANE_WIDTH = 30
+MAX_STRETCH = 16  # lines of one thread in a row; of more, the middle is left out
+MAX_LINES = 400
+COLUMNS = re.compile(r'(?<=SELECT )(?:[\w".]+(?: AS [\w"]+)?, )+[\w".]+(?: AS [\w"]+)?(?= FROM )')
+MAX_COLUMNS_WIDTH = 40
+TABLE_PREFIX = re.compile(r'"\w+"\.(?=")')
+
+
+@dataclass(frozen=True)
+class LaneEntry:
+    thread: str
+    kind: str
+    """"call", "step", "wait" or "end"."""
+    text: str
+    source: str | None = None
+    """For a statement, the lines of the application that have sent it."""
+
+
+def describe_events(events: Sequence[Event]) -> list[LaneEntry]:
+    entries = []
+    events = [event for event in events if event.thread != HIDDEN]
+    for number, stretch in groupby(_fold_libraries(events), key=lambda event: event.thread):
+        is_caller = number < FIRST_BACKGROUND
+        thread = f"thread {number}" if is_caller else f"background {number - FIRST_BACKGROUND + 1}"
+        for series, group in groupby(_merge(list(stretch)), key=_find_series):
+            own = [_make_entry(thread, event) for event in group]
+            entries += _abridge(own, MAX_STRETCH) if series else own
+    return _abridge(entries, MAX_LINES)
+
+
+def choose_frames(events: Sequence[Event]) -> Callable[[str], bool]:
+    """Which files does a traceback show? That of a request is mostly the framework's."""
+    has_requests = any(event.kind == "request" for event in events)
+    return lambda file: not has_requests or classify_file(file) != "framework"
+
+
+def _is_statement(event: Event) -> bool:
+    return event.kind in ("step", "request") and event.place is None
+
+
+def _fold_libraries(events: Sequence[Event]) -> Iterator[Event]:
+    """Replaces what happens inside libraries by the line of the application that has called them.
+
+    If there is no request and no statement, a library is itself under test, and nothing is folded.
+    """
+    explained = {event.origin for event in events if _is_statement(event)}
+    traced = {event.place[0] for event in events if event.place and not event.text}
+    latest: dict[int, Origin] = {}
+    for event in events:
+        file = event.place[0] if event.place else None
+        if not (explained and file) or file in traced or classify_file(file) == "project":
+            yield event
+        elif event.origin in ((), latest.get(event.thread)) or event.origin in explained:
+            continue
+        else:
+            yield Event(event.thread, "step", "", event.origin[-1][:2])
+        latest[event.thread] = event.origin
+
+
+def _find_series(event: Event) -> object:
+    """Steps in a row with the same value may be abridged: locks, or the reads of one line."""
+    if event.place:
+        return "locks and lines"
+    return event.origin if event.text.upper().startswith("SELECT") else None
+
+
+def _merge(events: list[Event]) -> Iterator[Event]:
+    """Leaves out the further steps of a thread on one line."""
+    for previous, event in zip([None, *events], events):
+        is_same_line = previous and event.place and previous.place == event.place
+        if not (is_same_line and event.kind == "step"):
+            yield event
+
+
+def _abridge(entries: list[LaneEntry], most: int) -> list[LaneEntry]:
+    if len(entries) <= most + 1:
+        return entries
+    half = most // 2
+    gap = LaneEntry(entries[half].thread, "step", f"… {len(entries) - most:,} more")
+    return [*entries[:half], gap, *entries[-half:]]
+
+
+def _make_entry(thread: str, event: Event) -> LaneEntry:
+    if event.kind == "request":
+        return LaneEntry(thread, "step", event.text)
+    text = f"waits: {event.text}" if event.kind == "wait" else event.text
+    if event.place is None:
+        frames = [f"{_name_file(file)}:{line} in {name}" for file, line, name in event.origin]
+        if len(frames) > 4:
+            frames[2:-1] = ["…"]
+        return LaneEntry(thread, event.kind, text, " → ".join(frames) or None)
+    file, line = event.place
+    source = f"{os.path.basename(file)}:{line}  {linecache.getline(file, line).strip()}"
+    return LaneEntry(thread, event.kind, f"{source}  ({text})" if text else source)
+
+
+def _name_file(file: str) -> str:
+    folder, name = os.path.split(file)
+    return f"{os.path.basename(folder)}/{name}" if name == "__init__.py" else name
+
+
+def _shorten_sql(text: str) -> str:
+    """An ORM lists every column, and Django names the table with each."""
+    if len(set(TABLE_PREFIX.findall(text))) == 1:
+        text = TABLE_PREFIX.sub("", text)
+    return COLUMNS.sub(lambda x: "…" if len(x[0]) > MAX_COLUMNS_WIDTH else x[0], text)
+
+
+def _list_rows(entries: Sequence[LaneEntry]) -> Iterator[tuple[str, str, str]]:
+    """The lane, indentation and text of each row. Statements stand below their line."""
+    previous = None
+    for entry in entries:
+        text = _shorten_sql(entry.text)
+        if entry.source is None:
+            yield entry.thread, "" if entry.kind == "call" else "  ", text
+        else:
+            if previous != (entry.thread, entry.source):
+                yield entry.thread, "  ", entry.source
+            yield entry.thread, "    ", text
+        previous = (entry.thread, entry.source)
+
+
+def format_lanes(entries: Sequence[LaneEntry]) -> list[str]:
+    """Time runs downwards."""
+    lanes = _list_lanes(entries)
+    width = max(MIN_LANE_WIDTH, TEXT_WIDTH // max(len(lanes), 1))
+    rows = [lanes]
+    for thread, indent, text in _list_rows(entries):
+        for line in textwrap.TextWrapper(width - 3, indent, f"{indent}  ").wrap(text):
+            rows.append([line if lane == thread else "" for lane in lanes])
+    return [" │ ".join(cell.ljust(width - 3) for cell in row).rstrip() for row in rows]
+
+
+def _list_lanes(entries: Sequence[LaneEntry]) -> list[str]:
+    threads = {entry.thread for entry in entries}
+    return sorted(threads, key=lambda name: (name.startswith("background"), len(name), name))
+
+
+@dataclass(repr=False)
+class ConcurrentResult(DriveResult):
+    """`steps` counts calls. There is no `trace`, since no behaviour of the spec fits a failure."""
+
+    threads: int = 0
+    schedules: int = 0
+    """How many were judged, up to the first failure."""
+    overlapping: int = 0
+    """Those in which calls overlapped."""
+    switches: int = 0
+    """How often another thread has run in the middle of a call."""
+    lacks_lines: bool = False
+    """Did threads run without `switch_in`?"""
+    switched_at: dict[str, list[str]] = field(default_factory=dict)
+    """For each kind of switch, such as "locks", the files and packages that have reached one."""
+    extensions: list[str] = field(default_factory=list)
+    """The native extensions that calls have used. No thread switches inside them."""
+    aborted_calls: int = 0
+    lanes: list[LaneEntry] = field(default_factory=list)
+    """What the threads do in the failure, in this order."""
+    failure_switches: int = 0
+    observes_start: bool = True
+    """Has `observe` run before the first call of the failure?"""
+
+    def _format_claim(self) -> str:
+        if self.verdict == "accept":
+            work = (
+                f"{format_count(self.schedules, 'schedule')} with {_count_switches(self.switches)}"
+            )
+            return f"ACCEPT: {self.driver} agrees with the spec in {work}"
+        if self.verdict == "reject" and self.inputs:
+            calls = format_count(len(self.inputs), "call")
+            size = f"{calls} and {_count_switches(self.failure_switches)}"
+            return f"REJECT: {self.driver} differs from the spec after {size}"
+        return super()._format_claim()
+
+    def _list_details(self, verbose: bool) -> Iterator[str]:
+        if self.failure:
+            yield from self._describe_discovery()
+            if not self.observes_start:
+                yield "in this schedule, `observe` does not run before the first call"
+        else:
+            yield f"calls overlapped in {self.overlapping:,} of them; they are a random sample"
+            yield f"compared: {', '.join(self._list_compared()) or 'no variable and no result'}"
+            if self.not_compared:
+                yield f"not compared: {', '.join(self.not_compared)}"
+            for kind, places in self.switched_at.items():
+                yield f"switches at {kind}: {', '.join(places)}"
+            if self.extensions:
+                yield f"no switches inside native extensions: {', '.join(self.extensions)}"
+            if self.lacks_lines:
+                yield "no switches at lines: `switch_in` names the modules for that"
+            if self.unfinished_calls:
+                calls = ", ".join(f"{name} {n:,}" for name, n in self.unfinished_calls.items())
+                yield f"calls left waiting: {calls}"
+            yield from self.coverage.lines()
+        cost = [f"{self.threads} threads", format_count(self.steps, "call")]
+        if self.failure:
+            cost.append(format_count(self.schedules, "schedule"))
+        if self.aborted_calls:
+            cost.append(f"{self.aborted_calls:,} aborted")
+        if self.seed or verbose:
+            cost.append(f"seed {self.seed}")
+        if self.stopped_by:
+            cost.append(f"stopped by {STOPS[self.stopped_by]}")
+        yield ", ".join([*cost, format_seconds(sum(self.seconds.values()))])
+
+    def _format_failure(self, failure: Any) -> list[str]:
+        lanes = ["", *format_lanes(self.lanes)] if self.lanes else []
+        return [*lanes, *super()._format_failure(failure)]
+
+    def data(self) -> dict[str, Any]:
+        names = ("threads", "schedules", "overlapping", "switches", "failure_switches")
+        own = {
+            name: getattr(self, name)
+            for name in (*names, "aborted_calls", "switched_at", "extensions")
+        }
+        return {**super().data(), **own, "lanes": [asdict(entry) for entry in self.lanes]}
+
+    def pictured(self) -> bool:
+        return self.failure is not None
+
+    def draw(self, form: str = "html") -> str:
+        from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep
+        from spectrace.core.report.diagrams.formats import render_diagram
+        from spectrace.core.report.trace.events import TraceEvent
+
+        if self.failure is None:
+            return super().draw(form)
+        steps = [
+            DrawnStep(f"{thread}: {text}", TraceEvent(thread, "action", text))
+            for thread, _, text in _list_rows(self.lanes)
+        ]
+        diagram = Diagram(
+            self.title,
+            self._format_claim(),
+            wrong=True,
+            processes=_list_lanes(self.lanes),
+            steps=steps,
+            why=[*self.failure.lines(), *(self.failure.traceback or "").splitlines()],
+        )
+        return render_diagram(diagram, form)
+
+
+def _count_switches(count: int) -> str:
+    return f"{count:,} switch{'' if count == 1 else 'es'}"

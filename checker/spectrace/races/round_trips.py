@@ -1,0 +1,159 @@
+"""Makes the round trip of an async client one step, however fast its answer comes.
+
+The number of turns that a loop needs for a round trip depends on timing. So the loop's callbacks
+and timers are set aside, and the round trip runs alone, to its end or until the server says that it
+waits. The schedule decides when the request leaves, and when the answer reaches the code.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+import reprlib
+from collections.abc import Awaitable, Callable, Collection, Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
+from typing import Any
+
+from spectrace.drivers.aio.patches import wrapping
+from spectrace.races.loops import Aside
+from spectrace.races.tasks import local, uncontrolled
+
+POLL_SECONDS = 0.001  # how often a server is asked; no result depends on it
+CANCEL_SECONDS = 2.0
+
+Job = asyncio.Future[Any]
+
+
+class RoundTrips(Aside):
+    """Those of one loop. Any thread may run them, since the loop's own is paused then."""
+
+    def start(self, operation: Awaitable[Any]) -> Job:
+        with self.running():
+            job = asyncio.ensure_future(operation, loop=self.loop)
+        self.jobs = [*(other for other in self.jobs if not other.done()), job]
+        return job
+
+    def poll(self, jobs: Collection[Job], seconds: float | None) -> bool:
+        """Runs until one of the jobs is done. False if the time has passed first."""
+        return self.run_until(lambda: any(job.done() for job in jobs), seconds)
+
+    def finish(self, operation: Awaitable[Any]) -> Any:
+        """Its result. No caller runs meanwhile."""
+        job = self.start(operation)
+        self.poll([job], None)
+        return job.result()
+
+    def cancel(self, job: Job) -> None:
+        with self.running():
+            job.cancel()
+        if self.poll([job], CANCEL_SECONDS) and not job.cancelled():
+            job.exception()  # or asyncio would log it
+
+    async def switch(self, text: str | None = None) -> None:
+        if local.task and local.task.can_switch():
+            await self._pause(None)
+        if text:
+            _note("step", text)
+
+    async def exchange(self, request: Callable[[], Awaitable[Any]], text: str) -> Any:
+        """Switches before the request arrives, and before its answer does."""
+        try:
+            await self.switch(text)
+        except asyncio.CancelledError:  # in reality it is sent by now, as libraries assume
+            with suppress(Exception):
+                async with asyncio.timeout(0):
+                    await request()
+            raise
+        try:
+            result = await request()
+        except Exception:
+            await self.switch()
+            raise
+        await self.switch()
+        return result
+
+    async def switch_around(self, operation: Callable[[], Awaitable[Any]], text: str) -> Any:
+        return await self.exchange(partial(run_at_once, operation), text)
+
+    async def wait_until(self, ready: Callable[[], object], text: str) -> None:
+        if not ready():
+            _note("wait", text)
+            await self._pause(ready)
+
+    async def _pause(self, ready: Callable[[], object] | None) -> None:
+        task = local.task
+        if task is None or task.is_stopped:
+            raise asyncio.CancelledError
+        scheduler, future = task.scheduler, self.loop.create_future()
+        end = partial(self.loop.call_soon_threadsafe, _resolve, future)
+        event = scheduler.add_event(task, end, ready=ready, is_relaying=ready is None)
+        try:
+            await future
+        finally:
+            scheduler.remove_event(event)
+
+
+def _resolve(future: Job) -> None:
+    if not future.done():
+        future.set_result(None)
+
+
+def _note(kind: str, text: str) -> None:
+    if task := local.task:
+        task.scheduler.findings.note_statement(text)
+        if task.can_switch() and task.scheduler.is_settling:
+            task.record(kind, text)
+
+
+def find_round_trips() -> RoundTrips | None:
+    """None outside a scheduled event loop, and inside a round trip."""
+    loop = asyncio._get_running_loop()
+    if local.task is None or not isinstance(loop, asyncio.BaseEventLoop):
+        return None
+    scheduler = local.task.scheduler
+    trips = scheduler.loops.asides.get(loop)
+    if not isinstance(trips, RoundTrips):
+        trips = scheduler.loops.asides[loop] = RoundTrips(loop, scheduler)
+    return trips
+
+
+async def run_at_once(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    """A wrapper for I/O that other callers cannot notice, such as connecting."""
+    operation = original(*args, **kwargs)
+    trips = find_round_trips()
+    return trips.finish(operation) if trips else await operation
+
+
+def _run_as_client(function: Callable[[], Any]) -> Any:
+    if (task := local.task) is None or task.is_in_client:
+        return function()
+    task.is_in_client = True
+    try:
+        return function()
+    finally:
+        task.is_in_client = False
+
+
+@contextmanager
+def switch_at(owner: object, *names: str) -> Iterator[None]:
+    """Lets other threads run before and after each call of these functions of a class or module.
+
+    Each call counts as one step, whatever it does with sockets, files or child processes.
+    """
+
+    def call(name: str, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+        is_async = inspect.iscoroutinefunction(original)
+        if (switcher := find_round_trips() if is_async else local.task) is None:
+            return original(*args, **kwargs)
+        is_method = isinstance(owner, type) and not isinstance(members[name], staticmethod)
+        with uncontrolled():
+            text = f"{name}({', '.join(map(reprlib.repr, args[is_method:]))})"
+        operation = partial(_run_as_client, partial(original, *args, **kwargs))
+        return switcher.switch_around(operation, text)
+
+    members = {name: inspect.getattr_static(owner, name, None) for name in names}
+    with ExitStack() as stack:
+        for name in names:
+            stack.enter_context(wrapping(owner, name, partial(call, name)))
+        yield

@@ -1,0 +1,297 @@
+"""Plays the saved failures and then random schedules, until the code fails."""
+
+from __future__ import annotations
+
+import math
+import random
+import sys
+from collections import Counter
+from collections.abc import Iterator
+
+from spectrace.drivers.assertions import has_assertions
+from spectrace.drivers.errors import DriverError
+from spectrace.drivers.graph import Plan
+from spectrace.drivers.judging import add_evidence
+from spectrace.drivers.player import Player
+from spectrace.drivers.result import DriveResult, describe_failure
+from spectrace.drivers.runner import SHRINK_SECONDS, DriveOptions, Stopwatch, stopping_at_interrupt
+from spectrace.drivers.saved import FailureStore, SavedSchedule
+from spectrace.races.findings import list_sites
+from spectrace.races.harness import confirm_failure
+from spectrace.races.playing import Run
+from spectrace.races.result import ConcurrentResult, choose_frames, describe_events
+from spectrace.races.scenarios import Scenario
+from spectrace.races.searching import Searcher
+from spectrace.races.shrinking import RANDOM_SCHEDULES, ScheduleShrinker
+from spectrace.races.tasks import FIRST_BACKGROUND
+
+DEFAULT_SCHEDULES = 2_000
+SCHEDULES_PER_SCENARIO = 6
+MAX_FRUITLESS_DRAWS = 2_000  # in a row, in which no calls could overlap
+MAX_STORED_EDGES = 1_000_000
+FEW_SCHEDULES = 20
+
+
+class ConcurrentRunner:
+    """One run of a driver with threads. `started`: when the caller began to load the spec."""
+
+    def __init__(
+        self,
+        player: Player,
+        options: DriveOptions,
+        started: float,
+        threads: int,
+        schedules: int | None,
+    ) -> None:
+        self.player = player
+        self.graph = player.graph
+        self.options = options
+        self.searcher = Searcher(player, threads)
+        spec = self.graph.spec
+        name = self.graph.methods.driver.__name__
+        self.result = ConcurrentResult("accept", spec.title, name, options.seed, spec.coverage)
+        self.result.threads = threads
+        self.result.lacks_lines = not (self.searcher.is_async or self.searcher.tracer)
+        self._sites: dict[tuple[str, str], bool] = {}
+        self._schedules = schedules or DEFAULT_SCHEDULES
+        self._rng = random.Random(options.seed)
+        self._waiting: Counter[str] = Counter()
+        self._begun: set[str] = set()
+        self._returned: set[str] = set()
+        self._has_parallel_jobs = False
+        self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
+
+    def search(self, store: FailureStore | None) -> DriveResult:
+        result = self.result
+        with self.searcher.patching():
+            failure = None
+            with stopping_at_interrupt(result):
+                failure = self._find_failure(store)
+            self._stopwatch.end_phase("search")
+            add_evidence(result, self.player)
+            result.unfinished_calls = dict(self._waiting)
+            result.coverage = self.graph.spec.coverage
+            result.transitions_taken = self.graph.taken
+            if failure:
+                self._report(self._shrink(failure, store))
+            elif result.stopped_by != "interrupt":
+                self._judge_extent()
+        if store:
+            result.saved_in = store.file
+            result.warnings += store.warnings
+        return result
+
+    def _find_failure(self, store: FailureStore | None) -> Run | None:
+        result = self.result
+        for phase, runs in (("saved", self._play_saved(store)), ("schedules", self._play_random())):
+            for run in runs:
+                if run.error is not None:
+                    run = confirm_failure(self.searcher, run)
+                self._count(run)
+                result.phases[phase] = result.phases.get(phase, 0) + len(run.calls)
+                if run.error is not None:
+                    result.found_by = phase
+                    observer = self.player.observer
+                    if not observer.compared:  # no schedule has passed before this one
+                        observer.compared.update(observer.observed)
+                    return run
+                if self.searcher.is_blocked:
+                    return None
+                if phase != "saved" and self._stopwatch.has_run_out():
+                    result.stopped_by = "time"
+                    return None
+        return None
+
+    def _play_saved(self, store: FailureStore | None) -> Iterator[Run]:
+        scenarios = self.searcher.scenarios
+        for saved in store.list_failures() if store else ():
+            start = saved.start % len(self.graph.starts)
+            inputs = scenarios.find_inputs(start, saved.steps)
+            schedule = saved.schedule or SavedSchedule([1] * len(saved.steps), 0, [])
+            if inputs is None or not all(0 < n < FIRST_BACKGROUND for n in schedule.threads):
+                continue
+            calls = tuple(zip(schedule.threads, inputs))
+            scenario = Scenario(start, saved.seed, calls, schedule.prefix, schedule.observes_start)
+            if scenarios.explore(scenario, [self.graph.node(self.graph.starts[start])]).is_valid:
+                yield self.searcher.repeat(scenario, dict(schedule.switches))
+                # An edit of the code moves the points at which threads switch.
+                yield from self.searcher.play_random(scenario, random.Random(0), RANDOM_SCHEDULES)
+
+    def _play_random(self) -> Iterator[Run]:
+        remaining = self._schedules
+        fruitless = 0
+        scenarios = self.searcher.scenarios
+        with_requests = 0  # scenarios so far; they are slow, so a run can afford only a few
+        while remaining and fruitless < MAX_FRUITLESS_DRAWS:
+            if self.graph.stored_edges > MAX_STORED_EDGES:
+                self.graph.forget_steps()
+            draw = scenarios.draw_competing if with_requests % 2 else scenarios.draw
+            scenario = draw(self._rng, self.options.depth)
+            fruitless = 0 if scenario else fruitless + 1
+            count = min(remaining, SCHEDULES_PER_SCENARIO)
+            for run in self.searcher.play_random(scenario, self._rng, count) if scenario else ():
+                remaining -= 1
+                yield run
+                if run.order is None:  # it breaks a precondition
+                    break
+            if scenario and run.has_requests:
+                with_requests += 1
+
+    def _count(self, run: Run) -> None:
+        result = self.result
+        result.behaviours += 1
+        result.warnings = list(dict.fromkeys([*result.warnings, *run.warnings]))
+        if run.order is None and run.error is None:
+            return
+        result.schedules += 1
+        if run.has_overlap and (sites := list_sites(run.schedule.events)):
+            result.overlapping += 1
+            self._sites |= sites
+        self._has_parallel_jobs |= run.has_parallel_jobs
+        result.switches += run.schedule.switches
+        result.steps += len(run.calls)
+        evidence = self.player.evidence
+        evidence.steps += len(run.calls)
+        evidence.observed_steps += run.was_observed
+        for call in run.calls.values():
+            self._begun.add(call.input.name)
+            result.aborted_calls += call.is_aborted
+            if call.end is None:
+                self._waiting[call.input.name] += 1
+            elif not call.is_aborted:
+                self._returned.add(call.input.name)
+                evidence.results += call.input.signature in self.graph.methods.returning
+        link = run.order
+        while link and link.previous and link.label:
+            if link.label not in link.previous.node.taken:
+                self.graph.mark(link.previous.node, link.label)
+            link = link.previous
+
+    # a failure
+
+    def _shrink(self, failure: Run, store: FailureStore | None) -> Run:
+        """Saves the failure first, since shrinking may be interrupted."""
+        self.result.found_with = len(failure.calls)
+        _save(failure, store)
+        if not self.options.shrink or failure.is_hanging:
+            return failure
+        seconds = min(SHRINK_SECONDS, self.options.time_limit or math.inf)
+        shrinker = ScheduleShrinker(self.searcher, failure, seconds)
+        try:
+            if shrinker.is_repeatable():
+                with stopping_at_interrupt(self.result):
+                    shrinker.shrink()
+            else:
+                self.result.warnings.append(
+                    "the same schedule did not fail again: the code depends on something that "
+                    "`setup` does not reset, such as a global variable, a thread or the real time"
+                )
+        finally:
+            _save(shrinker.best, store)
+        self._stopwatch.end_phase("shrink")
+        return shrinker.best
+
+    def _report(self, run: Run) -> None:
+        assert run.error is not None
+        result = self.result
+        calls = list(run.calls.values())
+        result.verdict = "reject"
+        result.inputs = [call.input.text for call in calls]
+        result.lanes = describe_events(run.schedule.events)
+        result.observes_start = run.scenario.observes_start
+        result.failure_switches = run.schedule.switches
+        result.warnings += [text for text in run.warnings if text not in result.warnings]
+        if run.has_requests and not run.has_overlap:
+            result.warnings.append(
+                "no requests overlap in this failure; if the code and the spec are right, check "
+                "that `setup` resets everything, and that `observe` reads no cached objects"
+            )
+        method = self.graph.methods.locate(calls[-1].input.signature if calls else None)
+        result.failure = describe_failure(run.error, method, choose_frames(run.schedule.events))
+
+    # no failure
+
+    def _judge_extent(self) -> None:
+        """Raises DriverError if nothing could overlap, or nothing was compared."""
+        result = self.result
+        searcher = self.searcher
+        warn = result.warnings.append
+        findings = searcher.findings
+        result.warnings += findings.warnings
+        result.extensions = sorted(findings.extensions)
+        for kind, where in sorted(self._sites):
+            result.switched_at.setdefault(kind, []).append(where)
+        self._judge_jobs()
+        if findings.limits:
+            result.verdict = "inconclusive"
+            result.reason = next(iter(findings.limits.values()))
+            result.warnings += findings.limits
+            return
+        if result.stopped_by and result.overlapping < FEW_SCHEDULES:
+            result.verdict = "inconclusive"
+            result.reason = "has run out of time with next to nothing covered"
+            return
+        unused = sorted(searcher.tracer.unused if searcher.tracer else ())
+        if unknown := [name for name in unused if name not in sys.modules]:
+            text = f"{result.driver}: `switch_in` has `{unknown[0]}`, which is no imported module"
+            raise DriverError(text, "write its name as in `import`")
+        if not result.overlapping:
+            raise self._describe_no_overlap()
+        self._judge_comparisons()
+        if all(self._sites.values()):
+            warn(
+                "threads have switched only at the locks of libraries; if those are not what you "
+                "test, name your modules in `switch_in`"
+            )
+        for name in sorted(self._begun - self._returned):
+            result.verdict = "inconclusive"
+            result.reason = f"never finishes a call of `{name}`"
+        for name in sorted(searcher.not_waiting):
+            result.verdict = "inconclusive"
+            result.reason = "differs from the spec where a call may have broken a precondition"
+            warn(
+                f"`{name}` does not wait where the spec disables it. If it has to, list it in "
+                "`blocking`; if callers never compete for the guard, in `preconditions`. If the "
+                "code refuses such a call, let the spec say so, with `if` or a `result`"
+            )
+        result.warnings += self.player.runtime.background.warnings.values()
+        for name in unused:
+            warn(f"`switch_in` has `{name}`, but no call has run a line of it")
+
+    def _judge_jobs(self) -> None:
+        is_seen = any(
+            kind != "awaits" and not unrelated for (kind, _), unrelated in self._sites.items()
+        )
+        if self._has_parallel_jobs and not is_seen:
+            reason = "hands jobs to several threads, but no job has reached a switch"
+            self.searcher.findings.add_limit(reason, "name the modules of the jobs in `switch_in`")
+
+    def _describe_no_overlap(self) -> DriverError:
+        hint = "name the code's modules in `switch_in`, or its client library in `clients`"
+        cause = "no call has reached a lock, a database or a line at which threads switch"
+        if self.searcher.is_async:
+            cause, hint = "no call has waited at an `await`", "drive the code without `threads`"
+        if not self.result.schedules:
+            cause = "the spec has no two calls that different threads may make at once"
+            hint = "use a larger instance, or fewer `preconditions`"
+        return DriverError(f"{self.result.driver}: no calls could overlap: {cause}", hint)
+
+    def _judge_comparisons(self) -> None:
+        result = self.result
+        driver = self.graph.methods.driver
+        if driver.checks_itself or result.result_count or self.player.observer.changed:
+            return
+        hint = "let `observe` return what the calls change, or give the actions a `result`"
+        if not (result.compared or self._waiting or has_assertions(driver)):
+            raise DriverError(f"{result.driver}: nothing was checked", hint)
+        if not self._waiting:
+            result.warnings.append(f"nothing that is compared has ever changed; {hint}")
+
+
+def _save(run: Run, store: FailureStore | None) -> None:
+    if store:
+        scenario = run.scenario
+        plan = Plan(scenario.start, scenario.seed, [input for _, input in scenario.calls])
+        threads = [thread for thread, _ in scenario.calls]
+        switches = list(run.schedule.taken.items())
+        store.save(plan, SavedSchedule(threads, scenario.prefix, switches, scenario.observes_start))

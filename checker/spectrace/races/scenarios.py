@@ -1,0 +1,231 @@
+"""Draws from the spec which calls a schedule makes, and in which threads."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import cycle
+from typing import Any
+
+from spectrace.drivers.driver import Driver
+from spectrace.drivers.graph import AbstractInput, InputGraph, Node
+from spectrace.drivers.models.machine import Signature
+
+PREFIX_LENGTHS = (0, 0, 0, 1, 1, 2, 2, 3, 4, 6, 10, 20)
+MAX_OVERLAPPING = 8  # calls, unless there are more threads
+MAX_DRAWS = 100  # in search of calls that compete
+MAX_CONFIGURATIONS = 20_000  # that the orders of a scenario may lead to
+
+
+@dataclass(frozen=True)
+class Scenario:
+    """The first `prefix` calls are made one after another. Then each thread makes its others."""
+
+    start: int
+    """The position of the initial state."""
+    seed: int
+    """For the module `random`, which the code may use."""
+    calls: tuple[tuple[int, AbstractInput], ...]
+    """Each with its thread, from 1."""
+    prefix: int
+    observes_start: bool = True
+    """An `observe` after `setup` hides the races of whatever the code creates on first use."""
+
+    def without(self, *positions: int) -> Scenario:
+        calls = tuple(call for i, call in enumerate(self.calls) if i not in positions)
+        prefix = self.prefix - sum(i < self.prefix for i in positions)
+        return replace(self, calls=calls, prefix=prefix)
+
+    def list_predecessors(self) -> list[int]:
+        """For each call, a bit for each one that ends before it begins."""
+        return [
+            sum(1 << j for j in range(i) if j < self.prefix or self.calls[j][0] == thread)
+            for i, (thread, _) in enumerate(self.calls)
+        ]
+
+
+@dataclass
+class Orders:
+    """What the spec says about all orders of the calls of a scenario."""
+
+    is_excluded: bool = False
+    """Does one leave the bound or break a precondition?"""
+    is_valid: bool = False
+    """Does none, and is each call enabled in some order?"""
+    disabled: list[Scenario] = field(default_factory=list)
+    """Sequences of the calls, in each of which the spec disables the last one."""
+
+
+class Scenarios:
+    """callers: the identities that each call from one thread."""
+
+    def __init__(
+        self,
+        graph: InputGraph,
+        threads: int,
+        preconditions: set[Signature],
+        callers: Sequence[Any],
+    ) -> None:
+        self._graph = graph
+        self._threads = threads
+        self._preconditions = preconditions
+        self._callers = callers
+        self._arguments: dict[AbstractInput, list[Any]] = {}
+        self.may_skip_observe = graph.methods.driver.observe is not Driver.observe
+        self._observes_start = cycle((True, False, False))
+
+    def draw_competing(self, rng: random.Random, depth: int) -> Scenario | None:
+        """Prefers a scenario in which two threads begin with calls that would change the state.
+
+        A spec with status codes also has all the requests that are refused, and those seldom race.
+        """
+        drawn = (self.draw(rng, depth, writers=2) for _ in range(MAX_DRAWS))
+        return next(filter(None, drawn), None) or self.draw(rng, depth)
+
+    def draw(self, rng: random.Random, depth: int, writers: int = 0) -> Scenario | None:
+        """A walk in the spec, dealt out to the threads. None if it is not worth playing."""
+        graph = self._graph
+        start = rng.randrange(len(graph.starts))
+        node = first = graph.node(graph.starts[start])
+        prefix = min(rng.choice(PREFIX_LENGTHS), depth)
+        most = max(self._threads, min(2 * self._threads, MAX_OVERLAPPING))
+        # Uneven weights reach states that need one action many times.
+        weights = {signature: rng.choice((1, 1, 5)) for signature in graph.spec.actions}
+        actors: dict[Any, int] = {}
+        calls: list[tuple[int, AbstractInput]] = []
+        fork = node
+        last_change = -1
+        for position in range(prefix + rng.randint(2, most)):
+            if position <= prefix:
+                fork = node
+            active = sorted({thread for thread, _ in calls[prefix:]})
+            # A call that competes with the earlier ones may be disabled after them.
+            offered = self._list_offered(node, actors, active)
+            if rng.random() < 0.3 or not offered:
+                offered = self._list_offered(fork, actors, active)
+            if not offered:
+                break
+            input = self._pick(rng, offered, weights, calls)
+            if (actor := self._find_actor(input)) is not None:
+                thread = actors.setdefault(actor, len(actors) + 1)
+            elif 0 < position < prefix and rng.random() < 0.7:  # a switch takes time
+                thread = calls[-1][0]
+            elif len(active) == self._threads:
+                thread = rng.choice(active)
+            else:  # the second call that may overlap gets another thread than the first
+                thread = rng.choice([n for n in range(1, self._threads + 1) if [n] != active])
+            calls.append((thread, input))
+            if edges := [e for e in graph.expand(node).get(input, ()) if not e[0].is_beyond]:
+                before, node = node, graph.node(rng.choice(edges)[1])
+                last_change = last_change if node is before else position
+        if len(calls) < prefix + 2:  # the walk has reached an end
+            prefix = rng.randrange(max(len(calls) - 1, 1))
+        if writers and self._count_writers(fork, calls[prefix:]) < writers:
+            return None
+        seed = rng.getrandbits(32)
+        if 0 <= last_change < prefix:  # once the last seat is sold, few races are left
+            seed, remainder = divmod(seed, 8)
+            if remainder:
+                return None
+        scenario = Scenario(start, seed, tuple(calls), prefix)
+        while 1 < len({thread for thread, _ in scenario.calls[prefix:]}) <= self._threads:
+            if self.explore(scenario, [first]).is_valid:
+                observes = next(self._observes_start) or not self.may_skip_observe
+                return replace(scenario, observes_start=observes)
+            scenario = scenario.without(len(scenario.calls) - 1)
+        return None
+
+    def _count_writers(self, node: Node, calls: Sequence[tuple[int, AbstractInput]]) -> int:
+        edges = self._graph.expand(node)
+        first_calls = dict(reversed(calls)).values()
+        return sum(any(key != node.key for _, key in edges.get(x, ())) for x in first_calls)
+
+    def _list_offered(
+        self, node: Node, actors: dict[Any, int], active: Sequence[int]
+    ) -> Sequence[AbstractInput]:
+        """active: the threads whose calls may overlap so far."""
+        self._graph.expand(node)
+        if len(active) < self._threads:
+            return node.offered
+        allowed = [None, *(actor for actor, thread in actors.items() if thread in active)]
+        return [input for input in node.offered if self._find_actor(input) in allowed]
+
+    def _pick(
+        self,
+        rng: random.Random,
+        offered: Sequence[AbstractInput],
+        weights: dict[Any, int],
+        calls: Sequence[tuple[int, AbstractInput]],
+    ) -> AbstractInput:
+        signatures = list(dict.fromkeys(input.signature for input in offered))
+        (signature,) = rng.choices(signatures, [weights[s] for s in signatures])
+        own = [input for input in offered if input.signature is signature]
+        if calls and rng.random() < 0.6:  # races need calls about the same thing
+            earlier = self._list_arguments(rng.choice(calls[-3:])[1])
+            own = [s for s in own if any(x in earlier for x in self._list_arguments(s))] or own
+        return rng.choice(own)
+
+    def _list_arguments(self, input: AbstractInput) -> list[Any]:
+        if input not in self._arguments:
+            assert input.label
+            names = self._graph.methods.list_given(input.label.signature)
+            given = [input.label.values[name] for name in names if name in input.label.values]
+            self._arguments[input] = [shape.to_plain(value) for value, shape in given]
+        return self._arguments[input]
+
+    def _find_actor(self, input: AbstractInput) -> Any:
+        assert input.label
+        if input.label.signature.has_identity:
+            return input.label.signature.process, input.label.actor
+        return next((x for x in self._list_arguments(input) if x in self._callers), None)
+
+    def explore(self, scenario: Scenario, starts: Sequence[Node]) -> Orders:
+        """Takes the calls in every order that their threads allow."""
+        graph = self._graph
+        predecessors = scenario.list_predecessors()
+        orders = Orders()
+        enabled = set()
+        ways: dict[tuple[int, Node], tuple[tuple[int, AbstractInput], ...]]
+        ways = {(0, node): () for node in starts}
+        queue = list(ways)
+        for done, node in queue:
+            for i in list_next(done, predecessors):
+                way = (*ways[done, node], scenario.calls[i])
+                input = scenario.calls[i][1]
+                edges = graph.expand(node).get(input, ())
+                if edges:
+                    enabled.add(i)
+                elif input.signature in self._preconditions:
+                    return Orders(is_excluded=True)
+                else:
+                    orders.disabled.append(replace(scenario, calls=way, prefix=len(way)))
+                for label, target in edges:
+                    if label.is_beyond:
+                        return Orders(is_excluded=True)
+                    if len(queue) > MAX_CONFIGURATIONS:
+                        return orders
+                    following = (done | 1 << i, graph.node(target))
+                    if following not in ways:
+                        ways[following] = way
+                        queue.append(following)
+        orders.is_valid = len(enabled) == len(scenario.calls)
+        return orders
+
+    def find_inputs(self, start: int, texts: Sequence[str]) -> list[AbstractInput] | None:
+        """The calls of a saved failure; None if the spec no longer has one of them."""
+        graph = self._graph
+        found: dict[str, AbstractInput] = {}
+        nodes = {graph.node(graph.starts[start])}
+        for _ in texts:
+            steps = [x for node in nodes for x in graph.expand(node).items() if x[0].text in texts]
+            found |= {input.text: input for input, _ in steps}
+            if found.keys() == set(texts):
+                return [found[text] for text in texts]
+            nodes = {graph.node(key) for _, edges in steps for m, key in edges if not m.is_beyond}
+        return None if texts else []
+
+
+def list_next(done: int, predecessors: Sequence[int]) -> Iterator[int]:
+    """The calls that can follow those with a bit in `done`."""
+    return (i for i, bits in enumerate(predecessors) if not (done >> i & 1 or bits & ~done))

@@ -1,0 +1,495 @@
+"""Runs real threads one at a time, so that a seed decides how they interleave.
+
+Each thread has a gate, which is a closed lock. Whatever can block, or be seen by another thread,
+is patched to call `hand_over` first. That chooses a thread, opens its gate, and waits at its own.
+A thread that would block leaves a condition, `Task.ready`, and is not chosen until that is true.
+
+The invariant: one thread runs, and at each choice, the set of threads that can go on depends only
+on the earlier choices. So a thread keeps its turn until a server has answered it or is known to
+make it wait, and time is virtual. It passes when no thread can run, or when one is chosen that
+sleeps or has a timeout shorter than the patience.
+
+An event loop is a thread that waits in its selector. This is a request to FastAPI's test client:
+
+    caller 1   posts the request to a loop, and waits for a future     ready: the future is done
+    loop       puts the endpoint into a queue, and calls `select`      ready: a socket is readable
+    worker     runs the endpoint, and switches before its UPDATE       ready: always
+    caller 2   is chosen, so its request reads the row first
+"""
+
+from __future__ import annotations
+
+import _thread
+import ctypes
+import threading
+from collections.abc import Callable
+from concurrent.futures import Future
+from contextlib import suppress
+from functools import partial
+from itertools import count
+from time import sleep
+from typing import Any
+
+from spectrace.core.system.clocks import perf_counter
+from spectrace.drivers.aio.background import Scope
+from spectrace.drivers.aio.watchdog import POLL_SECONDS, Interrupted, Watchdog
+from spectrace.races.adoption import list_other_threads
+from spectrace.races.clocks import SKIPPED
+from spectrace.races.findings import Findings, Limit
+from spectrace.races.loops import Loops
+from spectrace.races.schedules import MAX_POINTS, Schedule
+from spectrace.races.sockets import Sockets
+from spectrace.races.tasks import (
+    FIRST_BACKGROUND,
+    MAIN,
+    MAX_STOPS,
+    MIN_DELAY,
+    Stop,
+    Stuck,
+    Task,
+    acquire,
+    local,
+    release,
+    uncontrolled,
+)
+
+FIRST_EVENT = 1_000_000  # the number of the first event for a loop
+MAX_SLEEPS = 20  # of one thread, that end whatever their length, until a call begins or ends
+MAX_PERSISTENT_SLEEPS = 500
+SPIN_POINTS = 1_000  # after which a sleep ends although other threads can still run
+OUTSIDE_SECONDS = 0.2  # for a server to end a wait, before the spec is asked whether it has to
+DEFAULT_TIMEOUT = 10.0  # for that, if it has to, and there is no `step_timeout`
+STOP_SECONDS = 2.0  # for a thread to unwind
+
+# The originals, since these are patched during a run.
+_start = threading.Thread.start
+_join = threading.Thread.join
+_is_alive = threading.Thread.is_alive
+
+
+class Scheduler:
+    """The threads of one schedule.
+
+    patience: the virtual seconds after which a call that waits counts as staying so.
+    grace: the real seconds that threads outside the scheduler get to end a wait.
+    """
+
+    def __init__(
+        self,
+        schedule: Schedule,
+        watchdog: Watchdog,
+        scope: Scope,
+        findings: Findings,
+        patience: float,
+        grace: float = 0.0,
+    ) -> None:
+        self.schedule = schedule
+        self.findings = findings
+        self.main = self.running = Task(self, MAIN, threading.current_thread(), is_inside=False)
+        self.tasks = {MAIN: self.main}
+        self.loops = Loops()
+        self.sockets = Sockets()
+        self.other_threads = list_other_threads(findings.parked)
+        self.now = 0.0
+        self.moves = 0
+        """Grows whenever a thread may have done something that another one waits for."""
+        self.scope = scope
+        self.errors = scope.errors
+        """The exceptions of threads, callbacks and finalizers."""
+        self.allowed_errors: tuple[type[BaseException], ...] = ()
+        self.jobs: dict[Future[Any], None] = {}
+        """Those of executors whose outcome nobody has read."""
+        self.held: dict[Any, Task] = {}
+        """The locks that were taken, with their holders."""
+        self.system_locks: set[object] = set()
+        """Those of the operating system that were taken."""
+        self.database_waits: dict[Any, dict[int, set[int]]] = {}
+        """For each client of PostgreSQL, what its backends were last seen to wait for."""
+        self.starting_children: set[Task] = set()
+        self.children: list[tuple[object, Any]] = []
+        """The child processes of calls."""
+        self.excuse: Limit | None = None
+        """It applies if the schedule fails."""
+        self.tracer: Any = None
+        """The `LineTracer`, if the driver names modules."""
+        self.has_calls = False
+        """Is there a call that has not ended?"""
+        self.is_spinning = False
+        self.is_settling = False
+        self.is_at_rest = False
+        """Does the main thread run because nothing else can or may?"""
+        self.is_idle = False
+        """Does the scheduler wait in real time, since no thread can run?"""
+        self.is_persistent = False
+        """Would a call that stays waiting be a failure? Then sleeps and servers get more time."""
+        self.is_ending = False
+        """Is the schedule judged, so that errors no longer count?"""
+        self.unanswered: str | None = None
+        """What outside the scheduler has not ended a wait in time."""
+        self.was_helped = False
+        """Has a thread outside the scheduler ended a wait?"""
+        self._watchdog = watchdog
+        self.late_call = watchdog.late_call
+        self.patience = patience
+        self._grace = grace
+        self._is_over = False
+        self._numbers = count(FIRST_BACKGROUND)
+        self._ready: list[int] = []
+        for task in findings.parked:
+            task.scheduler = self
+        self.note_progress()
+
+    def note_progress(self) -> None:
+        """A call begins or ends."""
+        self.moves += 1
+        self._progress_at = self.now
+        self._points = 0
+        self._has_grace = self._grace > 0
+        for task in self.tasks.values():
+            task.sleeps = 0
+
+    # threads and events
+
+    def add(self, task: Task) -> Task:
+        """Numbers a thread of the code when it first has work, whether it is new or reused."""
+        task.number, task.points, task.successor = next(self._numbers), 0, None
+        self.tasks[task.number] = task
+        return task
+
+    def add_event(self, owner: Task, happen: Callable[[], object], **state: Any) -> Task:
+        """Lets the schedule decide when something happens to the loop that `owner` runs."""
+
+        def deliver() -> Task:
+            self.remove_event(event)
+            self.moves += 1
+            if event.due is not None:
+                self.advance(event.due)
+                owner.sleeps = event.sleeps
+            happen()
+            return owner
+
+        number = next(number for number in count(FIRST_EVENT) if number not in self.tasks)
+        event = Task(self, number, owner.thread, deliver=deliver, sleeps=owner.sleeps, **state)
+        self.tasks[number] = event
+        return event
+
+    def remove_event(self, event: Task) -> None:
+        if self.tasks.get(event.number) is event:
+            del self.tasks[event.number]
+            self._ready = [number for number in self._ready if number != event.number]
+
+    def start(self, thread: threading.Thread, number: int | None = None) -> Task:
+        """Starts a thread, which waits until it is chosen. A caller really starts only then."""
+        task = Task(self, number or MAIN, thread, is_stopped=self._is_over, is_started=not number)
+        task.is_of_call = bool(number) or self.has_calls
+        vars(thread).update(run=partial(_run, task, thread.run), _daemonic=True)
+        if number:
+            self.tasks[number] = task
+            vars(thread)["_started"].wait = bool  # waiting for it would cost two more switches
+            return task
+        with uncontrolled():
+            _start(thread)
+        return self.add(task)
+
+    def enter(self, task: Task) -> None:
+        """A thread calls this when it is first chosen."""
+        local.task = task
+        self.scope.enter_thread()
+        self.findings.watch_native_calls()
+        if self.tracer:
+            self.tracer.enter_thread()
+
+    def leave(self, task: Task) -> None:
+        """A thread calls this when it ends."""
+        local.task = None
+        task.clean_up()
+        task.is_done, task.is_inside = True, False
+        self.moves += 1
+        if not (task.is_stopped or task.is_released):
+            self._resume(self._pick_or_fail(task))
+
+    def _resume(self, task: Task) -> None:
+        self.running = task
+        release(task.gate)
+        if not task.is_started:
+            task.is_started = True
+            try:
+                _start(task.thread)
+            except RuntimeError as error:  # no further thread can be started
+                self.errors.append(error)
+                self._resume(self.main)
+
+    def release_locks(self, task: Task) -> None:
+        """A lock may outlive the schedule, and the code had no chance to release it."""
+        for lock in [lock for lock, holder in self.held.items() if holder is task]:
+            with suppress(RuntimeError):
+                if type(lock) is _thread.LockType:
+                    lock.release()
+                elif lock._is_owned():
+                    lock._release_save()
+
+    # choosing
+
+    def hand_over(self, task: Task) -> None:
+        """Returns when `task` is chosen, which for a lasting one may be in a later schedule."""
+        if task is self.main and self.late_call != self._watchdog.late_call:
+            raise Interrupted  # an event loop has swallowed the first one
+        local.task = None  # conditions and finalizers may use locks
+        try:
+            while not task.is_released:
+                task.scheduler._await_turn(task)
+                errand, task.errand = task.errand, None
+                if errand is None:
+                    break
+                errand()
+        finally:
+            local.task = None if task.is_released else task
+        if task.scheduler is not self and not task.is_released:
+            task.scheduler.enter(task)
+        if task.is_stopped:
+            raise Stop
+        if task is self.main and self._points > MAX_POINTS:
+            raise Stuck
+
+    def _await_turn(self, task: Task) -> None:
+        chosen = self._pick_or_fail(task)
+        if chosen is not task and not task.is_stopped:
+            self._resume(chosen)
+            # With a timeout, the watchdog can interrupt any thread that calls `drive`.
+            while not acquire(task.gate, True, POLL_SECONDS if task is self.main else -1):
+                pass
+
+    def _pick_or_fail(self, last: Task) -> Task:
+        try:
+            while (chosen := self._pick(last)) and chosen.deliver:
+                last = chosen.deliver()
+        except Exception as error:  # in the condition of a client
+            self.errors.append(error)
+            chosen = None
+        self.is_at_rest = chosen is None
+        return chosen or self.main
+
+    def _pick(self, last: Task) -> Task | None:
+        self._watchdog.call += 1
+        self._points += 1
+        last.points += 1
+        if self._points > MAX_POINTS:
+            self.is_spinning = True
+            return None
+        if self.is_settling and (self.is_at_rest or (self.errors and not self.is_ending)):
+            return None
+        ready = self._list_ready()
+        timed = [task for task in self.tasks.values() if task.due is not None]
+        first = min(timed, key=_get_due) if timed else None
+        if not ready:
+            return self._wait_for_any(first, timed)
+        sleeping = []
+        if first and first.is_impatient and first.number not in ready and not self._find_outside():
+            if first.is_sleeping and self._points % SPIN_POINTS == 0:
+                return first
+            if _get_due(first) <= self._progress_at + self.patience:
+                sleeping.append(first.number)
+        for number in ready:
+            if number not in self._ready and self.tasks[number].is_relaying:
+                last.successor = last.successor if number == last.number else number
+        self._ready = ready
+        current, is_inside = last.number, last.is_inside
+        if last.is_relaying and current not in ready and last.successor in ready:
+            current, is_inside, last.successor = last.successor, True, None
+        point = (last.number, last.call, last.points)
+        return self.tasks[self.schedule.choose(point, current, ready, sleeping, is_inside)]
+
+    def _list_ready(self) -> list[int]:
+        parked = self.findings.parked
+        for task in [task for task in parked if task.due is not None or _can_go_on(task, 0)]:
+            parked.remove(task)
+            self.add(task)
+        return [number for number, task in self.tasks.items() if _can_go_on(task, self.now)]
+
+    # time
+
+    def _find_outside(self) -> str | None:
+        for channel in self.sockets.readers.values():
+            if channel and channel.is_asking:  # a call may wait for the thread that reads
+                return f"an answer from {channel.peer}"
+        return next((task.outside for task in self.tasks.values() if task.outside), None)
+
+    def _must_persist(self) -> bool:
+        """The main thread cannot resume a wait in `setup`, or in a callback of its loop."""
+        is_in_callback = self.main.is_inside and not self.main.is_relaying
+        return self.is_persistent or is_in_callback or not self.is_settling
+
+    def _wait_for_any(self, first: Task | None, timed: list[Task]) -> Task | None:
+        """No thread can run. Time is skipped, unless something outside may end a wait first."""
+        self._ready = []
+        if self.loops.futures and (woken := self._poll(0)):  # some conditions look closer then
+            return woken
+        if self.is_ending or (self.is_settling and not self.has_calls):
+            return self._pass_time(timed, is_awaited=self.is_ending and self.has_calls)
+        seconds = self._watchdog.seconds or DEFAULT_TIMEOUT
+        if outside := self._find_outside():
+            is_needed = self._must_persist()
+            end = self._progress_at + (seconds if is_needed else OUTSIDE_SECONDS)
+            first = first if first and _get_due(first) <= end else None
+            end = _get_due(first) if first else end
+            if woken := self._poll(end - self.now):
+                return woken
+            self.now = max(self.now, end)
+            self.unanswered = outside if is_needed and not first else None
+            return first
+        if self._has_grace and (woken := self._poll(self._grace)):
+            self.was_helped = True
+            return woken
+        self._has_grace = False
+        woken = self._pass_time(timed, is_awaited=True)
+        if not woken and self._must_persist() and self.findings.has_server_timeout:
+            return self._poll(seconds)
+        if not woken and self._must_persist() and self.sockets.readers:
+            return self._poll(OUTSIDE_SECONDS)
+        return woken
+
+    def _poll(self, seconds: float) -> Task | None:
+        end = perf_counter() + seconds
+        self.is_idle = True
+        try:
+            while not (ready := self._list_ready()) and perf_counter() < end:
+                sleep(MIN_DELAY)
+                self._watchdog.call += 1
+        finally:
+            self.is_idle = False
+        return self.tasks[ready[0]] if ready else None
+
+    def _pass_time(self, timed: list[Task], is_awaited: bool) -> Task | None:
+        """The first thread whose wait ends by itself."""
+        is_persistent = is_awaited and self._must_persist()
+        most = MAX_PERSISTENT_SLEEPS if is_persistent else MAX_SLEEPS
+        for task in timed:
+            is_soon = _get_due(task) <= self._progress_at + self.patience
+            matters = is_soon or is_persistent or (task.serves_call and is_awaited)
+            is_delay = task.is_sleeping or isinstance(task.thread, threading.Timer)
+            wakes = is_delay and task.sleeps < most and matters
+            is_in_setup = task.thread is self.main.thread and not self.is_settling
+            if wakes or (is_soon and is_awaited) or is_in_setup:
+                # A thread that polls through a very long sleep of another one oversleeps.
+                rested = (each for each in timed if each.sleeps < SPIN_POINTS or each is task)
+                first = min(rested, key=_get_due)
+                expires = any(x.is_deadline and _get_due(x) <= _get_due(first) for x in timed)
+                if expires and not (is_soon or task.serves_call or is_in_setup):
+                    continue
+                first.sleeps += 1
+                return first
+        return None
+
+    def advance(self, due: float) -> None:
+        seconds = due - self.now
+        if seconds <= 0:
+            return
+        self.now = due
+        if self.has_calls and self.findings.spend_real_time(seconds):
+            end = perf_counter() + seconds
+            while (left := end - perf_counter()) > 0:
+                sleep(min(left, POLL_SECONDS))
+                self._watchdog.call += 1
+        else:
+            SKIPPED.add(seconds)
+
+    # ending
+
+    def settle(self, run_loop: Callable[[], object] | None = None) -> None:
+        """Lets the threads run until all have ended or wait, or one has failed."""
+        self.is_settling = True
+        self.is_at_rest = False
+        self.main.is_inside = run_loop is not None
+        try:
+            with suppress(Stuck):
+                (run_loop or partial(self.main.wait, bool))()
+        finally:
+            self.is_settling = self.is_at_rest = self.main.is_inside = False
+            self.note_progress()
+
+    def list_threads(self) -> list[Task]:
+        """Those that have not ended, except for the main one."""
+        tasks = list(self.tasks.values())[1:]
+        return [task for task in tasks if not (task.deliver or task.is_done or task.is_released)]
+
+    def stop(self, tasks: list[Task]) -> None:
+        """Unwinds threads, one at a time."""
+        if self.running is not self.main:  # it was interrupted, so no thread can be scheduled
+            tasks = [x for x in self.list_threads() if x is self.running or not x.is_lasting]
+        fresh = [task for task in tasks if not task.is_stopped]
+        for task in fresh:
+            task.is_stopped = True
+        with uncontrolled():
+            for task in sorted(fresh, key=lambda task: task is not self.running):
+                self._unwind(task)
+            self.running = self.main
+            acquire(self.main.gate, False)
+
+    def _unwind(self, task: Task) -> None:
+        with suppress(RuntimeError):  # it is open already
+            release(task.gate)
+        if not _await_end(task, POLL_SECONDS if task is self.running else STOP_SECONDS):
+            if not task.is_done:
+                ident = ctypes.c_ulong(task.thread.ident or 0)
+                ctypes.pythonapi.PyThreadState_SetAsyncExc(ident, ctypes.py_object(Stop))
+            if not _await_end(task, STOP_SECONDS):
+                self.unanswered = "native code"
+
+    def close(self) -> list[Task]:
+        """Parks the lasting threads, and stops all others. Returns those that do not end."""
+        self._is_over = True
+        known = list(self.tasks.values())
+        self.stop([x for x in known[1:] if not x.deliver and (x.is_done or not x.is_lasting)])
+        for task in self.list_threads():
+            if task not in known:  # a thread has started it while it was unwound
+                self._unwind(task)
+            elif not task.is_stopped:
+                task.due = task.due and task.due - self.now
+                self.findings.parked.append(task)
+        return [task for task in self.list_threads() if task.is_stopped and _is_alive(task.thread)]
+
+
+def _run(task: Task, body: Callable[[], object]) -> None:
+    acquire(task.gate)
+    is_relaying, task.is_relaying = task.is_relaying, False
+    try:
+        try:
+            if not task.is_released:
+                task.scheduler.enter(task)
+            if not task.is_stopped:
+                body()
+        finally:
+            local.task = None
+    except BaseException as error:
+        scheduler = task.scheduler
+        is_clean_exit = isinstance(error, SystemExit) and not error.code
+        if task.is_stopped or isinstance(error, Stop):
+            scheduler.release_locks(task)
+        elif not (is_clean_exit or isinstance(error, scheduler.allowed_errors)):
+            scheduler.errors.append(error)
+    try:
+        vars(task.thread).pop("run", None)
+        task.is_relaying = is_relaying
+        task.scheduler.leave(task)
+    except Stop:  # the one that `_unwind` sends can arrive after the body has ended
+        task.scheduler.leave(task)
+
+
+def _await_end(task: Task, seconds: float) -> bool:
+    end = perf_counter() + seconds
+    while _is_alive(task.thread) and task.stops <= MAX_STOPS:
+        if perf_counter() > end:
+            return False
+        _join(task.thread, MIN_DELAY)
+    return True
+
+
+def _can_go_on(task: Task, now: float) -> object:
+    if task.is_done or task.is_stopped:
+        return False
+    is_due = task.due is not None and task.due <= now
+    return task.ready is None or task.ready() or is_due or task.errand
+
+
+def _get_due(task: Task) -> float:
+    return task.due or 0.0

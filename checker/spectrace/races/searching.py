@@ -1,0 +1,242 @@
+"""Plays the schedules of a scenario, and tells failures from calls that break a precondition."""
+
+from __future__ import annotations
+
+import inspect
+import random
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from contextlib import ExitStack, contextmanager
+from dataclasses import replace
+from types import ModuleType
+
+from spectrace.drivers.driver import MARKS
+from spectrace.drivers.errors import DriverError, describe_exception, suggest
+from spectrace.drivers.methods import list_members
+from spectrace.drivers.player import Player
+from spectrace.drivers.runner import SHRINK_SECONDS
+from spectrace.races.adoption import ADOPTION, list_other_threads, release_threads
+from spectrace.races.aliases import ALIASES
+from spectrace.races.async_calls import AsyncRun
+from spectrace.races.clients import CLIENTS
+from spectrace.races.clocks import CLOCKS, SKIPPED
+from spectrace.races.files import FILES
+from spectrace.races.findings import REAL_SECONDS, Findings, Limit
+from spectrace.races.judge import MissingWait
+from spectrace.races.lines import LineTracer
+from spectrace.races.loops import LOOPS, shift_timers
+from spectrace.races.playing import Run
+from spectrace.races.primitives import PRIMITIVES
+from spectrace.races.scenarios import Scenario, Scenarios
+from spectrace.races.schedules import Point, Schedule
+from spectrace.races.sockets import SOCKETS
+from spectrace.races.sqlite import SQLITE
+from spectrace.races.threads import ThreadRun
+
+GRACE_SECONDS = 2.0  # for threads that were running before, to end a wait
+PROFILED_CALLS = 8  # of each action, in which native extensions are looked for
+SHORT_PAUSES = 100  # schedules, after which every second one has a long pause
+MAX_PROBES = 20  # sequences that are tried to see whether a failure breaks a precondition
+
+
+class Searcher:
+    """Raises DriverError if the driver cannot be used with threads."""
+
+    def __init__(self, player: Player, threads: int) -> None:
+        self.player = player
+        self.methods = methods = player.graph.methods
+        self._driver = driver = methods.driver
+        self._check_driver()
+        actions = methods.spec.actions
+        self._blocking = methods.select("blocking", actions)
+        preconditions = methods.select("preconditions", actions)
+        if both := self._blocking & preconditions:
+            raise self._error(f"`{both.pop().name}` is in `blocking` and in `preconditions`")
+        callers = methods.spec.sorts[driver.callers] if driver.callers else ()
+        self.scenarios = Scenarios(player.graph, threads, preconditions, callers)
+        modules = [x.__name__ if isinstance(x, ModuleType) else x for x in driver.switch_in]
+        self.tracer = LineTracer(modules) if modules else None
+        steps = [n for n, x in list_members(driver) if n == "perform" or hasattr(x, MARKS)]
+        self.is_async = any(inspect.iscoroutinefunction(getattr(driver, n)) for n in steps)
+        self.findings = Findings(modules)
+        self.is_blocked = False
+        """Has a limit come up that would make every further schedule slow or wrong?"""
+        self._stopping: Run | None = None  # the last run that has passed and stopped a thread
+        self._drawn = 0
+        self._profiled: Counter[str] = Counter()
+        self._has_tried_grace = False
+        self.not_waiting: set[str] = set()
+        """The actions whose guards may be preconditions, so that a failure proves nothing."""
+        self._probes: dict[object, Run] = {}
+
+    def _error(self, text: str, hint: str | None = None) -> DriverError:
+        return DriverError(f"{self._driver.__name__}: {text}", hint)
+
+    def _check_driver(self) -> None:
+        driver, methods = self._driver, self.methods
+        if methods.outputs:
+            raise self._error("`threads` cannot be combined with `outputs`")
+        for step in methods.spec.actions:
+            if not (step.kind == "action" or step.is_switched_off or step in methods.skipped):
+                text = f"with `threads`, only actions are taken, not the {step.kind} `{step.name}`"
+                raise self._error(text, "list it in `skip`")
+        if not _is_list(driver.switch_in, str | ModuleType):
+            raise self._error("`switch_in` must be a list of modules or their names")
+        if not _is_list(driver.clients, object) or not all(map(callable, driver.clients)):
+            raise self._error("`clients` must be a list of functions that return context managers")
+        if not (isinstance(driver.aborts, tuple) and _is_list(driver.aborts, type)):
+            raise self._error("`aborts` must be a tuple of classes of exceptions")
+        if not _is_list(driver.allowed_errors, type):
+            raise self._error("`allowed_errors` must be a tuple of classes of exceptions")
+        if not (isinstance(driver.patience, int | float) and driver.patience >= 0):
+            raise self._error("`patience` must be a number of seconds")
+        if driver.callers is not None and driver.callers not in list(methods.spec.sorts):
+            text = f"`callers` is {driver.callers!r}, but {methods.spec.name} has no such sort"
+            raise self._error(text, suggest(driver.callers, methods.spec.sorts))
+
+    @contextmanager
+    def patching(self) -> Iterator[None]:
+        runtime = self.player.runtime
+        runtime.background.follows_threads = False
+        # The aliases come first, since the runtime hides all objects from the garbage collector.
+        with ALIASES, runtime, ExitStack() as stack:
+            for context in (PRIMITIVES, ADOPTION, CLOCKS, SOCKETS, LOOPS, FILES, SQLITE, CLIENTS):
+                stack.enter_context(context)
+            if self.tracer:
+                stack.enter_context(self.tracer.monitoring())
+            for client in self._driver.clients:
+                try:
+                    stack.enter_context(client())
+                except Exception as error:
+                    text = f"a function in `clients` fails with {describe_exception(error)}"
+                    hint = "it takes no argument, and returns a context manager"
+                    raise self._error(text, hint) from error
+            stack.callback(self._release)
+            yield
+
+    def _release(self) -> None:
+        for loop in self.findings.loops:
+            shift_timers(loop, -SKIPPED.monotonic)
+        release_threads(self.findings.parked)
+
+    def _play(self, scenario: Scenario, schedule: Schedule, grace: float = 0.0) -> Run:
+        kind = AsyncRun if self.is_async else ThreadRun
+        run = kind(self.player, scenario, schedule, self.tracer, self.findings, grace)
+        names = [input.name for _, input in scenario.calls]
+        self.findings.is_profiling = any(self._profiled[name] < PROFILED_CALLS for name in names)
+        self._profiled.update(names)
+        try:
+            run.play()
+        finally:
+            self.findings.is_profiling = False
+        return run
+
+    def _play_in_real_time(self, failure: Run) -> Run:
+        """A failure may be due to a server whose clock has fallen behind."""
+        self.findings.real_seconds, SKIPPED.wall = REAL_SECONDS, 0.0
+        run = self._replay(failure)
+        if run.error is not None and SKIPPED.wall:
+            reason = f"sleeps too long for the server's clock in `{self.findings.server_clock}`"
+            run.limit = Limit(reason, "shorten its sleeps and expiry times for the test", True)
+        self.findings.real_seconds = 0
+        return run
+
+    def play(self, scenario: Scenario, schedule: Schedule) -> Run:
+        """A run that has neither an `error` nor an `order` broke a precondition, or met a limit."""
+        is_late = SKIPPED.wall > 0
+        run = self._play(scenario, schedule)
+        if is_late and run.error is not None and not run.is_hanging:
+            SKIPPED.wall = 0.0  # earlier schedules may have outlasted the token of a fixture
+            run = self._replay(run)
+            if run.error is None:
+                warning = "a failure has vanished when the clock was set back to the real date"
+                self.findings.warnings[f"{warning}; make whatever expires in `setup`"] = None
+        run = self._confirm(run)
+        if run.limit:
+            self.findings.add_limit(run.limit.reason, run.limit.remedy)
+            self.is_blocked |= run.is_hanging or run.limit.is_final
+            run.error = run.order = None
+        elif run.error is None:
+            self._stopping = run if run.stopped else self._stopping
+        elif not run.is_hanging and self._breaks_precondition(run):
+            run.error = run.order = None
+        else:
+            self.findings.real_seconds = SHRINK_SECONDS
+        return run
+
+    def _replay(self, run: Run, grace: float = 0.0) -> Run:
+        return self._play(run.scenario, Schedule(run.schedule.taken), grace)
+
+    def _confirm(self, run: Run) -> Run:
+        """The run that counts. It has a `limit` if its failure may be due to the scheduler."""
+        findings = self.findings
+        if findings.server_clock and SKIPPED.wall:
+            warning = "skipped time was not applied to the server's clock, which matters in"
+            findings.warnings[f"{warning} `{findings.server_clock}`"] = None
+            if run.error is not None and not run.is_hanging:
+                run = self._play_in_real_time(run)
+        if run.is_hanging and run.limit and not run.limit.is_final:  # it may also hang alone
+            alone = self._play(replace(run.scenario, prefix=len(run.scenario.calls)), Schedule())
+            return alone if alone.is_hanging else run
+        if run.error is None or run.is_hanging or run.limit:
+            return run
+        earlier, self._stopping = self._stopping, None
+        again = earlier and self._replay(earlier)
+        if earlier and again and again.error and len(again.stopped) < len(earlier.stopped):
+            reason = f"needs `{earlier.stopped[0]}`, which was stopped after an earlier schedule"
+            run.limit = Limit(reason, "start it in each `setup`, or before the run", True)
+        if not self._has_tried_grace and list_other_threads(findings.parked):
+            self._has_tried_grace = True
+            if self._replay(run, GRACE_SECONDS).was_helped:
+                reason = f"waits for a thread that is not scheduled, in {run.describe_waiting()}"
+                run.limit = Limit(reason, "start that thread in `setup`", True)
+        return run
+
+    def repeat(self, scenario: Scenario, forced: Mapping[Point, int]) -> Run:
+        return self.play(scenario, Schedule(forced))
+
+    def play_random(self, scenario: Scenario, rng: random.Random, count: int) -> Iterator[Run]:
+        points = 10
+        for _ in range(count):
+            # Long calls need few switches, at any of their points.
+            chance = rng.choice((0.5, 0.2, min(0.5, 4 / points), min(0.2, 2 / points)))
+            self._drawn += 1
+            pause = 2 * points if self._drawn > SHORT_PAUSES and self._drawn % 2 else 0
+            run = self.play(scenario, Schedule(rng=rng, chance=chance, pause=pause))
+            yield run
+            points = len(run.schedule.options)
+            if not points:
+                return
+
+    def _breaks_precondition(self, run: Run) -> bool:
+        """A guard may be a precondition if the code does not wait there even when called alone.
+
+        Code that raises there does check the guard, so that explains only an exception.
+        """
+        if not run.calls:
+            return False
+        aborted = [position for position, call in run.calls.items() if call.is_aborted]
+        unbegun = [i for i in range(len(run.scenario.calls)) if i not in run.calls]
+        scenario = run.scenario.without(*aborted, *unbegun)
+        orders = self.scenarios.explore(scenario, run.starts)
+        if orders.is_excluded:
+            return True
+        sequences = [x for x in orders.disabled if x.calls[-1][1].signature not in self._blocking]
+        for sequence in sequences[:MAX_PROBES]:
+            probe = self._probe(sequence)
+            last = probe.calls.get(len(sequence.calls) - 1)
+            returns = isinstance(probe.error, MissingWait)
+            if last and (returns or (probe.has_raised and run.has_raised)):
+                self.not_waiting.add(last.input.name)
+                return True
+        return False
+
+    def _probe(self, sequence: Scenario) -> Run:
+        key = (sequence.start, sequence.calls)
+        if key not in self._probes:
+            self._probes[key] = self._play(sequence, Schedule())
+        return self._probes[key]
+
+
+def _is_list(value: object, kind: object) -> bool:
+    return isinstance(value, list | tuple) and all(isinstance(x, kind) for x in value)  # type: ignore[arg-type]

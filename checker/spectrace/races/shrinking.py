@@ -1,0 +1,174 @@
+"""Looks for a failure with fewer calls, then with fewer that overlap, then with fewer switches."""
+
+from __future__ import annotations
+
+import heapq
+import random
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+from itertools import chain, combinations, count
+
+from spectrace.core.system.clocks import perf_counter
+from spectrace.races.playing import Run
+from spectrace.races.scenarios import Scenario
+from spectrace.races.schedules import Point, Schedule
+from spectrace.races.searching import Searcher
+
+RANDOM_SCHEDULES = 40  # for each smaller scenario
+MAX_PAIRS = 12  # of requests that are tried on their own
+SYSTEMATIC_SCHEDULES = 500
+MAX_LENGTH_FOR_PAIRS = 12
+
+
+class ScheduleShrinker:
+    """`best` is the smallest failure so far."""
+
+    def __init__(self, searcher: Searcher, failure: Run, seconds: float) -> None:
+        self.best = failure
+        self._searcher = searcher
+        self._end = perf_counter() + seconds
+        self._seconds = seconds
+        self._rng = random.Random(0)
+        self._tried: set[Scenario] = set()
+
+    def is_repeatable(self) -> bool:
+        """The first schedule may have filled caches, so similar ones count, too."""
+        return self._search(self.best.scenario, self.best.schedule.taken)
+
+    def shrink(self) -> None:
+        has_requests = self.best.has_requests
+        if has_requests:
+            self._accept(self._play_pairs())
+        while any(self._try(*candidate) for candidate in self._list_smaller()):
+            pass
+        if has_requests and self._end:
+            # Even if the time is up: dozens of switches would make the report unreadable.
+            self._end = max(self._end, perf_counter() + self._seconds / 2)
+            if self._accept(self._list_single_switches()):
+                return
+        self._remove_switches()
+        self._accept(self._list_by_preemptions())
+        self._remove_switches()
+        if self.best.schedule.switches > self.best.schedule.preemptions == 1 and not has_requests:
+            runs = self._interrupt_first_thread(self.best.scenario)
+            self._accept(run for run in runs if run.schedule.switches == 1)
+
+    def _play_pairs(self) -> Iterator[Run]:
+        """Requests are too slow to remove one by one, and most races need only two in lockstep."""
+        best, searcher = self.best, self._searcher
+        distinct = {tuple(input for _, input in x.calls): x for x in self._list_pairs()}
+        smaller = [x for x in distinct.values() if len(x.calls) < len(best.scenario.calls)]
+        valid = [x for x in smaller if searcher.scenarios.explore(x, best.starts).is_valid]
+        for chance in (1.0, 0.7, 0.4):
+            for scenario in sorted(valid, key=lambda x: x.prefix)[:MAX_PAIRS]:
+                yield searcher.play(scenario, Schedule(rng=self._rng, chance=chance))
+
+    def _list_pairs(self) -> Iterator[Scenario]:
+        """Two calls that may overlap, after a short way to each state that the calls reach."""
+        graph, scenario = self.best.graph, self.best.scenario
+        ways = {self.best.starts[0]: scenario.calls[:0]}
+        for call in scenario.calls:
+            for node, way in list(ways.items())[:MAX_PAIRS]:
+                for label, key in graph.expand(node).get(call[1], ()):
+                    if not label.is_beyond:
+                        ways.setdefault(graph.node(key), (*way, call))
+        for one, other in combinations(scenario.calls[scenario.prefix :], 2):
+            for way in ways.values() if one[0] != other[0] else ():
+                yield replace(scenario, calls=(*way, one, other), prefix=len(way))
+
+    def _remove_switches(self) -> None:
+        while any(self._try_without(point) for point in self.best.schedule.taken):
+            pass
+
+    def _accept(self, runs: Iterable[Run]) -> bool:
+        for run in runs:
+            if run.error is not None and not run.is_hanging:
+                self.best = run
+                return True
+            if run.is_hanging:
+                self._end = 0
+            if perf_counter() > self._end:
+                break
+        return False
+
+    def _search(self, scenario: Scenario, forced: Mapping[Point, int]) -> bool:
+        overlaps = len({thread for thread, _ in scenario.calls[scenario.prefix :]}) > 1
+        count = RANDOM_SCHEDULES if overlaps else RANDOM_SCHEDULES // 4
+        others = self._searcher.play_random(scenario, self._rng, count)
+        return self._accept(chain([self._searcher.repeat(scenario, forced)], others))
+
+    def _try(self, scenario: Scenario, forced: Mapping[Point, int]) -> bool:
+        if scenario in self._tried or perf_counter() > self._end:
+            return False
+        self._tried.add(scenario)
+        is_valid = self._searcher.scenarios.explore(scenario, self.best.starts).is_valid
+        return is_valid and self._search(scenario, forced)
+
+    def _list_smaller(self) -> Iterator[tuple[Scenario, Mapping[Point, int]]]:
+        scenario = self.best.scenario
+        forced = self.best.schedule.taken
+        positions = range(len(scenario.calls))
+        groups = [tuple(i for i in positions if i not in self.best.calls)]
+        groups += [tuple(range(scenario.prefix)), *combinations(reversed(positions), 1)]
+        for size in (2, 3) if len(positions) <= MAX_LENGTH_FOR_PAIRS else ():
+            groups += combinations(positions, size)
+        for group in filter(None, groups):
+            renumbered = {
+                (thread, call - sum(i < call for i in group), point): chosen
+                for (thread, call, point), chosen in forced.items()
+                if call not in group
+            }
+            yield scenario.without(*group), renumbered
+        prefix, calls = scenario.prefix, scenario.calls
+        for i in range(prefix, len(calls)):  # the first call of a thread joins the prefix
+            if all(thread != calls[i][0] for thread, _ in calls[prefix:i]):
+                moved = (*calls[:prefix], calls[i], *calls[prefix:i], *calls[i + 1 :])
+                yield replace(scenario, calls=moved, prefix=prefix + 1), forced
+
+    def _try_without(self, point: Point) -> bool:
+        if perf_counter() > self._end:
+            return False
+        schedule = self.best.schedule
+        forced = {other: chosen for other, chosen in schedule.taken.items() if other != point}
+        run = self._searcher.repeat(self.best.scenario, forced)
+        return run.schedule.preemptions <= schedule.preemptions and self._accept([run])
+
+    def _list_single_switches(self) -> Iterator[Run]:
+        """The schedules that switch once, before a statement.
+
+        A framework's threads and loops offer too many other choices for a systematic search.
+        """
+        scenario = self.best.scenario
+        yield from self._interrupt_first_thread(scenario)
+        last = max((thread for thread, _ in scenario.calls), default=0)
+        mirrored = tuple((last + 1 - thread, input) for thread, input in scenario.calls)
+        yield from self._interrupt_first_thread(replace(scenario, calls=mirrored))
+
+    def _interrupt_first_thread(self, scenario: Scenario) -> Iterator[Run]:
+        plain = self._searcher.repeat(scenario, {})
+        yield plain
+        latest = {events: (point, others) for point, others, _, events in plain.schedule.options}
+        for position, event in enumerate(plain.schedule.events):
+            if position in latest and event.kind == "step" and event.origin:
+                point, others = latest[position]
+                for other in others:
+                    yield self._searcher.repeat(plain.scenario, {point: other})
+
+    def _list_by_preemptions(self) -> Iterator[Run]:
+        """The schedules with fewer preemptions than the best one, those with the fewest first."""
+        numbers = count()
+        queue: list[tuple[int, int, int, dict[Point, int]]] = [(0, 0, 0, {})]
+        for _ in range(SYSTEMATIC_SCHEDULES):
+            if not queue or queue[0][0] >= self.best.schedule.preemptions:
+                return
+            preemptions, _, _, forced = heapq.heappop(queue)
+            run = self._searcher.repeat(self.best.scenario, forced)
+            yield run
+            for point, others, is_preemption, _ in reversed(run.schedule.options):
+                if point in forced:
+                    break
+                for other in others:
+                    longer = {**forced, point: other}
+                    heapq.heappush(
+                        queue, (preemptions + is_preemption, len(longer), -next(numbers), longer)
+                    )

@@ -1,0 +1,295 @@
+"""Switches at the round trips of any client that is written in Python, and waits in selectors.
+
+Between scheduled threads, data is there as soon as it is sent. Another program needs real time, so
+a thread keeps its turn until the answer has come. If that takes much longer than usual, the request
+is taken to wait for a lock, and other threads go on. It is looked at again after a request that
+may have released the lock, and when no thread can run.
+"""
+
+from __future__ import annotations
+
+import _socket
+import asyncio
+import inspect
+import re
+import select
+import selectors
+import ssl
+import sys
+from collections.abc import Callable, Iterable
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass
+from functools import partial
+from types import FrameType
+from typing import Any
+
+from spectrace.core.system.clocks import perf_counter
+from spectrace.drivers.aio.patches import SharedContext
+from spectrace.races.events import CALL
+from spectrace.races.findings import AS_ONE_STEP
+from spectrace.races.patching import wrapping_all
+from spectrace.races.tasks import MAIN, Task, uncontrolled
+
+ANSWER_SECONDS = 0.1  # after which a request is taken to wait
+HTTP_SECONDS = 1.0
+HTTP = re.compile(rb"([A-Z]+ \S+) HTTP/\d|\x17\x03\x03")  # an event loop sends only TLS records
+SQL = re.compile(
+    rb"(?i)(?:select|insert|update|delete|with|begin|start|commit|rollback|set|lock|unlock"
+    rb"|replace|merge|call|savepoint|release|create|alter|drop|truncate)\b[\s -~]*"
+)
+COMMAND = re.compile(rb"(?i)(?!auth|pass|login)[a-z][ -~]{0,80}(?=\r?\n|\Z)")
+KEEPS_LOCKS = re.compile(r"(?i)(select|insert|update|delete|begin|start)(?!.*(unlock|release))")
+# Their I/O has an adapter, or is no part of what the code does.
+UNSCHEDULED = {"psycopg", "psycopg2", "redis", "logging", "linecache", "coverage", "bdb"}
+
+
+@dataclass(eq=False)
+class Channel:
+    """A socket whose other end is not scheduled."""
+
+    socket: Any
+    peer: str
+    text: str = ""
+    """The last request that was readable."""
+    is_http: bool = False
+    is_asking: bool = False
+    event: Task | None = None
+    """The arrival of the answer at an event loop."""
+
+
+class Sockets:
+    """Those of one schedule."""
+
+    def __init__(self) -> None:
+        self.channels: dict[int, Channel] = {}
+        self.inner: dict[int, Any] = {}
+        """The sockets whose other end is scheduled, by their descriptors."""
+        self.listening: set[object] = set()
+        """The ports and paths of scheduled servers."""
+        self.readers: dict[Task, Channel | None] = {}
+        """The background threads that wait for input from another program."""
+        self.releases = 0
+        """The answers after which a request that waits may go on."""
+        self.slowest = 0.0
+
+    def find_channel(self, socket: Any) -> Channel | None:
+        fd = socket.fileno()
+        if (channel := self.channels.get(fd)) and channel.socket is socket:
+            return channel
+        self.channels.pop(fd, None)
+        own, peer = socket.getsockname(), None
+        with suppress(OSError):
+            peer = socket.getpeername()
+        if not (own or peer) or {_find_port(own), _find_port(peer)} & self.listening:
+            self.inner[fd] = socket
+            return None
+        self.inner.pop(fd, None)
+        name = f"{peer[0]}:{peer[1]}" if isinstance(peer, tuple) else str(peer or "a socket")
+        return self.channels.setdefault(fd, Channel(socket, name))
+
+    def list_channels(self, fds: Iterable[int]) -> list[Channel]:
+        found = (self.channels.get(fd) for fd in fds)
+        return [channel for channel in found if channel and channel.socket.fileno() >= 0]
+
+    def note_answer(self, channel: Channel) -> None:
+        channel.is_asking, channel.event = False, None
+        self.releases += not KEEPS_LOCKS.match(channel.text)
+
+
+def _find_port(address: Any) -> object:
+    return address[1] if isinstance(address, tuple) else address
+
+
+def is_unscheduled() -> bool:
+    """Does the I/O of this thread belong to logging, or to a library that has an adapter?"""
+    frame: FrameType | None = sys._getframe(3)
+    if frame and str(frame.f_globals.get("__package__")).endswith("races.clients"):
+        return True
+    while frame and str(frame.f_globals.get("__name__")).partition(".")[0] not in UNSCHEDULED:
+        frame = frame.f_back
+    return frame is not None
+
+
+def is_readable(source: Any, seconds: float = 0) -> bool:
+    """True also if it is closed, since reading does not block then."""
+    with uncontrolled(), suppress(ValueError, OSError):
+        if not hasattr(select, "poll"):
+            return bool(select.select([source], [], [], seconds)[0])
+        poller = select.poll()
+        poller.register(source, select.POLLIN)
+        return bool(poller.poll(seconds * 1000))
+    return True
+
+
+def await_answer(task: Task, channel: Channel, poll: Callable[[float], object]) -> Any:
+    """None if the answer comes in the usual time, or else a condition to wait for."""
+    scheduler = task.scheduler
+    sockets = scheduler.sockets
+    seconds = HTTP_SECONDS if channel.is_http else min(ANSWER_SECONDS + 4 * sockets.slowest, 1)
+    began = perf_counter()
+    if poll(seconds):
+        sockets.slowest = max(sockets.slowest, perf_counter() - began)
+        return None
+    releases, has_come = sockets.releases, False
+
+    def has_answer() -> bool:
+        nonlocal releases, has_come
+        if not has_come and (task.scheduler.is_idle or not channel.is_asking):
+            has_come = bool(poll(0))
+        elif not has_come and releases != sockets.releases:
+            releases, has_come = sockets.releases, bool(poll(seconds))
+        return has_come
+
+    return has_answer
+
+
+def wait_for_input(
+    task: Task, fds: list[int], poll: Callable[[float], object], timeout: float | None
+) -> bool:
+    """poll: waits for at most the real seconds that it is given. False after the timeout."""
+    sockets = task.scheduler.sockets
+    channel = max(sockets.list_channels(fds), key=lambda each: each.is_asking, default=None)
+    is_needed = task.number == MAIN or CALL.get(None) is not None or (channel and channel.is_asking)
+    with uncontrolled():
+        if poll(0):
+            return True
+        ready = await_answer(task, channel, poll) if channel and is_needed else partial(poll, 0)
+    if ready is None:
+        return True
+    source = f"an answer from {channel.peer}" if channel else "input"
+    task.scheduler.moves += 1
+    if is_needed:
+        task.note("wait", source)
+    is_outside = not sockets.inner.keys() >= set(fds)
+    if is_outside and not is_needed:
+        sockets.readers[task] = channel
+    try:
+        return task.wait(ready, timeout, source if is_outside and is_needed else None)
+    finally:
+        sockets.readers.pop(task, None)
+
+
+def _send(task: Task, original: Callable[..., Any], socket: Any, data: Any, *args: Any) -> Any:
+    is_wake_up = sys._getframe(2).f_code.co_name == "_write_to_self"  # of an event loop
+    if original.__name__ == "sendmsg":
+        data = [b"".join(data)]
+    if not (is_wake_up or task.is_in_client or is_unscheduled()):
+        start = memoryview(data[0] if isinstance(data, list) else data)[:1000]
+        if socket.gettimeout() == 0:  # an event loop does not block here
+            task.scheduler.loops.blocking_steps.pop(task, None)
+        _switch_at_request(task, task.scheduler.sockets.find_channel(socket), bytes(start))
+    with uncontrolled():
+        return original(socket, data, *args)
+
+
+def _switch_at_request(task: Task, channel: Channel | None, data: bytes) -> None:
+    http = HTTP.match(data)
+    found = http or COMMAND.match(data) or SQL.search(data)
+    text = (
+        " ".join((http[1] or b"" if http else found[0]).decode("latin-1").split()) if found else ""
+    )
+    if channel is None:
+        task.switch(text or "send")
+        return
+    if channel.is_http and channel.is_asking:  # it is the body
+        return
+    findings, sockets = task.scheduler.findings, task.scheduler.sockets
+    if http and any(x.is_http and x.is_asking for x in sockets.list_channels(sockets.channels)):
+        findings.add_limit(
+            f"sends `{text or 'requests'}` to a server that is not scheduled",
+            "the server gets one request at a time, so its races stay hidden: use the framework's "
+            f"test client, or start the server in `setup`; {AS_ONE_STEP}",
+        )
+    elif not http and task.scheduler.has_calls:
+        warning = f"each round trip to {channel.peer} is one step, so races within one stay hidden"
+        findings.warnings[warning] = None
+    channel.is_asking, channel.is_http, channel.text = True, bool(http), text or channel.text
+    task.switch(text or (None if channel.text else f"send to {channel.peer}"))
+
+
+def _receive(
+    task: Task, original: Callable[..., Any], socket: Any, *args: Any, **kwargs: Any
+) -> Any:
+    receive = partial(original, socket, *args, **kwargs)
+    timeout, sockets = socket.gettimeout(), task.scheduler.sockets
+    if (timeout == 0 and socket.fileno() not in sockets.channels) or is_unscheduled():
+        return receive()
+    channel = sockets.find_channel(socket)
+    flags = args[1] if original.__name__ == "recv" and len(args) > 1 else 0
+    is_immediate = timeout == 0 or flags & getattr(_socket, "MSG_DONTWAIT", 0)
+    if not (is_immediate or (isinstance(socket, ssl.SSLSocket) and socket.pending())):
+        if not wait_for_input(task, [socket.fileno()], partial(is_readable, socket), timeout):
+            raise TimeoutError("timed out")
+    elif channel and channel.is_asking and asyncio._get_running_loop():
+        raise BlockingIOError  # the schedule decides when the answer arrives
+    result = receive()
+    if channel and channel.is_asking:
+        sockets.note_answer(channel)
+        task.switch(None)
+    return result
+
+
+def _listen(task: Task, original: Callable[..., Any], socket: Any, *args: Any) -> None:
+    original(socket, *args)
+    task.scheduler.sockets.listening.add(_find_port(socket.getsockname()))
+    task.scheduler.sockets.find_channel(socket)
+
+
+def _wait_in(
+    task: Task, sources: list[Any], poll: Callable[..., Any], timeout: float | None
+) -> Any:
+    if timeout is None or timeout > 0:
+        for source in sources:
+            if isinstance(source, _socket.socket):
+                task.scheduler.sockets.find_channel(source)
+        fds = [source if isinstance(source, int) else source.fileno() for source in sources]
+        wait_for_input(task, fds, lambda seconds: any(poll(seconds)), timeout)
+    with uncontrolled():
+        return poll(0)
+
+
+def _select(task: Task, original: Callable[..., Any], *args: Any) -> Any:
+    if is_unscheduled():
+        return original(*args)
+    lists = [list(each) for each in args[:3]]
+    return _wait_in(task, lists[0] + lists[1], partial(original, *lists), (*args, None)[3])
+
+
+def _poll(task: Task, original: Callable[..., Any], poller: Any, timeout: Any = None) -> Any:
+    if timeout == 0 or is_unscheduled():
+        return original(poller, timeout)
+    seconds = None if timeout is None or timeout < 0 else timeout / 1000
+    unknown = [-1, *task.scheduler.sockets.channels]  # it does not tell its descriptors
+    return _wait_in(task, unknown, lambda limit: original(poller, limit * 1000), seconds)
+
+
+def _use_selector(
+    task: Task, original: Callable[..., Any], selector: Any, timeout: Any = None
+) -> Any:
+    poll = partial(original, selector)
+    loop = asyncio._get_running_loop()
+    if getattr(loop, "_selector", None) is selector:
+        return task.scheduler.loops.select(task, loop, poll, timeout)
+    if is_unscheduled():
+        return poll(timeout)
+    return _wait_in(task, [key.fileobj for key in selector.get_map().values()], poll, timeout)
+
+
+def _patch() -> ExitStack:
+    kinds = {
+        x for x in vars(selectors).values() if isinstance(x, type) and not inspect.isabstract(x)
+    }
+    wrappers: list[tuple[Any, str, Callable[..., Any]]] = [
+        (_socket.socket, "send sendall sendto sendmsg", _send),
+        (_socket.socket, "recv recv_into recvfrom recvfrom_into recvmsg _accept", _receive),
+        (_socket.socket, "listen", _listen),
+        (ssl.SSLSocket, "send write", _send),
+        (ssl.SSLSocket, "read", _receive),
+        (select, "select", _select),
+        (type(getattr(select, "poll", object)()), "poll", _poll),
+        *((kind, "select", _use_selector) for kind in kinds),
+    ]
+    return wrapping_all(wrappers)
+
+
+SOCKETS = SharedContext(_patch)

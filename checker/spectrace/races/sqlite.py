@@ -1,0 +1,299 @@
+"""Lets other threads run around each statement of `sqlite3`, and while the database is locked.
+
+SQLite would sleep until a lock is free. Here its timeout is 0 during a statement, and the statement
+is tried again whenever another thread has moved.
+"""
+
+from __future__ import annotations
+
+import re
+import sqlite3
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from functools import partial
+from typing import Any
+
+from spectrace.drivers.aio.patches import SharedContext
+from spectrace.races.patching import replacing_builtin, wrapping_builtin
+from spectrace.races.statements import describe, switch_at_rows
+from spectrace.races.tasks import Task, local, uncontrolled
+from spectrace.races.transactions import note_statement
+
+ENDS_TRANSACTION = re.compile(r"\s*(commit|end|release)\b", re.IGNORECASE)
+RETURNS_ROWS = re.compile(r"(?!\s*select).*\breturning\b", re.IGNORECASE | re.DOTALL)
+LEGACY = -1  # sqlite3.LEGACY_TRANSACTION_CONTROL
+COMMITTING_VALUES = {"isolation_level": None, "autocommit": True}  # to assign them commits
+
+_execute = sqlite3.Cursor.execute
+_commit = sqlite3.Connection.commit
+_rollback = sqlite3.Connection.rollback
+
+
+def _ask(connection: sqlite3.Connection, sql: str) -> Any:
+    """The first row, without the connection's own factories."""
+    return next(_execute(sqlite3.Cursor(connection), sql), None)
+
+
+def _read_timeout(connection: sqlite3.Connection) -> int:
+    return int(_ask(connection, "pragma busy_timeout")[0])
+
+
+def _run(
+    task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
+) -> Any:
+    note_statement(connection, text)
+    return task.switch_around(partial(_retry, task, connection, text, statement), text)
+
+
+def _retry(
+    task: Task, connection: sqlite3.Connection, text: str, statement: Callable[[], Any]
+) -> Any:
+    scheduler = task.scheduler
+    milliseconds = _read_timeout(connection)
+    deadline = scheduler.now + milliseconds / 1000
+    is_first = True
+    while True:
+        try:
+            with uncontrolled():
+                return _run_without_waiting(connection, statement, milliseconds)
+        except sqlite3.OperationalError as error:
+            if scheduler.now >= deadline or not _would_wait(connection, text, error):
+                raise
+        finally:
+            _track_transaction(task, connection)
+        if is_first:
+            scheduler.moves += 1
+            task.note("wait", "the database is locked")
+            is_first = False
+        task.wait(partial(task.has_moved, scheduler.moves), deadline - scheduler.now)
+
+
+def _run_without_waiting(
+    connection: sqlite3.Connection, statement: Callable[[], Any], milliseconds: int
+) -> Any:
+    _ask(connection, "pragma busy_timeout = 0")
+    try:
+        return statement()
+    finally:
+        _ask(connection, f"pragma busy_timeout = {milliseconds}")
+
+
+def _would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error) -> bool:
+    """SQLite fails at once if a reader wants to write, since waiting could be a deadlock."""
+    if getattr(error, "sqlite_errorcode", 0) & 0xFF != sqlite3.SQLITE_BUSY:
+        return False
+    if ENDS_TRANSACTION.match(text):
+        return True
+    milliseconds = _read_timeout(connection)
+    try:  # it is refused exactly if this connection holds a lock
+        checkpoint = partial(_ask, connection, "pragma wal_checkpoint(passive)")
+        _run_without_waiting(connection, checkpoint, milliseconds)
+    except sqlite3.OperationalError as refusal:
+        return refusal.sqlite_errorcode & 0xFF != sqlite3.SQLITE_LOCKED
+    return True
+
+
+def _track_transaction(task: Task, connection: sqlite3.Connection) -> None:
+    """A transaction that a caller leaves open must not lock out the next schedule."""
+    if connection.in_transaction and task.scheduler.is_settling:
+        task.cleanups[id(connection)] = partial(_abandon_transaction, connection)
+    else:
+        task.cleanups.pop(id(connection), None)
+
+
+def _abandon_transaction(connection: sqlite3.Connection) -> None:
+    if getattr(connection, "autocommit", LEGACY) is not True:
+        _rollback(connection)
+    elif connection.in_transaction:  # `rollback()` does nothing in this mode
+        _ask(connection, "rollback")
+
+
+def _is_legacy(connection: sqlite3.Connection) -> bool:
+    """Does `isolation_level` control the transactions, as it always does before Python 3.12?"""
+    return getattr(connection, "autocommit", LEGACY) == LEGACY
+
+
+def _find_implicit_level(connection: sqlite3.Connection) -> Any:
+    """The kind of transaction that a write begins by itself; None if it begins none."""
+    return connection.isolation_level if _is_legacy(connection) else None
+
+
+def _find_connection(owner: Any) -> sqlite3.Connection:
+    return owner.connection if isinstance(owner, sqlite3.Cursor) else owner
+
+
+def _run_statement(
+    task: Task, original: Callable[..., Any], owner: Any, sql: Any, *rest: Any
+) -> Any:
+    connection = _find_connection(owner)
+    text = describe(sql)
+    if text.lower().startswith("pragma busy_timeout"):
+        with uncontrolled():
+            return original(owner, sql, *rest)
+    if rest and original.__name__ == "executemany":
+        if _commits_each_row(connection):
+            return original(owner, sql, _list_rows(task, connection, text, rest[0]), *rest[1:])
+        rest = (list(rest[0]), *rest[1:])  # an iterator cannot be tried again
+    text = describe(text, *rest[:1])
+    statement = partial(original, owner, sql, *rest)
+    if RETURNS_ROWS.match(str(sql)) and _commits_each_row(connection):
+        statement = partial(_run_exclusively, connection, statement)
+    cursor = _run(task, connection, text, statement)
+    _switch_after_first_row(cursor)
+    return cursor
+
+
+def _switch_after_first_row(cursor: sqlite3.Cursor) -> None:
+    """Iteration cannot be patched. The factory gets an only row after the lock was released."""
+    factory = cursor.row_factory
+
+    def make_row(cursor: sqlite3.Cursor, row: Any) -> Any:
+        cursor.row_factory = factory
+        if local.task:
+            local.task.switch(None)
+        return factory(cursor, row) if factory else row
+
+    if cursor.description and getattr(factory, "__code__", None) is not make_row.__code__:
+        cursor.row_factory = make_row
+
+
+def _run_exclusively(connection: sqlite3.Connection, statement: Callable[[], Any]) -> Any:
+    """RETURNING commits at its last row, which cannot be tried again. So it locks readers out now.
+
+    SQLite keeps the lock of the exclusive mode until the next statement has ended.
+    """
+    modes = [_ask(connection, f"pragma {name}_mode")[0] for name in ("journal", "locking")]
+    if modes[0] != "wal" and modes[1] == "normal":
+        for sql in ("begin exclusive", "pragma locking_mode = exclusive", "commit"):
+            _ask(connection, sql)
+        _ask(connection, "pragma locking_mode = normal")
+    try:
+        return statement()
+    finally:
+        _ask(connection, "pragma schema_version")  # ends the lock if the statement has not begun
+
+
+def _commits_each_row(connection: sqlite3.Connection) -> bool:
+    return _find_implicit_level(connection) is None and not connection.in_transaction
+
+
+def _list_rows(task: Task, connection: sqlite3.Connection, text: str, rows: Any) -> Iterator[Any]:
+    """A row cannot be tried again, so it is held back until the database is free."""
+
+    def probe() -> None:
+        if not connection.in_transaction:
+            _ask(connection, "begin exclusive")
+            _ask(connection, "commit")
+
+    for row in switch_at_rows(text, rows):
+        _retry(task, connection, text, probe)
+        yield row
+    task.switch(None)
+
+
+def _finish(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    """A query holds its lock until its last row is fetched."""
+    with uncontrolled():
+        result = original(*args, **kwargs)
+    task.switch(None)
+    return result
+
+
+def _run_script(task: Task, original: Callable[..., Any], owner: Any, script: str) -> Any:
+    connection = _find_connection(owner)
+    if _is_legacy(connection):
+        _end_transaction(task, _commit, connection)
+    level = _find_implicit_level(connection)
+    with uncontrolled():
+        cursor = original(owner, "")
+        if level is not None:
+            connection.isolation_level = None  # a script begins no transaction by itself
+    try:
+        for sql in _split_script(script):
+            _run_statement(task, _execute, sqlite3.Cursor(connection), sql).fetchall()
+    finally:
+        if level is not None:
+            connection.isolation_level = level
+    return cursor
+
+
+def _split_script(script: str) -> Iterator[str]:
+    start = 0
+    for semicolon in re.finditer(";", script):
+        if sqlite3.complete_statement(script[start : semicolon.end()]):
+            yield script[start : semicolon.end()]
+            start = semicolon.end()
+    if script[start:].strip():
+        yield script[start:]
+
+
+def _end_transaction(task: Task, original: Callable[..., Any], connection: Any) -> Any:
+    if not connection.in_transaction:
+        return original(connection)
+    return _run(task, connection, original.__name__, partial(original, connection))
+
+
+def _leave(task: Task, original: Callable[..., Any], connection: Any, *exception: Any) -> Any:
+    """The end of `with connection`."""
+    if exception[0] is not None:
+        _end_transaction(task, _rollback, connection)
+        return False
+    try:
+        _end_transaction(task, _commit, connection)
+    except BaseException:
+        _rollback(connection)
+        raise
+    return False
+
+
+def _assign(attribute: Any, connection: sqlite3.Connection, value: object) -> None:
+    assign = partial(attribute.__set__, connection, value)
+    if local.task and value is COMMITTING_VALUES[attribute.__name__] and connection.in_transaction:
+        _run(local.task, connection, "commit", assign)
+    else:
+        assign()
+
+
+def _open_blob(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    return _run(task, args[0], describe("blobopen", args[1:]), partial(original, *args, **kwargs))
+
+
+def _copy(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    """`backup` and `serialize` do not report a locked database, so a query waits for it."""
+
+    def copy() -> Any:
+        _ask(args[0], "pragma schema_version")
+        return original(*args, **kwargs)
+
+    return _run(task, args[0], original.__name__, copy)
+
+
+def _patch() -> ExitStack:
+    both = (sqlite3.Connection, sqlite3.Cursor)
+    wrappers: list[tuple[tuple[type, ...], str, Callable[..., Any]]] = [
+        (both, "execute", _run_statement),
+        (both, "executemany", _run_statement),
+        (both, "executescript", _run_script),
+        (both[:1], "commit", _end_transaction),
+        (both[:1], "rollback", _end_transaction),
+        (both[:1], "__exit__", _leave),
+        (both[:1], "blobopen", _open_blob),
+        (both[:1], "backup", _copy),
+        (both[:1], "serialize", _copy),
+        (both, "close", _finish),
+        *(((sqlite3.Blob,), name, _finish) for name in ("read", "write", "close", "__exit__")),
+        *((both[1:], name, _finish) for name in ("fetchone", "fetchmany", "fetchall")),
+    ]
+    stack = ExitStack()
+    for kinds, name, wrapper in wrappers:
+        for kind in kinds:
+            if hasattr(kind, name):  # SQLite can be built without `serialize`
+                stack.enter_context(wrapping_builtin(kind, name, wrapper))
+    for name in COMMITTING_VALUES:
+        if attribute := getattr(sqlite3.Connection, name, None):
+            patched = property(attribute.__get__, partial(_assign, attribute))
+            stack.enter_context(replacing_builtin(sqlite3.Connection, name, patched))
+    return stack
+
+
+SQLITE = SharedContext(_patch)

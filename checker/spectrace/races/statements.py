@@ -1,0 +1,64 @@
+"""The text with which an SQL statement is shown."""
+
+from __future__ import annotations
+
+import re
+import reprlib
+from collections.abc import Iterable, Iterator
+from datetime import date
+from numbers import Number
+from typing import Any
+from uuid import UUID
+
+from spectrace.races.tasks import is_controlled, switch, uncontrolled
+
+PATCHED = ("psycopg", "psycopg2", "sqlite3")
+PLACEHOLDER = re.compile(
+    r"(?P<quoted>'[^']*')|(%s|\?(?!\d)|%\((?P<name>\w+)\)s|\$(?P<number>\d+))"
+    r"(::(INTEGER|VARCHAR|BOOLEAN|UUID|DATE|TIMESTAMP WITH(OUT)? TIME ZONE)\b)?"
+)
+
+
+@uncontrolled()
+def describe(statement: object, values: object = None, connection: object = None) -> str:
+    if isinstance(statement, bytes):
+        statement = statement.decode(errors="replace")
+    elif hasattr(statement, "as_string"):  # composed with `psycopg.sql`
+        statement = statement.as_string(connection)
+    text = " ".join(str(statement).split())
+    if not values:
+        return text
+    try:
+        return _insert_values(text, values)
+    except (LookupError, TypeError):  # several rows, or placeholders of another style
+        return f"{text}  {reprlib.repr(values)}"
+
+
+def _insert_values(text: str, values: Any) -> str:
+    used: list[object] = []
+
+    def show(match: re.Match[str]) -> str:
+        if match["quoted"]:
+            return match[0]
+        used.append(match["name"] or (int(match["number"]) - 1 if match["number"] else len(used)))
+        value = values[used[-1]]
+        return str(value) if isinstance(value, Number | date | UUID) else reprlib.repr(value)
+
+    text = PLACEHOLDER.sub(show, text)
+    if len(set(used)) != len(values) or any(isinstance(x, tuple | dict) for x in values):
+        raise LookupError
+    return text
+
+
+def switch_at_rows(
+    statement: object, rows: Iterable[object], connection: object = None
+) -> Iterator[object]:
+    for row in rows:
+        switch(describe(statement, row, connection))
+        yield row
+
+
+def switch_unless_patched(library: str, statement: object, values: object = None) -> None:
+    """For an ORM above a library that does not switch by itself, such as pg8000."""
+    if is_controlled() and library.partition(".")[0] not in PATCHED:
+        switch(describe(statement, values))

@@ -1,0 +1,430 @@
+"""Plays a schedule whose callers are real threads."""
+
+from __future__ import annotations
+
+import gc
+import inspect
+import itertools
+import re
+import sys
+import threading
+import time
+import traceback
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+from functools import partial
+from typing import Any, NoReturn
+
+from spectrace.drivers.aio.background import OWN_MARK
+from spectrace.drivers.aio.runtime import refuse_generator
+from spectrace.drivers.aio.watchdog import Interrupted
+from spectrace.drivers.driver import Input
+from spectrace.drivers.errors import DriverError, Malfunction, Mismatch
+from spectrace.drivers.player import Player
+from spectrace.drivers.result import OWN_FOLDERS, shorten_path
+from spectrace.races.events import classify_file
+from spectrace.races.findings import Findings, Limit
+from spectrace.races.judge import Stall
+from spectrace.races.lines import LineTracer
+from spectrace.races.loops import find_await
+from spectrace.races.playing import Run
+from spectrace.races.scenarios import Scenario
+from spectrace.races.scheduler import Scheduler
+from spectrace.races.schedules import MAX_POINTS, Event, Schedule
+from spectrace.races.tasks import (
+    FIRST_BACKGROUND,
+    MAX_STOPS,
+    Stop,
+    Stuck,
+    Task,
+    local,
+    run_cleanups,
+    uncontrolled,
+)
+
+_calls = itertools.count(1, 10**9)  # the watchdog must never see a number twice
+SHOWN_FRAMES = 8
+MIN_BUSY_SHARE = 0.05  # of `step_timeout`; a thread that has used less CPU time is blocked
+OTHER_LOOP = re.compile("attached to a different loop|Event loop is closed")
+WAIT_REMEDY = (
+    "if it is only slow, raise `step_timeout`; if it waits for another call, let a function in "
+    "`clients` replace the wait by `wait_until`, or name the module that polls in `switch_in`"
+)
+
+
+class _NoEventLoop:
+    def __getattr__(self, name: str) -> NoReturn:
+        raise DriverError(
+            "with `threads`, only a driver with async actions has an event loop",
+            "remove `self.advance`, `self.spawn`, `self.patch_time` and the like",
+        )
+
+
+class ThreadRun(Run):
+    """`setup`, `observe` and `teardown` run in the thread that plays."""
+
+    def __init__(
+        self,
+        player: Player,
+        scenario: Scenario,
+        schedule: Schedule,
+        tracer: LineTracer | None,
+        findings: Findings,
+        grace: float,
+    ) -> None:
+        super().__init__(player, scenario, schedule)
+        self._watchdog = player.runtime.watchdog
+        patience = player.graph.methods.driver.patience
+        scope = player.runtime.background.begin(_list_allowed)
+        self._scheduler = Scheduler(schedule, self._watchdog, scope, findings, patience, grace)
+        self._scheduler.tracer = tracer
+        self._callers: list[Task] = []
+        self._awaiting: dict[int, Any] = {}  # for each caller, the asyncio task of its call
+        self._run_loop: Callable[[], object] | None = None
+        self._has_lost_call = False  # it has blocked the loop, and was ended by force
+        self._is_judged = False
+        futures = self._scheduler.loops.futures
+        scope.has_cancelled = partial(_has_cancelled, futures)
+
+    def _make_controls(self) -> Any:
+        return _NoEventLoop()
+
+    def _play(self) -> None:
+        scheduler = self._scheduler
+        self.driver._scheduler = self._make_controls()
+        scheduler.allowed_errors = tuple(self.driver.allowed_errors)
+        collects = gc.isenabled()
+        gc.disable()  # a finalizer would add switches at random
+        try:
+            try:
+                with self._catching_failure():
+                    self._set_up()
+                    self._make_calls()
+            finally:
+                self._end_calls()
+                self._tear_down()
+        finally:
+            self.stopped += [x.thread.name for x in scheduler.list_threads() if not x.is_lasting]
+            left = scheduler.close()
+            scheduler.main.clean_up()
+            if collects:
+                gc.enable()
+        self.was_helped = scheduler.was_helped
+        self.has_parallel_jobs = scheduler.loops.has_parallel_jobs
+        for task in left:
+            setattr(task.thread, OWN_MARK, True)
+            scheduler.release_locks(task)  # or later tests would be blamed
+            if task.stops > MAX_STOPS:
+                self.warnings.append(
+                    "a thread catches `BaseException` in a loop, so it is left asleep; "
+                    "end it in `teardown`"
+                )
+            else:
+                self.is_hanging = True
+                self.warnings.append(f"the thread {task.thread.name} blocks, and cannot be stopped")
+        if scheduler.loops.futures:
+            self.schedule.switches = _count_switches(self.schedule.events)
+            _list_unread(scheduler)  # or asyncio would log them
+        if self.error is not None:
+            self.limit = self._find_limit()
+        error = self.error
+        while error is not None and error.__traceback__:  # its frames may hold cursors and locks
+            traceback.clear_frames(error.__traceback__)
+            error = error.__cause__ if error.__cause__ is not self.error else None
+
+    def _find_limit(self) -> Limit | None:
+        scheduler = self._scheduler
+        if scheduler.unanswered and isinstance(self.error, Mismatch):
+            reason = f"waits for {scheduler.unanswered}, which is not scheduled"
+            where = self.error.text.partition("\n")[2]
+            remedy = f"{WAIT_REMEDY}\n{where}".strip()
+            return Limit(f"{reason}, in {self.describe_waiting()}", remedy, True)
+        if scheduler.loops.shared and OTHER_LOOP.search(str(self.error)):
+            return Limit(
+                "uses a connection or a future on another event loop than its own",
+                "a test client has a loop for each request, unless it is entered once, as in "
+                "`with TestClient(app) as client`; with async actions, connect in `setup` or "
+                "later, or create the engine with `poolclass=NullPool`",
+                True,  # the connection is broken now
+            )
+        return scheduler.excuse
+
+    def _control(self, function: Callable[[], Any]) -> Any:
+        scheduler = self._scheduler
+        tracer, began = sys.gettrace(), time.thread_time()
+        try:
+            try:
+                scheduler.late_call = self._watchdog.late_call
+                self._watchdog.call = next(_calls)
+                if self._run_loop:
+                    scheduler.enter(scheduler.main)
+                local.task = scheduler.main
+                return function()
+            finally:
+                local.task = None
+                self._watchdog.call = 0
+                if sys.gettrace() is not tracer:
+                    sys.settrace(tracer)
+                if scheduler.late_call != self._watchdog.late_call:
+                    raise Interrupted  # whatever the code has made of the first one
+        except Interrupted:
+            raise self._describe_hang(time.thread_time() - began) from None
+
+    def _describe_hang(self, cpu_seconds: float) -> Malfunction:
+        scheduler = self._scheduler
+        self.is_hanging = True
+        frames = scheduler.running.format_stack()
+        if scheduler.running is scheduler.main:
+            frames = self._watchdog.late_stack
+            if cpu_seconds < MIN_BUSY_SHARE * (self._watchdog.seconds or 0):
+                scheduler.unanswered = scheduler.unanswered or "native code"
+        if any(
+            frame.name in ("can_go_on", "_abort", "run_until", "_await_child") for frame in frames
+        ):
+            scheduler.unanswered = "another program"
+        others = [task for task in scheduler.list_threads() if task is not scheduler.running]
+        if any(task.is_inside and (task.ready is None or task.due) for task in others):
+            scheduler.excuse = Limit(
+                f"spins in `{frames[-1].name}` while a thread is paused",
+                WAIT_REMEDY,
+            )
+        text = self.player.runtime.describe_hang().text
+        return Malfunction(f"{text}; it is outside the scheduler, at\n{_format_stack(frames)}")
+
+    def _complete(self, function: Callable[[], Any]) -> Any:
+        return _refuse_awaitable(function())
+
+    def _perform(self, step: Input) -> Any:
+        return _refuse_awaitable(self.driver.perform(step))
+
+    def _settle(self) -> None:
+        self._control(partial(self._scheduler.settle, self._run_loop))
+
+    def _evaluate(self, function: Callable[[], Any]) -> Any:
+        try:
+            return self._control(partial(self._complete, function))
+        except Stuck as stuck:
+            self._raise_errors()
+            name = getattr(function, "func", function).__name__
+            if function != self.driver.observe and self.error is None:
+                _refuse_locked_table(name, stuck)
+            raise Stall(f"`{name}` waits for something that no thread will do") from stuck
+
+    def _raise_errors(self) -> None:
+        if self._scheduler.errors:
+            raise self._scheduler.errors[0]
+
+    def _raise_unread(self) -> None:
+        for error in (
+            () if self.waiting else _list_unread(self._scheduler)
+        ):  # a call may yet read it
+            if error is not None and not isinstance(error, self._scheduler.allowed_errors):
+                raise error
+
+    def _make_calls(self) -> None:
+        scheduler = self._scheduler
+        for number, positions in sorted(self._list_positions().items()):
+            thread = threading.Thread(name=f"caller {number}")
+            vars(thread)["run"] = partial(self._call_in_turn, positions)  # one frame fewer to show
+            task = scheduler.start(thread, number)
+            task.ready = partial(self._may_begin, positions[0])
+            self._callers.append(task)
+        scheduler.main.points = 0
+        try:
+            self._settle_and_judge()
+        except Mismatch:
+            is_final = self.is_hanging or self._has_lost_call or scheduler.is_spinning
+            if is_final or scheduler.errors or not self.waiting:
+                raise
+            scheduler.is_persistent = True
+            self._settle_and_judge()
+
+    def _settle_and_judge(self) -> None:
+        self._settle()
+        self._raise_errors()
+        observation: Mapping[str, Any] = {}
+        try:
+            observation = self._observe()
+        except Stall:
+            if not self.waiting:  # else one of them may rightly hold a lock
+                raise
+        self._raise_errors()
+        self._raise_unread()
+        try:
+            self._judge(observation)
+        except Stall as stall:
+            raise Stall(stall.text + self._describe_waits()) from None
+        except Mismatch:
+            if observation and not self.waiting and self._passes_with_fresh_objects():
+                raise DriverError(
+                    f"{type(self.driver).__name__}: `observe` gets stale objects, which its "
+                    "`Session` of SQLAlchemy has loaded before the calls",
+                    "begin `observe` with `session.expire_all()`, or open a new session there",
+                ) from None
+            raise
+
+    def _passes_with_fresh_objects(self) -> bool:
+        with self.transactions.hiding_loaded_objects() as has_objects, suppress(Exception):
+            if has_objects:
+                self._judge(self._observe())
+                return True
+        return False
+
+    def _describe_waits(self) -> str:
+        text = ""
+        if self._scheduler.is_spinning:
+            text += f"\nthe threads still run after {MAX_POINTS:,} points at which they can switch"
+        for call in self.waiting:
+            task = self._scheduler.tasks[call.thread]
+            limit = "" if task.due is None else ", with a timeout beyond the driver's `patience`,"
+            frames = task.format_stack()
+            if call.thread in self._awaiting and (place := find_await(self._awaiting[call.thread])):
+                frames = traceback.StackSummary.from_list([(*place, "a task", None)])
+            if stack := _format_stack(frames):
+                text += f"\nthread {call.thread} waits{limit} at\n{stack}"
+        return text
+
+    def _call_in_turn(self, positions: list[int]) -> None:
+        task = local.task
+        assert task
+        task.ready = None
+        for position, following in itertools.zip_longest(positions, positions[1:]):
+            task.call, task.points, task.is_inside = position, 0, True
+            self._call(task, position)
+            task.is_inside = False
+            try:
+                # It lives on after its last call, since its connections and locks do.
+                task.wait(bool if following is None else partial(self._may_begin, following))
+            except Stop:
+                return
+
+    def _may_begin(self, position: int) -> bool:
+        return not self._is_judged and super()._may_begin(position)
+
+    def _begin(self, position: int) -> Input:
+        self._scheduler.has_calls = True
+        self._scheduler.note_progress()
+        return super()._begin(position)
+
+    def _call(self, task: Task, position: int) -> None:
+        step = self._begin(position)
+        result = error = None
+        try:
+            result = self._perform(step)
+        except BaseException as raised:
+            error = raised
+        if task.is_stopped or self._is_judged:
+            raise Stop
+        self._finish(position, result, error)
+
+    @uncontrolled()
+    def _finish(self, position: int, result: Any, error: BaseException | None) -> None:
+        scheduler = self._scheduler
+        is_right = self._end(position, result, error)
+        if error is not None and is_right:
+            traceback.clear_frames(error.__traceback__)
+        elif error is not None:
+            scheduler.errors.append(error)
+        scheduler.has_calls = len(self.calls) > self._ended
+        scheduler.note_progress()
+
+    def _list_lasting(self) -> list[Task]:
+        return [task for task in self._scheduler.list_threads() if task.is_lasting]
+
+    def _end_calls(self) -> None:
+        """Leaves the loops and workers that outlive the schedule ready for the next one."""
+        scheduler = self._scheduler
+        loops = scheduler.loops
+        self._is_judged = True
+        scheduler.is_persistent = False
+        scheduler.schedule = Schedule()  # what follows is neither shown nor repeated
+        try:
+            if (self.waiting or scheduler.errors) and (loops.futures or self._list_lasting()):
+                self._drain()
+                for future, is_of_call in loops.futures.items():
+                    if is_of_call and not (future.done() or future.get_loop().is_closed()):
+                        future.get_loop().call_soon_threadsafe(future.cancel)
+                for task in scheduler.list_threads():
+                    if task.serves_call and not task.is_relaying:
+                        task.errand = task.raise_stop
+                self._drain()
+            if untidy := [task for task in self._list_lasting() if task.cleanups]:
+                for task in untidy:
+                    task.errand = task.clean_up
+                self._drain()
+        finally:
+            scheduler.has_calls = False
+            scheduler.stop(self._callers)
+            run_cleanups(loops.cleanups)
+
+    def _drain(self) -> None:
+        """Lets the threads come to rest. The spec has no step for that, so errors do not count."""
+        scheduler = self._scheduler
+        if scheduler.running is scheduler.main and not self.is_hanging:
+            count, scheduler.is_ending = len(scheduler.errors), True
+            with suppress(Exception):
+                self._settle()
+            scheduler.is_ending = False
+            del scheduler.errors[count:]
+
+    def _tear_down(self) -> None:
+        # A call that was stopped may have left the code in any state.
+        with self._catching_failure(), suppress(*[Exception] * bool(self.waiting)):
+            self._evaluate(self.driver.teardown)
+            self._raise_errors()
+            self._raise_unread()
+
+
+def _refuse_locked_table(method: str, stuck: Stuck) -> None:
+    """No call runs during `method`, so the lock is the driver's or a fixture's."""
+    frames = traceback.extract_tb(stuck.__traceback__)
+    if any(frame.name == "wait_for_answer" for frame in frames):
+        own = (frame for frame in frames if classify_file(frame.filename) == "project")
+        place = next((f" at {shorten_path(x.filename)}:{x.lineno}" for x in own), "")
+        raise DriverError(
+            f"`{method}` waits{place} for a lock of a transaction that was left open",
+            "even a SELECT blocks TRUNCATE and DROP, so end the transactions of `observe` and of "
+            "fixtures, for example with `session.rollback()`",
+        ) from None
+
+
+def _list_unread(scheduler: Scheduler) -> list[BaseException | None]:
+    jobs = [
+        job._exception for job in scheduler.jobs
+    ]  # their methods take a lock, which may be held
+    return [*jobs, *(each.exception() for each in scheduler.loops.futures if each._log_traceback)]
+
+
+def _has_cancelled(futures: Mapping[Any, bool]) -> bool:
+    return any(each.cancelled() or getattr(each, "cancelling", int)() for each in futures)
+
+
+def _count_switches(events: list[Event]) -> int:
+    """With event loops, a call has several threads, and a thread has several calls."""
+    pairs = itertools.pairwise(event for event in events if 0 < event.thread < FIRST_BACKGROUND)
+    return sum(one.thread != other.thread and one.kind != "end" for one, other in pairs)
+
+
+def _list_allowed() -> tuple[type[BaseException], ...]:
+    """Once its threads are stopped, the code may be in any state."""
+    task = local.task
+    return task.scheduler.allowed_errors if task and not task.is_stopped else (BaseException,)
+
+
+def _refuse_awaitable(result: Any) -> Any:
+    if result is None:
+        return None
+    refuse_generator(result)
+    if inspect.iscoroutine(result):
+        result.close()
+        text = f"with `threads`, `{result.__name__}` can be async only if an action is"
+        raise DriverError(text, "write the methods of the actions with `async def`")
+    return result
+
+
+def _format_stack(stack: traceback.StackSummary) -> str:
+    # The scheduler's own query to a database would displace the line that waits.
+    outer = itertools.takewhile(lambda frame: frame.name != "can_go_on", stack)
+    frames = [frame for frame in outer if not frame.filename.startswith(OWN_FOLDERS)]
+    own = itertools.dropwhile(lambda frame: frame.filename == threading.__file__, frames)
+    return "".join(traceback.format_list(list(own)[-SHOWN_FRAMES:])).rstrip()

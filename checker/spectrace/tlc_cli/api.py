@@ -1,0 +1,165 @@
+"""The library function `tlc`, which the command line calls too."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from spectrace.core.base.arguments import validate_arguments
+from spectrace.core.base.command_result import CommandResult
+from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
+from spectrace.core.base.errors import Error, UsageError
+from spectrace.core.base.exits import Exit, describe_error
+from spectrace.core.base.version import __version__
+from spectrace.tlc_cli.flags import Settings, parse_arguments
+from spectrace.tlc_cli.messages import Code, MessageWriter, format_duration, format_now
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.results import Result
+
+VERSION = f"TLC2 Version spectrace {__version__} (this is spectrace, in the place of TLC)"
+USAGE = "Usage: spectrace tlc [-option] inputfile; `spectrace docs tlc` lists the options."
+
+
+@dataclass
+class TlcResult(CommandResult):
+    """The result of `tlc`. TLC's exit code may be 0 although the verdict is not "holds"."""
+
+    status: int
+    output: list[str]
+    verdict: str = "error"
+    """As for `check` or `simulate`, "ok" after a translation, or "error"."""
+    result: Result | None = None
+    """That of the search or of the walks."""
+
+    @property
+    def verdict_exit(self) -> int:
+        return int(self.status)
+
+    def lines(self) -> list[str]:
+        return [line for text in self.output for line in text.split("\n")]
+
+    def data(self) -> dict[str, Any]:
+        return {"verdict": str(self.verdict), "exit": self.exit, "lines": self.lines()}
+
+
+@validate_arguments
+def tlc(
+    arguments: Sequence[str | Path],
+    *,
+    translate: bool = False,
+    parse: bool = False,
+    echo: Callable[[str], None] | None = None,
+    strict: bool = False,
+) -> TlcResult:
+    """Does what TLC does with a command line.
+
+        run = spectrace.tlc(["-workers", "auto", "-config", "Small.cfg", "Lock"])
+        assert run.exit == 0 and "No error has been found" in str(run)
+
+    - arguments: The words after `tlc2.TLC`, and any options of the JVM.
+    - translate: Do what `pcal.trans` does with the arguments.
+    - parse: Do what `tla2sany.SANY` does with them.
+    - echo: Gets each message as soon as there is one, and the result then has no text.
+    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    As with TLC, a spec may write files, and errors are messages and exit codes, not exceptions.
+    """
+    started = time.monotonic()
+    words = [str(word) for word in arguments]
+    run = TlcResult(Exit.USAGE, [])
+    emit = echo or run.output.append
+    if translate and parse:
+        raise UsageError("--translate and --parse cannot be combined", "run one after the other")
+    if parse:
+        from spectrace.tlc_cli.sany import run_parser
+
+        run.status, is_valid = run_parser(words, emit)
+        run.verdict = "ok" if is_valid else "error"
+        return run
+    if translate:
+        from spectrace.tlc_cli.translate import run_translator
+
+        run.status = run_translator(words, emit)
+        run.verdict = "error" if run.status else "ok"
+        return run
+    writer = MessageWriter(emit, tool="-tool" in words)
+    writer.write(Code.VERSION, VERSION)
+    try:
+        settings = parse_arguments(words)
+        run.strict = settings.strict = strict or settings.strict
+        writer = MessageWriter(emit, settings.tool, settings.warnings, settings.suppressed)
+        with _open_user_file(settings.user_file) as print_line, _open_class_path(settings):
+            _run(run, settings, writer, print_line or emit)
+    except UsageError as error:
+        text = "\n".join(filter(None, [error.text, error.hint, USAGE]))
+        writer.write_error(Code.COMMAND_LINE, text)
+        return run
+    if run.status == Exit.INTERRUPTED:
+        return run  # without the last message, the editor shows it as stopped and not as failed
+    duration = format_duration(time.monotonic() - started, writer.tool)
+    writer.write(Code.FINISHED, f"Finished in {duration} at ({format_now()})")
+    return run
+
+
+@contextmanager
+def _open_user_file(path: Path | None) -> Iterator[Callable[[str], None] | None]:
+    if path is None:
+        yield None
+        return
+    try:
+        file = path.open("w", encoding="utf-8", errors="replace", buffering=1)
+    except OSError as error:
+        raise UsageError(f"-userFile {path}: {describe_error(error)}") from None
+    with file:
+        yield partial(print, file=file)
+
+
+@contextmanager
+def _open_class_path(settings: Settings) -> Iterator[None]:
+    """Adds its modules to the library, for the time of the block."""
+    if not settings.class_path:
+        yield
+        return
+    from tempfile import TemporaryDirectory
+
+    from spectrace.tlc_cli.class_path import list_module_folders
+
+    with TemporaryDirectory(prefix="spectrace") as unpacked:
+        folders = map(Path, list_module_folders(settings.class_path, Path(unpacked)))
+        settings.library += filter(Path.is_dir, folders)
+        yield
+
+
+def _run(
+    run: TlcResult, settings: Settings, writer: MessageWriter, print_line: Callable[[str], None]
+) -> None:
+    """Fills in the result."""
+    from spectrace.tlc_cli.session import Session  # slow to import
+
+    session = Session(settings, writer, print_line)
+    try:
+        if settings.mode == "bfs":
+            from spectrace.tlc_cli.search import Search
+
+            run.status = Search(session).run()
+        else:
+            from spectrace.tlc_cli.simulation import Walks
+
+            run.status = Walks(session).run()
+    except KeyboardInterrupt:
+        run.status = session.write_stop("interrupt")
+    except (TimeLimitExceeded, MemoryLimitExceeded) as limit:
+        run.status = session.write_stop(limit.kind)
+    except BrokenPipeError:
+        raise
+    except (Error, OSError, MemoryError) as error:
+        run.status = session.write_outcome(session.describe_exception(error))
+    session.flush_output()
+    run.verdict = session.verdict
+    run.result = session.result

@@ -1,0 +1,281 @@
+"""`-dump`: the states of a search in TLC's text format, or its graph in TLC's dialect of DOT.
+
+States are numbered from 1 in the order of the search, where TLC has fingerprints.
+"""
+
+from __future__ import annotations
+
+import shutil
+import time
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from functools import cache
+from itertools import islice
+from math import inf
+from pathlib import Path
+from typing import TypeVar
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import describe_error
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.report.tla.check import TlaReport
+from spectrace.core.tla.replay import Inspector
+from spectrace.core.tla.semantics.terms import Level, Location
+from spectrace.core.tla.semantics.values import State
+from spectrace.tlc_cli.flags import Dump, Settings
+from spectrace.tlc_cli.layout import wrap_values
+from spectrace.tlc_cli.messages import MessageWriter
+from spectrace.tlc_cli.traces import TracePrinter, Values, format_location
+from spectrace.tlc_cli.transitions import (
+    Expansion,
+    Label,
+    Node,
+    Repetition,
+    prepare_repetition,
+)
+
+BATCH_STATES = 256  # that are formatted together
+COLOUR_SCHEME = "paired12"
+FIRST_COLOUR = 2
+INTERRUPTED_SECONDS = 3.0  # for the dump after Ctrl-C
+
+T = TypeVar("T")
+
+
+def create_dump(dump: Dump, metadir: Path | None) -> Dump:
+    """Makes the file empty, so that a wrong path is known before the search. Raises UsageError."""
+    path = Path(str(dump.path).replace("${metadir}", str(metadir or "states")))
+    try:
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(b"")
+    except OSError as error:
+        raise UsageError(f"-dump {path}: {describe_error(error)}") from None
+    return dump._replace(path=path)
+
+
+@with_deep_stack
+def write_dump(dump: Dump, report: TlaReport, settings: Settings, writer: MessageWriter) -> None:
+    """Raises OSError, and KeyboardInterrupt."""
+    is_interrupted = report.result.stopped_by == "interrupt"
+    limit = _TimeLimit(INTERRUPTED_SECONDS if is_interrupted else settings.time_limit)
+    if not Inspector(report.model, report.evaluator).is_repeatable():
+        text = "The dump repeats the search, and may differ: the spec uses chance or registers."
+        writer.write_warning(text)
+    lists_cut = "constrained" in (dump.options or ())
+    repetition = Repetition(report) if lists_cut else prepare_repetition(report)
+    printer = TracePrinter(repetition.evaluator, settings)
+    if dump.options is None:
+        parts = _list_states(repetition, printer, limit)
+    else:
+        numbers = _number_states(report, limit) if lists_cut else {}
+        parts = _Graph(repetition, dump.options, printer, numbers).list_parts(limit)
+    work = "-dump" if dump.options is None else "-dump dot, which lists every step"
+    if lists_cut:
+        work += ", and uses no machine code with `constrained`"
+    with (
+        writer.warn_if_slow(work),
+        dump.path.open("w", encoding="utf-8", errors="replace") as stream,
+    ):
+        stream.writelines(parts)
+    if limit.count is not None:
+        writer.write_warning(f"{dump.path} has only the first states: its time was up.", True)
+    if "snapshot" in (dump.options or ()):
+        shutil.copyfile(dump.path, dump.path.with_stem(f"{dump.path.stem}_snapshot"))
+
+
+class _TimeLimit:
+    """Ends a pass over the states after some seconds, and later passes no later than that one."""
+
+    def __init__(self, seconds: float | None) -> None:
+        self._seconds = seconds
+        self.count: int | None = None
+        """The items of the last pass that was cut short."""
+
+    def apply(self, items: Iterator[T]) -> Iterator[T]:
+        end = inf if self._seconds is None else time.monotonic() + self._seconds
+        for count, item in enumerate(islice(items, self.count)):
+            if count and time.monotonic() >= end:
+                self.count = count
+                return
+            yield item
+
+
+def _number_states(report: TlaReport, limit: _TimeLimit) -> dict[Hashable, int]:
+    """A step that is cut may lead to a state that an allowed step reaches only later."""
+    repetition = Repetition(report)
+    for _ in limit.apply(repetition.run()):
+        pass
+    return repetition.numbers
+
+
+def _list_states(repetition: Repetition, printer: TracePrinter, limit: _TimeLimit) -> Iterator[str]:
+    text = _StateText(repetition, printer, str)
+    nodes = limit.apply(repetition.list_states())
+    first = 1
+    while batch := list(islice(nodes, BATCH_STATES)):
+        numbered = enumerate(text.format_nodes(batch), first)
+        yield "".join([f"State {number}:\n{state}\n\n" for number, state in numbered])
+        first += len(batch)
+
+
+def _escape(text: str) -> str:
+    return text.replace("\\", "\\\\").replace('"', '\\"').replace("\n", "\\n")
+
+
+class _StateText:
+    """Formats many states at once, since the same values recur in them."""
+
+    def __init__(
+        self, repetition: Repetition, printer: TracePrinter, escape: Callable[[str], str]
+    ) -> None:
+        self._repetition = repetition
+        self._printer = printer
+        self._escape = escape
+        self._newline = escape("\n")
+        variables = repetition.model.variables
+        self._order = repetition.model.comparison_order
+        bullet = "/\\ " if len(variables) > 1 else ""
+        self._starts = [f"{bullet}{variables[index].name} = " for index in self._order]
+
+    def _format_lines(self, start: str, tokens: Sequence[Hashable]) -> list[str]:
+        width = self._printer.settings.width
+        texts = self._repetition.show_values(tokens)
+        return [self._escape(start + wrap_values(text, width)) for text in texts]
+
+    def format_nodes(self, nodes: Sequence[Node]) -> Iterator[str]:
+        tokens = list(zip(*nodes, strict=True)) or [()] * len(self._order)
+        columns = []
+        for index, start in zip(self._order, self._starts, strict=True):
+            distinct = list(dict.fromkeys(tokens[index]))
+            lines = dict(zip(distinct, self._format_lines(start, distinct), strict=True))
+            columns.append(map(lines.__getitem__, tokens[index]))
+        return map(self._newline.join, zip(*columns, strict=True))
+
+    def format_alias(self, node: Node, before: Node | None) -> str:
+        """The ALIAS of a state if it has one, without what `before` has, too."""
+        old = {} if before is None else self._name_values(before)
+        return self._escape(self._printer.format_values(self._name_values(node), old).strip())
+
+    def _name_values(self, node: Node) -> Values:
+        """As in TLC, an ALIAS that reads the next state is not used."""
+        state = self._repetition.read_state(node)
+        alias = self._repetition.model.alias
+        if alias and alias.term.level < Level.ACTION:
+            return self._printer.evaluate_alias([state], 0)
+        return self._printer.name_values(state)
+
+
+class _Graph:
+    """Writes an edge for each transition, and a node after the first edge that reaches it."""
+
+    def __init__(
+        self,
+        repetition: Repetition,
+        options: frozenset[str],
+        printer: TracePrinter,
+        numbers: dict[Hashable, int],
+    ) -> None:
+        self._printer = printer
+        self._repetition = repetition
+        self._options = options
+        self._difftrace = printer.settings.difftrace
+        self._has_plain_labels = not (self._difftrace or repetition.model.alias)
+        self._text = _StateText(repetition, printer, _escape)
+        self._colours: dict[str, int] = {}  # of the actions, by their names
+        self._numbers = numbers  # of all states by their keys, if steps that are cut are shown
+        self._format_token = cache(lambda token: self._format_edge(repetition.read_value(token)))
+
+    def list_parts(self, limit: _TimeLimit) -> Iterator[str]:
+        yield "strict digraph DiskGraph {\nnode [shape=box,style=rounded]\n"
+        if "colorize" in self._options:
+            yield f'edge [colorscheme="{COLOUR_SCHEME}"]\n'
+        yield 'nodesep=0.35;\nsubgraph cluster_graph {\ncolor="white";\n'
+        ranks: dict[int, list[int]] = defaultdict(list)
+        yield from self._list_steps(ranks, limit)
+        for numbers in ranks.values():
+            yield f"{{rank = same; {''.join(f'{number};' for number in numbers)}}}\n"
+        yield "}\n"
+        if len(self._colours) > 1:
+            yield from self._list_legend()
+        yield "}"
+
+    def _list_steps(self, ranks: dict[int, list[int]], limit: _TimeLimit) -> Iterator[str]:
+        """Adds the initial states and the sources of edges to the ranks of their levels."""
+        is_strict = "strict" in self._options
+        # TLC takes stuttering steps only for temporal properties.
+        stutters = "stuttering" in self._options and self._repetition.model.temporal_properties
+        for source, level, node, transitions in self._run_in_batches(limit):
+            lines = []
+            reached = set()
+            for target, new, token in transitions:
+                if not source:
+                    if new is not None:
+                        label = self._text.format_alias(new, None)
+                        lines.append(f'{target} [label="{label}",style = filled]\n')
+                        ranks[1].append(target)
+                    continue
+                if is_strict:
+                    if target in reached:
+                        continue
+                    reached.add(target)
+                lines.append(f"{source} -> {target}{self._format_token(token)}")
+                if new is not None:
+                    text = next(self._new_texts)
+                    lines.append(f"{self._format_node(target, new, node, text)}];\n")
+            if source and "constrained" in self._options:
+                lines += self._list_cut(source, level, node)
+            if source and stutters and source not in reached:
+                lines.append(f'{source} -> {source} [style="dashed",color="lightgray"];\n')
+            if lines and level > 1:
+                ranks[level].append(source)
+            yield "".join(lines)
+
+    def _run_in_batches(self, limit: _TimeLimit) -> Iterator[Expansion]:
+        """Formats the new states ahead. Cut steps are known only for the last source."""
+        expansions = limit.apply(self._repetition.run())
+        size = 1 if "constrained" in self._options else BATCH_STATES
+        while batch := list(islice(expansions, size)):
+            new = [node for source, _, _, steps in batch if source for _, node, _ in steps if node]
+            self._new_texts = self._text.format_nodes(new)
+            yield from batch
+
+    def _list_cut(self, source: int, level: int, state: State) -> Iterator[str]:
+        """Steps that a constraint cuts. Their targets are marked."""
+        repetition = self._repetition
+        for step, label in repetition.cut:
+            key = repetition.find_key(step.state, level + 1)
+            target = self._numbers.setdefault(key, len(self._numbers) + 1)
+            node = self._format_node(
+                target, step.state, state, *self._text.format_nodes([step.state])
+            )
+            for constraint in repetition.list_violated(state, step.state, level):
+                yield f"{source} -> {target}{self._format_edge(label, constraint.location)}"
+                yield f"{node},style = filled, fillcolor=lightyellow];\n"
+
+    def _format_node(self, number: int, node: Node, source: Node, tooltip: str) -> str:
+        """Without its closing bracket."""
+        label = tooltip
+        if not self._has_plain_labels:
+            label = self._text.format_alias(node, source if self._difftrace else None)
+        return f'{number} [label="{label}",tooltip="{tooltip}"'
+
+    def _format_edge(self, label: Label, constraint: Location | None = None) -> str:
+        position, *arguments = label
+        name = self._repetition.model.actions[position].name
+        colour: int | str = "black"
+        if "colorize" in self._options:
+            colour = self._colours.setdefault(name, FIRST_COLOUR + len(self._colours))
+        text = ""
+        if "actionlabels" in self._options:
+            text = _escape(self._printer.format_call(name, arguments))
+        if constraint:
+            text += f"\n{format_location(constraint)}"
+        return f' [label="{text}",color="{colour}",fontcolor="{colour}"];\n'
+
+    def _list_legend(self) -> Iterator[str]:
+        yield 'subgraph cluster_legend {graph[style=bold];label = "Next State Actions" '
+        yield 'style="solid"\n'
+        yield f'node [ labeljust="l",colorscheme="{COLOUR_SCHEME}",style=filled,shape=record ]\n'
+        for name, colour in self._colours.items():
+            yield f'{name.replace("!", ":")} [label="{name}",fillcolor={colour}]\n'
+        yield "}"

@@ -1,0 +1,109 @@
+"""The steps of a TLA+ model with their actions and arguments, from machine code.
+
+The code does not keep arguments. So the model gets one more variable, which each action sets to its
+label, and which the view leaves out.
+"""
+
+from __future__ import annotations
+
+import ctypes
+from array import array
+from collections.abc import Iterator, Sequence
+from contextlib import closing
+from dataclasses import replace
+
+import numpy as np
+
+from spectrace.core.base.deadline import raise_if_stopped
+from spectrace.core.base.limits import Limits
+from spectrace.core.engines.native.kernels.fields import NO_PARENT
+from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.liveness.graph import Array
+from spectrace.core.engines.native.searching.search import memory_budget
+from spectrace.core.engines.native.tla.heap import SCALARS, decode_text
+from spectrace.core.engines.native.tla.machine import Tuning
+from spectrace.core.engines.native.tla.sequential import SequentialMachine, SequentialSearch
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Action, Formula, Model
+from spectrace.core.tla.semantics.terms import Kind, Term, Variable, make, number, with_operands
+
+
+def _add_labels(model: Model) -> Model:
+    """A label is a tuple of the position of the action and its arguments."""
+    assert model.init and model.next
+    label = Variable("label", len(model.variables))
+    actions: list[Action] = []
+
+    def mark(term: Term) -> Term:
+        if term.kind is Kind.OR:
+            return with_operands(term, map(mark, term.operands))
+        if term.kind is Kind.EXISTS:
+            return with_operands(term, [term.operands[0], mark(term.operands[1])])
+        value = make(Kind.TUPLE, number(len(actions)), *term.operands[1:])
+        assignment = make(Kind.EQUAL, make(Kind.NEXT, data=label), value)
+        marked = with_operands(term, [make(Kind.AND, assignment, term.operands[0])])
+        actions.append(replace(model.actions[len(actions)], term=marked))
+        return marked
+
+    relation = mark(model.next)
+    unlabelled = make(Kind.EQUAL, make(Kind.VARIABLE, data=label), number(0))
+    variables = make(Kind.TUPLE, *(make(Kind.VARIABLE, data=each) for each in model.variables))
+    return replace(
+        model,
+        variables=(*model.variables, label),
+        comparison_order=(*(model.comparison_order or range(label.index)), label.index),
+        init=make(Kind.AND, unlabelled, model.init),
+        next=relation,
+        actions=tuple(actions),
+        view=model.view or Formula("", variables, model.actions[0].location),
+    )
+
+
+class LabelledSearch:
+    """Repeats a search for up to so many states. The arguments of all actions must be constant.
+
+    Raises NotCompilable and MemoryLimitExceeded.
+    """
+
+    def __init__(self, model: Model, evaluator: Evaluator, max_states: int) -> None:
+        model = _add_labels(model)
+        labelled = Evaluator(model, evaluator.context.options, evaluator.order)
+        labelled.context.registers = dict(evaluator.context.registers)
+        self.machine = machine = SequentialMachine(
+            model, labelled, memory_budget(Limits()), 1, Tuning()
+        )
+        machine.compile()
+        kernel = machine.make_kernel(model.check_deadlock)
+        self.search = SequentialSearch(machine, kernel, Limits(max_states=max_states))
+        self.search.heeds_exit = False  # the clock would end it elsewhere
+        self._context = machine.make_context()
+
+    def run_slices(self) -> Iterator[slice]:
+        """Yields the numbers of the initial states, and then of those that each slice has found."""
+        first = 0
+        with self.machine.fallback.evaluator.session(), closing(self.search.run_slices()) as slices:
+            for stopped in slices:
+                self.machine.raise_error()
+                raise_if_stopped(stopped)
+                yield slice(first, first := self.search.partition.count)
+                self.machine.optimise()
+
+    def read_ids(self, states: slice | Array) -> Array:
+        """For each state, the id of each variable's value, and that of the label."""
+        ids = self.search.partition.rows()[states, self.machine.key_words :].copy().view(np.uint32)
+        return ids[:, list(self.machine.layout.places)]
+
+    def take_edges(self) -> Array:
+        """The sources, targets and labels of the last slice."""
+        records = np.concatenate(self.search.edges).view(np.uint32)
+        self.search.edges.clear()
+        self.search.memory += records.nbytes
+        edges = records[records[:, 1] != NO_PARENT]  # such a target is beyond the limit
+        return np.asarray(edges[:, [0, 1, 2 + self.machine.layout.places[-1]]].T, np.int64)
+
+    def show(self, values: Sequence[int]) -> list[str] | None:
+        """The text of each id on one line; None if they are too long or too deep."""
+        ids = array("I", values)
+        size = SCALARS.write_lines(self._context.address, *ids.buffer_info())
+        *lines, _ = decode_text(ctypes.string_at(self._context.words[h.STACK], size)).split("\n")
+        return lines if len(lines) == len(ids) else None

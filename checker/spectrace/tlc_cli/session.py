@@ -1,0 +1,252 @@
+"""What a search and a simulation share: loading the model, its output, and reporting a failure."""
+
+from __future__ import annotations
+
+import os
+import threading
+import time
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base.arguments import choose_seed
+from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.base.limits import Limits
+from spectrace.core.checking.options import find_end
+from spectrace.core.checking.tla.loader import TlaLoader
+from spectrace.core.checking.tla.search import check_postconditions
+from spectrace.core.engines.results import Result
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.report.text.verdicts import STOPS
+from spectrace.core.tla.algorithms.loading import CHOICES
+from spectrace.core.tla.replay import Failure, rehearse
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Model
+from spectrace.tlc_cli import failures
+from spectrace.tlc_cli.failures import Outcome, Status
+from spectrace.tlc_cli.flags import Settings
+from spectrace.tlc_cli.layout import wrap_values
+from spectrace.tlc_cli.messages import Code, MessageWriter, format_now
+from spectrace.tlc_cli.sany import render_parsing
+from spectrace.tlc_cli.trace_files import Counterexample, write_trace_files
+from spectrace.tlc_cli.traces import TracePrinter
+
+INTERRUPTED = 130
+PLANNED_STOPS = ("time", "exit")  # TLC ends with 0 after these
+FIRST_PROGRESS_SECONDS = 3
+BATCH_LINES = 1000  # of the spec's output. The first so many are written one by one.
+
+
+class Session(TlaLoader):
+    """One run. As a loader, it writes what TLC does until it checks the assumptions.
+
+    print_line: gets the output of the spec.
+    """
+
+    def __init__(
+        self, settings: Settings, writer: MessageWriter, print_line: Callable[[str], None]
+    ) -> None:
+        self.settings = settings
+        self.writer = writer
+        self.limits = Limits(max_memory=_limit_memory(settings), time_limit=settings.time_limit)
+        self.end = find_end(self.limits)
+        self.opened: OpenModel | None = None
+        self.result: Result | None = None
+        """That of the first search, or of the simulation."""
+        self.verdict = "error"
+        self.seed = choose_seed(settings.seed)
+        self.configuration: dict[str, Any] = {"seed": str(self.seed)}
+        """What `TLCGet("config")` says of the command line."""
+        self.held: list[str] | None = None
+        """The output of the spec that waits for the message on the initial states."""
+        self._print_line = print_line
+        self._printed = 0  # lines
+        self._batch: list[str] = []
+        self._flushing = threading.Lock()
+        self._emit = writer.emit
+        writer.emit = self._emit_message
+        self._next_progress = time.monotonic() + FIRST_PROGRESS_SECONDS
+        folders = [Path(), *settings.library]
+        paths = (folder / settings.module for folder in folders)
+        module = next(filter(os.path.isfile, paths), settings.module)
+        options = find_tla_options(module, config=settings.config, library=folders)
+        assert options
+        super().__init__(
+            replace(
+                options,
+                allow_writes=True,
+                pluscal=settings.pluscal,
+                tlc_actions=True,
+                on_print=self._print,
+                invariants=tuple(settings.invariants),
+                postconditions=tuple(settings.postconditions),
+            )
+        )
+
+    @property
+    def evaluator(self) -> Evaluator:
+        assert self.opened
+        return self.opened.evaluator
+
+    # ── loading ──
+
+    def open_model(self, **settings: Any) -> OpenModel:
+        writer = self.writer
+        if writer.tool:
+            writer.write(Code.SANY_START, "Starting SANY...")
+        try:
+            self.opened = opened = super().open_model(**{"seed": self.seed, **settings})
+            writer.emit(render_parsing(opened.model.sources))
+        except SpecErrors as error:
+            if failures.is_in_module(error.diagnostics[0]):
+                writer.emit(render_parsing([], error.diagnostics))
+            raise
+        finally:
+            if writer.tool:
+                writer.write(Code.SANY_END, "SANY finished.")
+            writer.write(Code.STARTING, f"Starting... ({format_now()})")
+        opened.evaluator.context.registers.update(self.settings.properties)
+        opened.evaluator.statistics.configuration = self.configuration
+        self._write_warnings(opened.model)
+        if self.settings.mode != "bfs" and opened.model.initial_properties:
+            # Smoke tests rely on this: they begin in random states, and check a refinement.
+            names = ", ".join(dict.fromkeys(each.name for each in opened.model.initial_properties))
+            text = f"As in TLC, a simulation does not check what {names} says of the first state."
+            writer.write_warning(text, is_urgent=True)
+            opened.model = opened.evaluator.model = replace(opened.model, initial_properties=())
+        return opened
+
+    def _write_warnings(self, model: Model) -> None:
+        """-nowarning does not hide that the verdict may not be on the PlusCal algorithm."""
+        algorithms = (each for each in model.algorithms if each.translation == "stale")
+        urgent = tuple(f"{algorithm.location.place}: " for algorithm in algorithms)
+        for algorithm in model.algorithms:
+            urgent += algorithm.warnings
+            if algorithm.added_fairness and model.temporal_properties:
+                text = (
+                    f"{algorithm.location.place}: the translation has fairness that the PlusCal "
+                    f"algorithm lacks; unless it was made with {algorithm.added_fairness}, it is "
+                    "stale: use `spectrace tlc --translate`"
+                )
+                self.writer.write_warning(text, is_urgent=True)
+        for warning in model.warnings:
+            text = warning.replace(CHOICES, f"{CHOICES}, or use `spectrace tlc --translate`")
+            self.writer.write_warning(text, is_urgent=warning.startswith(urgent))
+
+    def describe_exception(self, error: Exception) -> Outcome:
+        if isinstance(error, SpecErrors):
+            if not failures.is_in_module(error.diagnostics[0]):
+                return failures.describe_configuration(error.diagnostics[0])
+            message = failures.make_error(
+                Code.PARSING_FAILED, "Parsing or semantic analysis failed."
+            )
+            return Outcome(Status.MODULE, [message])
+        outcome = failures.describe_exception(error)
+        module = self.options.module
+        has_config = os.path.exists(self.options.config or module.with_suffix(".cfg"))
+        if isinstance(error, UsageError) and has_config and not os.path.isfile(module):
+            return outcome._replace(exit=Status.MODULE)
+        return outcome
+
+    # ── output ──
+
+    def _print(self, line: str) -> None:
+        line = wrap_values(line, self.settings.width)
+        self._printed += 1
+        (self._batch if self.held is None else self.held).append(line)
+        if self._printed < BATCH_LINES or len(self._batch) >= BATCH_LINES:
+            self.flush_output()
+
+    def flush_output(self) -> None:
+        with self._flushing:  # other threads may be adding lines
+            if lines := self._batch[:]:
+                del self._batch[: len(lines)]
+                self._print_line("\n".join(lines))
+
+    def _emit_message(self, text: str) -> None:
+        self.flush_output()
+        self._emit(text)
+
+    def set_quiet(self, quiet: bool) -> None:
+        """Switches the spec's output and its writing of files."""
+        context = self.evaluator.context
+        context.options = replace(context.options, quiet=quiet)
+
+    def release_output(self) -> None:
+        self._batch += self.held or []
+        self.held = None
+        self.flush_output()
+
+    def write_initial(self, generated: int, distinct: int) -> None:
+        plural = "" if generated == 1 else "s"
+        code = Code.INITIAL_DISTINCT
+        counts = f"{distinct} distinct state{plural} generated"
+        if generated != distinct:
+            code = Code.INITIAL_WITH_DUPLICATES
+            counts = f"{generated} state{plural} generated, with {distinct} of them distinct"
+        self.writer.write(code, f"Finished computing initial states: {counts} at {format_now()}.")
+
+    def is_progress_due(self) -> bool:
+        self.flush_output()
+        now = time.monotonic()
+        if now < self._next_progress:
+            return False
+        self._next_progress = now + self.settings.progress_seconds
+        return True
+
+    # ── the end ──
+
+    def write_outcome(self, outcome: Outcome) -> int:
+        self.release_output()
+        for message in outcome.messages:
+            self.writer.write(*message)
+        return outcome.exit
+
+    def write_failure(self, failure: Failure) -> int:
+        """Returns its exit code."""
+        self.verdict = "spec_fault" if failure.error else "violated"
+        if failure.kind == "deadlock":
+            self.verdict = "deadlock"
+        with rehearse(self.evaluator):
+            printer = TracePrinter(self.evaluator, self.settings)
+            outcome = failures.describe_failure(failure, printer)
+        status = self.write_outcome(outcome)
+        if failure.behaviour and self.settings.trace_files:
+            with rehearse(self.evaluator):
+                write_trace_files(failure.behaviour, printer, self.writer)
+        return status
+
+    def write_stop(self, cause: str, remark: str = "") -> int:
+        """Says that there is no verdict, and returns the exit code."""
+        self.release_output()
+        if self.verdict == "error":
+            self.verdict = "unknown"
+        text = f"The run was cut short by {STOPS.get(cause, cause)}, and is not exhaustive."
+        text += f"\n{remark}" if remark else ""
+        if cause in (*PLANNED_STOPS, "interrupt"):
+            self.writer.write(Code.GENERAL, text)
+            return INTERRUPTED if cause == "interrupt" else Status.SUCCESS
+        self.writer.write_error(Code.GENERAL, text)
+        return Status.ERROR
+
+    def check_postconditions(self, found: Failure | None) -> int:
+        """Evaluates them where `check` does not: after a violation, a limit or a simulation."""
+        self.set_quiet(False)
+        if found and found.behaviour and self.evaluator.model.postconditions:
+            with rehearse(self.evaluator):
+                printer = TracePrinter(self.evaluator, self.settings)
+                graph = Counterexample(found.behaviour, printer).graph
+            self.evaluator.context.counterexample = graph
+        failure = check_postconditions(self.evaluator)
+        return self.write_failure(failure) if failure else Status.SUCCESS
+
+
+def _limit_memory(settings: Settings) -> int | None:
+    """A JVM takes a limit that is more than the machine has."""
+    if settings.max_memory is None:
+        return None
+    from spectrace.core.system.memory import available_memory
+
+    return settings.max_memory if settings.max_memory < available_memory() else None

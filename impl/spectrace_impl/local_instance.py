@@ -1,0 +1,161 @@
+"""The local instance, which a cluster runs.
+
+Limits that only exploration needs do not apply: the network is not a variable with a capacity,
+faults have no budget, and parameters may be huge. Global actions and variables belong to no
+process, so a spec that has them cannot run (`find_obstacles`).
+
+For each process P there are two more actions: "start P" gives every variable its initial value;
+"restart P", after a crash, does so for the volatile ones and runs `on restart`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.core.base.errors import BindError
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.spec.instantiate.bind import InstanceBuilder
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.instantiate.discard import DiscardRule
+from spectrace.core.spec.instantiate.network import NetworkBuilder
+from spectrace.core.spec.instantiate.quorums import narrow_quorum_choice
+from spectrace.core.spec.instantiate.sizes import check_assumptions, find_declaration, sizes_of
+from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
+from spectrace.core.spec.typed.instance import (
+    BoundRefinement,
+    Instance,
+    MessageType,
+    Transition,
+    hidden_var,
+)
+from spectrace.core.spec.typed.ir import Choose, Expr, Node, Read, Stmt
+from spectrace.core.spec.typed.model import InstanceDecl, Model
+from spectrace.core.spec.typed.types import Int, Set, Type, Union
+from spectrace.core.spec.typed.values import Value
+from spectrace.logs.recent import RecentCache
+
+IN_FLIGHT = "in flight"  # the variable for the number of messages, if a property needs it
+IN_FLIGHT_TYPE = Int(0, 1 << 62)
+RECENT_INSTANCES = RecentCache[Instance]()
+
+
+class NotRunnable(BindError):
+    """No cluster can execute the spec; the text says why, `span` where."""
+
+
+def find_obstacles(model: Model) -> list[tuple[str, Node]]:
+    """The reasons why a spec cannot run on a cluster, in the order of its text."""
+    obstacles: list[tuple[str, Node]] = [
+        (f"the action `{a.name}` is global: no process executes it", a)
+        for a in model.actions
+        if a.process is None
+    ]
+    obstacles += [
+        (f"the variable `{v.name}` is global: no process owns it", v)
+        for v in model.vars.values()
+        if v.process is None and not v.ghost and not v.constant
+    ]
+    return sorted(obstacles, key=lambda f: f[1].span.line if f[1].span else 0)
+
+
+def bind_local(
+    model: Model, name: str | None = None, overrides: dict[str, Value] | None = None
+) -> Instance:
+    """The local instance of this name. Raises NotRunnable, BindError, AssumptionFails."""
+    return RECENT_INSTANCES.get(
+        model, (name, overrides), lambda: _bind_uncached(model, name, overrides)
+    )
+
+
+def _bind_uncached(model: Model, name: str | None, overrides: dict[str, Value] | None) -> Instance:
+    for text, node in find_obstacles(model):
+        raise NotRunnable(
+            text, node.span, "put it into a process, which sends messages to the others"
+        )
+    if not model.processes:
+        raise NotRunnable(f"{model.name} has no process to run")
+    decl = _local_declaration(model, name)
+    model = replace(model, capacities=UNLIMITED_CAPACITIES).carried(decl)
+    binder = LocalBinder(model, sizes_of(model, decl, overrides or {}))
+    check_assumptions(binder)
+    return LocalInstanceBuilder(binder, decl, bool(overrides)).instance()
+
+
+def _local_declaration(model: Model, name: str | None) -> InstanceDecl:
+    return replace(find_declaration(model, name), faults=(), bound=None, steps=None, view=())
+
+
+def find_discards(instance: Instance) -> list[DiscardRule]:
+    """The discard rules that a search would apply, for a local instance."""
+    decl = _local_declaration(instance.model, instance.name)
+    builder = LocalInstanceBuilder(LocalBinder(instance.model, instance.sizes), decl, True)
+    builder.instance()
+    return builder.actions.discards()
+
+
+class LocalBinder(Binder):
+    """Binds for running nodes, which have no network variable and need only one of many choices."""
+
+    reads_in_flight = False
+
+    def block(self, body: tuple[Stmt, ...], env: dict[str, Type]) -> tuple[Stmt, ...]:
+        narrowed = list(body)
+        for i, s in enumerate(body):
+            if isinstance(s, Choose):
+                narrowed[i] = narrow_quorum_choice(self, s, body[i + 1 :])
+        return super().block(tuple(narrowed), env)
+
+    def _expr(self, e: Expr, env: dict[str, Type]) -> Expr:
+        if isinstance(e, Read) and e.var in self.model.vars and self.model.vars[e.var].constant:
+            return self.identity(self.model.vars[e.var])
+        return super()._expr(e, env)
+
+    def _in_flight(self) -> Expr:
+        self.reads_in_flight = True
+        return Read(IN_FLIGHT_TYPE, IN_FLIGHT)
+
+
+class LocalNetwork(NetworkBuilder):
+    """A variable for each message type, whatever the number of possible contents."""
+
+    def _declare_shared(
+        self, infos: dict[str, MessageType], large: list[str], capacity: int | None
+    ) -> None:
+        for name in large:
+            self._add_variable(infos[name].var, Set(Union((infos[name].full,))), frozenset())
+
+
+class LocalInstanceBuilder(InstanceBuilder):
+    """Puts a local instance together."""
+
+    def instance(self) -> Instance:
+        instance = super().instance()
+        if isinstance(self.binder, LocalBinder) and self.binder.reads_in_flight:
+            counter = hidden_var(IN_FLIGHT, IN_FLIGHT_TYPE, 0, "network")
+            return replace(instance, vars={**instance.vars, IN_FLIGHT: counter})
+        return instance
+
+    def network(self) -> NetworkBuilder:
+        return LocalNetwork(self.binder, self.variables)
+
+    def discards(self) -> list[DiscardRule]:
+        # a node discards a message when it arrives: `discard` is the first `require` of the handler
+        return []
+
+    def refinements(self, fair: bool) -> Iterator[BoundRefinement]:
+        return iter(())  # only an exploration checks them
+
+    def more_actions(self) -> list[Transition]:
+        processes = self.model.processes
+        return [*map(self._start, processes), *map(self._restart, processes)]
+
+    def _start(self, process: str) -> Transition:
+        params, me = self.binder.process_identity(process)
+        body = tuple(self.actions.begin(process, me))
+        return Transition(f"start {process}", params, body, process, None, "start")
+
+    def _restart(self, process: str) -> Transition:
+        params, _ = self.binder.process_identity(process)
+        return Transition(
+            f"restart {process}", params, self.actions.restart(process), process, None, "restart"
+        )

@@ -1,0 +1,394 @@
+"""Checks the messages, variables and clocks in the lines of a record.
+
+Invariant: values are computed by the spec, and the line must give equal ones. Only what the spec
+cannot know is taken from the line (`partial`).
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import Any
+
+from spectrace.core.engines.python.compiled import CompiledAction
+from spectrace.core.report.display import Display
+from spectrace.core.report.trace.plain import field_key
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.types import MapOf, Seq
+from spectrace.core.spec.typed.values import Map, Rec, Value
+from spectrace.logs.compiled.clauses import common_prefix_length
+from spectrace_impl.records.clients import Clients
+from spectrace_impl.records.follower import Follower
+from spectrace_impl.records.merge import number_of
+from spectrace_impl.records.partial import EarlierMessages
+from spectrace_impl.records.sent_messages import SentMessage, SentMessages
+from spectrace_impl.records.values import READ_ERRORS, JsonDecoder, NotAValue
+
+UNKNOWN_KEY = object()
+
+Copy = tuple[str, str, tuple[Value, ...]]  # the receiver, name and fields of a message
+
+
+class LineRejected(Exception):
+    """A line contradicts the spec.
+
+    `about`: "behaviour" | "message" | "state" | "order" | "client" | "property".
+    """
+
+    def __init__(self, about: str, *reasons: str, property: str | None = None) -> None:
+        super().__init__(*reasons)
+        self.about = about
+        self.reasons = list(reasons)
+        self.property = property
+
+
+def same(a: Value, b: Value) -> bool:
+    """Are two values equal? Fast for long sequences with a common prefix."""
+    if isinstance(a, tuple) and isinstance(b, tuple) and type(a) is type(b) is not Rec:
+        return a is b or (len(a) == len(b) and common_prefix_length(a, b) == len(a))
+    return a is b or bool(a == b)
+
+
+@dataclass
+class RecordedNode:
+    """A process of the run and its state."""
+
+    name: str
+    process: str
+    identity: Value
+    running: bool = False
+    clock: dict[str, int] = field(default_factory=dict)
+
+    @property
+    def party(self) -> Value:
+        return self.process if self.identity is None else self.identity
+
+
+class LineChecks:
+    """Compares the messages, variables and clock in a line with those of the spec.
+
+    `Replay` adds the steps.
+    """
+
+    instance: Instance
+    follower: Follower
+    plain_reader: JsonDecoder
+    display: Display
+    nodes: dict[str, RecordedNode]
+    contents: dict[str, list[tuple[str, Any]]]  # message → its fields with their readers
+    handlers_of: dict[str, list[tuple[str, Value]]]  # message → nodes that handle it
+    sent: SentMessages
+    channels: dict[tuple[str, str], list[str]]  # fifo: ids in flight, in order
+    redelivers: bool  # a message can be received again
+    last_sent: dict[str, tuple[int, int]]  # node → (start, number) of its last message
+    clients: Clients
+    earlier: EarlierMessages | None  # None if the record covers the run from its start
+
+    # ── messages ──
+
+    def _message(self, message_id: Any) -> SentMessage:
+        message = self.sent.get(message_id) if isinstance(message_id, str) else None
+        if message is None:
+            alternative = "" if self.redelivers else ", or it was received before"
+            raise LineRejected("message", f"no node has sent {message_id}{alternative}")
+        return message
+
+    def _earlier_message(
+        self, line: dict[str, Any], node: RecordedNode, clock: Any
+    ) -> SentMessage | None:
+        """A received message that no line sends, as the record of its sender begins later."""
+        message_id = str(line.get("id"))
+        source = str(line.get("from"))
+        if source not in self.nodes or self.sent.knows(message_id) or not self.earlier:
+            return None
+        if not self.earlier.take(message_id, source, once=not self.redelivers):
+            return None
+        sender_clock = dict(clock) if isinstance(clock, dict) else {}
+        sender_clock.pop(node.name, None)
+        return SentMessage(source, node.name, *self._content(line), sender_clock)
+
+    def _check_received(self, line: Any, node: RecordedNode, clock: Any) -> SentMessage | None:
+        """The message that a line says was received. Raises LineRejected if that is wrong."""
+        if line is None:
+            return None
+        if type(line) is not dict:
+            raise LineRejected("message", "`received` should be a message")
+        if self.earlier and (before := self._earlier_message(line, node, clock)):
+            return before
+        message = self._message(line.get("id"))
+        as_sent = (message.source, message.target, message.message, message.payload)
+        as_received = (str(line.get("from")), node.name, *self._content(line))
+        if as_received != as_sent:
+            sent, received = (
+                f"{self._format_message(kind, fields)} from {source} to {target}"
+                for source, target, kind, fields in (as_sent, as_received)
+            )
+            raise LineRejected(
+                "message", f"{line['id']} was sent as {sent}, but is received as {received}"
+            )
+        if not self.redelivers:
+            if self.instance.network == "fifo":
+                self._dequeue(
+                    self.channels[message.source, message.target], line["id"], message.source
+                )
+            self.sent.remove(line["id"])
+        return message
+
+    def _dequeue(self, channel: list[str], message_id: str, source: str) -> None:
+        """Removes a message from the head of a FIFO channel. Raises LineRejected."""
+        while self.earlier and channel[0] != message_id and channel[0] in self.earlier.handled:
+            self.sent.remove(channel.pop(0))
+        if channel[0] != message_id:
+            raise LineRejected("order", f"{channel[0]} from {source} comes first")
+        channel.pop(0)
+
+    def _full_message(self, message: SentMessage) -> Rec:
+        """A message with receiver and sender, as the spec has it."""
+        declared = self.instance.messages[message.message]
+        values = message.payload
+        if declared.to:
+            values = *values, self.nodes[message.target].party
+        if declared.sender:
+            values = *values, self.nodes[message.source].party
+        return Rec(message.message, values)
+
+    def _content(self, line: dict[str, Any]) -> tuple[str, tuple[Value, ...]]:
+        declared = self.instance.messages.get(str(line.get("message")))
+        if declared is None:
+            raise LineRejected(
+                "message", f"{self.instance.model.name} has no message `{line.get('message')}`"
+            )
+        try:
+            return declared.name, tuple([read(line[n]) for n, read in self.contents[declared.name]])
+        except READ_ERRORS:  # find out which field it is
+            fields = declared.payload.fields
+            # Earlier releases wrote every field under its plain name.
+            line = line | {n: line[field_key(n)] for n, _ in fields if field_key(n) in line}
+            missing = [n for n, _ in fields if n not in line]
+            if missing:
+                raise LineRejected(
+                    "message", f"the field `{missing[0]}` of {declared.name} is missing"
+                ) from None
+            return declared.name, tuple(self.value(t, line[n], n) for n, t in fields)
+
+    def _payload(self, message: Rec) -> tuple[str, tuple[Value, ...]]:
+        """The name and fields of a message, without receiver and sender."""
+        return message.name, message.values[: len(self.contents[message.name])]
+
+    def _check_sent(
+        self, given: Any, node: RecordedNode, messages: list[Rec], line: dict[str, Any]
+    ) -> None:
+        """Checks that the line has exactly the messages that the spec sends."""
+        items = [x for x in given if isinstance(x, dict)] if isinstance(given, list) else []
+        clock = self.sent.pack(line.get("clock")) if items else b""
+        expected = [w for message in messages for w in self._copies(message)]
+        logged = [(str(x.get("to")), *self._content(x)) for x in items]
+        if logged != expected:
+            self._check_same_copies(Counter(logged), Counter(expected))
+            # Keep the spec's values, which share memory with its state.
+            expected = list(map({w: w for w in expected}.__getitem__, logged))
+        for x, (target, message, payload) in zip(items, expected, strict=True):
+            self._check_id(x.get("id"), node)
+            self.sent.add(x["id"], target, message, payload, clock)
+            if self.instance.network == "fifo":
+                self.channels.setdefault((node.name, target), []).append(x["id"])
+
+    def _check_same_copies(self, logged: Counter[Copy], expected: Counter[Copy]) -> None:
+        """Checks that the log and the spec send the same messages, in any order."""
+        reasons = [
+            f"the log has {self._format_copy(copy)}, which the spec does not send here"
+            for copy in logged - expected
+        ]
+        reasons += [
+            f"the spec sends {self._format_copy(copy)}, which the log does not have"
+            for copy in expected - logged
+        ]
+        if reasons:
+            raise LineRejected("message", *reasons)
+
+    def _check_id(self, message_id: Any, node: RecordedNode) -> None:
+        """Checks that the id, NODE.START.NUMBER, is the next in the node's sequence."""
+        last_start, last_number = self.last_sent.get(node.name, (0, 0))
+        if last_number and message_id == f"{node.name}.{last_start}.{last_number + 1}":
+            self.last_sent[node.name] = last_start, last_number + 1
+            return
+        _, (start, number) = number_of(message_id)
+        if start == last_start:
+            is_next = number == last_number + 1
+        else:
+            is_next = start > last_start and number == 1
+        if not is_next or message_id != f"{node.name}.{start}.{number}":
+            raise LineRejected(
+                "message",
+                f"{message_id} is not the id of {node.name}'s next message: "
+                f"its last one was {node.name}.{last_start}.{last_number}",
+            )
+        self.last_sent[node.name] = start, number
+
+    def _copies(self, message: Rec) -> Iterator[Copy]:
+        """The copies of a message, one for each receiver."""
+        kind, fields = self._payload(message)
+        to = message.values[len(fields)] if self.instance.messages[kind].to else None
+        for name, party in self.handlers_of.get(kind, ()):
+            if to is None or party == to:
+                yield name, kind, fields
+
+    def _format_message(self, kind: str, fields: tuple[Value, ...]) -> str:
+        return self.display.message(Rec(kind, fields), ends=False)
+
+    def _format_copy(self, copy: Copy) -> str:
+        target, kind, fields = copy
+        return f"{self._format_message(kind, fields)} to {target}"
+
+    # ── variables and clocks ──
+
+    def _check_variables(
+        self,
+        line: dict[str, Any],
+        node: RecordedNode,
+        before: dict[str, Value],
+        step: CompiledAction,
+    ) -> None:
+        """Checks that the line has all variables that changed, with the spec's values."""
+        now = self.follower.own(node.process, node.identity)
+        state = line.get("state")
+        if not isinstance(state, dict):
+            raise LineRejected("state", "the field `state` is missing")
+        if unknown := [name for name in state if name not in now]:
+            raise LineRejected("state", f"{node.process} has no variable `{unknown[0]}`")
+        changed = {
+            name
+            for name, value in now.items()
+            if name not in before or (before[name] is not value and not same(before[name], value))
+        }
+        for name in sorted(changed | state.keys()):
+            if name not in state:
+                raise LineRejected(
+                    "state",
+                    f"`{name}` becomes {self._format_value(name, now[name])} in the spec, "
+                    "but the log does not record the change",
+                )
+            if self._agrees_with_new_items(name, state[name], before, now[name]):
+                continue
+            logged = self._variable(name, state[name], before)
+            if logged != now[name]:
+                raise LineRejected(
+                    "state",
+                    f"`{name}` is {self._format_value(name, now[name])} after the step "
+                    f"in the spec, but {self._format_value(name, logged)} in the log",
+                )
+        self.clients.advance(node.process, now)
+        durable = sorted(name for name in changed if self.instance.vars[name].durable)
+        if line.get("persisted") != durable:
+            raise LineRejected(
+                "state",
+                f"{', '.join(durable) or 'nothing'} must be persisted, "
+                f"but the log has {line.get('persisted')}",
+            )
+
+    def _format_value(self, name: str, v: Value) -> str:
+        text = self.display.value(v, self.plain_reader.type(name))
+        return text if len(text) < 400 else text[:200] + " … " + text[-190:]
+
+    def _agrees_with_new_items(
+        self, name: str, encoded: Any, before: dict[str, Value], now: Value
+    ) -> bool:
+        """Does the line give a sequence by its new items, and do these agree with `now`?
+
+        Then it need not be built in full.
+        """
+        match encoded:
+            case {"keep": int(keep), "add": list(add)} if (
+                isinstance(now, tuple) and len(now) == keep + len(add) and len(encoded) == 2
+            ):
+                old = before.get(name)
+                t = self.plain_reader.type(name)
+                if (
+                    type(keep) is int
+                    and isinstance(old, tuple)
+                    and isinstance(t, Seq)
+                    and 0 <= keep <= common_prefix_length(old, now)
+                ):
+                    return now[keep:] == tuple(self.value(t.elem, x, name) for x in add)
+        return False
+
+    def _variable(self, name: str, encoded: Any, before: dict[str, Value]) -> Value:
+        """The value of a variable in a line, which may give only what has changed."""
+        t = self.plain_reader.type(name)
+        if isinstance(t, MapOf) and isinstance(encoded, list):
+            return self._changed_map(t, encoded, name, before)
+        if not isinstance(t, Seq) or not isinstance(encoded, dict):
+            return self.value(t, encoded, name)
+        old = before.get(name)
+        keep = encoded.get("keep")
+        add = encoded.get("add")
+        if not (
+            isinstance(old, tuple)
+            and type(keep) is int
+            and 0 <= keep <= len(old)
+            and isinstance(add, list)
+        ):
+            length = len(old) if isinstance(old, tuple) else 0
+            raise LineRejected("state", f"`{name}` cannot keep {keep} of its {length} items")
+        return old[:keep] + tuple(self.value(t.elem, x, name) for x in add)
+
+    def _changed_map(
+        self, t: MapOf, pairs: list[Any], name: str, before: dict[str, Value]
+    ) -> Value:
+        """A map with some keys changed."""
+        old = before.get(name)
+        if (
+            not isinstance(old, Map)
+            or not pairs
+            or not all(isinstance(x, list) and len(x) == 2 for x in pairs)
+        ):
+            raise LineRejected("state", f"`{name}` should be a map, or a list of its changed pairs")
+        keys = self.plain_reader.keys(t.key)
+        changes = {keys.get(str(k), UNKNOWN_KEY): self.value(t.val, x, name) for k, x in pairs}
+        if (
+            len(changes) < len(pairs)
+            or UNKNOWN_KEY in changes
+            or any(old[key] == value for key, value in changes.items())
+        ):
+            raise LineRejected("state", f"`{name}` should list each changed key once")
+        return old.among(changes)
+
+    def _check_clock(
+        self, line: dict[str, Any], node: RecordedNode, received: SentMessage | None, starts: bool
+    ) -> None:
+        """Checks that the vector clock merges that of the received message and advances by one.
+
+        If the node `starts`, its own entry only has to grow.
+        """
+        clock = line.get("clock")
+        before = node.clock
+        if not isinstance(clock, dict) or type(clock.get(node.name)) is not int:
+            raise LineRejected("order", f"the vector clock has no entry for {node.name} itself")
+        for name, count in clock.items():
+            if name not in self.nodes or type(count) is not int or not 0 < count < 1 << 63:
+                nodes = ", ".join(self.nodes)
+                raise LineRejected(
+                    "order", f"the vector clock should map nodes ({nodes}) to positive integers"
+                )
+        if starts and clock[node.name] <= before.get(node.name, 0):
+            raise LineRejected("order", f"the vector clock of {node.name} does not advance")
+        if not starts:
+            seen = received.clock if received else {}
+            expected = {**before, node.name: before.get(node.name, 0) + 1}
+            for n, k in seen.items():
+                if k > expected.get(n, 0):
+                    expected[n] = k
+            if clock != expected:
+                raise LineRejected(
+                    "order",
+                    f"the vector clock should be {dict(sorted(expected.items()))}: "
+                    "a line is missing or was changed",
+                )
+        node.clock = clock
+
+    def value(self, t: Any, encoded: Any, what: str) -> Value:
+        try:
+            return self.plain_reader.read(t, encoded)
+        except NotAValue as why:
+            raise LineRejected("state", f"`{what}`: {why}") from None

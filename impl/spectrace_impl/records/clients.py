@@ -1,0 +1,274 @@
+"""Checks the responses that clients got in a recorded run against the executed commands.
+
+The first line of a record says how the spec serves clients (`service`): the action and parameter
+that take a command, and where a node keeps the executed commands (`Entries`). A command is a
+number; its bytes are 1, then [client, number, operation, …arguments] in msgpack. Those of a batch
+are 2, then a list of commands. The commands that any node executed are replayed here, in the same
+order, on a single store. Each must have been requested before, and each response must match this
+store's. So the order of execution is a linearization of the clients' history.
+
+A store may remember only a limited number of `sessions` (given in the first line), and must not
+execute a command of a session that it may have evicted. The session NAME@N began when N commands
+had been executed; an unknown session counts as evicted if N is less than `floor`, the position of
+the last command of the most recently evicted session.
+"""
+
+from __future__ import annotations
+
+from collections import ChainMap
+from collections.abc import Iterable
+from copy import copy
+from dataclasses import field
+from typing import Any
+
+import msgspec
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.spec.typed.values import Id, Value
+from spectrace.histories.objects.transactions import execute
+
+DECODER = msgspec.msgpack.Decoder()
+MAX_REQUESTS = 1000  # requests of a client that are remembered
+
+
+class ClientMismatch(Exception):
+    """A request or response of a client is impossible."""
+
+
+@dataclass(frozen=True)
+class Entries:
+    """Where a node keeps the executed commands. An entry may have no command."""
+
+    log: str  # the variable with the sequence of entries
+    until: str | None  # the variable that counts the executed entries; None: all are executed
+    part: int | None  # the index of the command's field in an entry; None: entries are commands
+
+    def __call__(self, state: dict[str, Value], after: int) -> list[Value]:
+        """The commands of the executed entries, without the first `after` entries."""
+        entries = state[self.log][after : self.count(state)]
+        return list(entries) if self.part is None else [e.values[self.part] for e in entries]
+
+    def count(self, state: dict[str, Value]) -> int:
+        """The number of entries that a node has executed, given its variables."""
+        return len(state[self.log]) if self.until is None else state[self.until]
+
+
+def commands_in(v: Value) -> list[list[Any]]:
+    """[client, number, operation, arguments] of each command that a value stands for."""
+    if not isinstance(v, Id):
+        return []
+    data = v.index.to_bytes((v.index.bit_length() + 7) // 8, "big")
+    try:
+        decoded = DECODER.decode(data[1:])
+        batch = {1: [decoded], 2: decoded}.get(data[0], ())
+        commands = [[client, number, op, args] for client, number, op, *args in batch]
+    except (msgspec.DecodeError, ValueError, TypeError):
+        return []
+    is_valid = all(
+        isinstance(client, str) and type(number) is int and isinstance(op, str)
+        for client, number, op, _ in commands
+    )
+    return commands if is_valid else []
+
+
+@dataclass
+class Requests:
+    """The requests of one client (at one node, if the record names it)."""
+
+    requests: dict[int, tuple[Any, Any]] = field(default_factory=dict)  # (op, args) by number
+    last: int = 0  # the number of the latest request
+    open: bool = False  # the latest request is not answered yet
+
+    def add(self, number: int, what: tuple[Any, Any]) -> None:
+        self.requests[number] = what
+        self.last = number
+        self.open = True
+        if len(self.requests) > MAX_REQUESTS:
+            del self.requests[next(iter(self.requests))]
+
+
+class Clients:
+    """The clients of a run, and the store as they should see it.
+
+    `service` comes from the first line of the record, or is None. `partial` means that the record
+    begins in the middle of the run.
+    """
+
+    max_sessions: int | None = None  # sessions that a store remembers
+
+    def __init__(self, service: Any, partial: bool = False) -> None:
+        self.partial = partial
+        self.process: str | None = None
+        self.param = ""
+        match service:
+            case {
+                "process": str(p),
+                "param": str(a),
+                "log": str(log),
+                "until": str() | None as until,
+                "part": int() | None as part,
+            }:
+                self.process = p
+                self.param = a
+                self.entries = Entries(log, until, part)
+                max_sessions = service.get("sessions")
+                self.max_sessions = max_sessions if type(max_sessions) is int else None
+        # by (node, client), or (client, None) if no node is named
+        self.asked: dict[tuple[Any, Any], Requests] = {}
+        self.executed = 0  # entries that were replayed, including those without a command
+        self.pairs: dict[Any, Any] = {}  # the store: key → value
+        # Client → number of its last command, and the position of that among all commands
+        self.sessions: dict[Any, tuple[int, int]] = {}
+        self.commands = 0  # commands that were replayed
+        self.floor = 0  # see the module docstring
+        self.answers: dict[Any, dict[int, Any]] = {}  # client → number → answer
+
+    def copy(self) -> Clients:
+        """An independent copy."""
+        other = copy(self)
+        other.asked = {k: Requests(dict(a.requests), a.last, a.open) for k, a in self.asked.items()}
+        other.pairs = dict(self.pairs)
+        other.sessions = dict(self.sessions)
+        other.answers = {k: dict(v) for k, v in self.answers.items()}
+        return other
+
+    def position(self) -> Any:
+        """The state that decides how further lines are checked, for comparing copies."""
+        return self.asked, self.executed, self.pairs, self.sessions, self.answers
+
+    # ── clients ──
+
+    def request(self, line: dict[str, Any]) -> None:
+        """A client sends a request. Raises ClientMismatch."""
+        node, client = self._sender(line)
+        number = line["number"]
+        requests = self.asked.setdefault((node, client), Requests())
+        if client is None:  # a simulated client, which sends one request at a time
+            if requests.open:
+                raise ClientMismatch(
+                    f"{node} sends request {number} while request {requests.last} is still pending"
+                )
+            if number != requests.last + 1:
+                raise ClientMismatch(
+                    f"{node} sends request {number}, but request {requests.last + 1} comes first"
+                )
+        if number < requests.last:
+            raise ClientMismatch(f"{client} sends request {number} after request {requests.last}")
+        requests.add(number, (line["op"], line["args"]))
+
+    def answer(self, line: dict[str, Any]) -> None:
+        """A client gets a response. Raises ClientMismatch."""
+        node, client = self._sender(line)
+        number = line["number"]
+        name = str(client or node)
+        requests = self.asked.get((node, client), Requests())
+        if self._precedes_record(number, requests.requests):
+            return
+        is_pending = requests.open and number == requests.last
+        if number not in requests.requests or (client is None and not is_pending):
+            raise ClientMismatch(f"{name} has no pending request {number} here")
+        if number == requests.last:
+            requests.open = False
+        if self.process is None:
+            return
+        results = self.answers.get(name, {})
+        if number not in results:
+            raise ClientMismatch(f"no node has executed request {number} of {name}")
+        logged = line.get("result")
+        if repr(results[number]) != repr(logged):
+            op, args = requests.requests[number]
+            raise ClientMismatch(
+                f"request {number} of {name}, {op} {_json(args)}, "
+                f"should return {_json(results[number])}, not {_json(logged)}"
+            )
+
+    def _sender(self, line: dict[str, Any]) -> tuple[Any, Any]:
+        """(node, client) of a line, or (client, None) if its field `node` names the client.
+
+        Raises ClientMismatch.
+        """
+        if (
+            type(line["number"]) is not int
+            or not isinstance(line.get("node"), str)
+            or not isinstance(line.get("client"), str | None)
+        ):
+            raise ClientMismatch("the client or the number of its request is missing")
+        return line["node"], line.get("client")
+
+    def _precedes_record(self, number: int, recorded: Iterable[int]) -> bool:
+        """Was a request sent before the record begins? `recorded`: the client's other requests."""
+        return self.partial and all(number < other for other in recorded)
+
+    # ── nodes ──
+
+    def check_command(self, node: str, client: Any, number: Any, value: Value) -> None:
+        """Checks that the command `value`, which a node takes, is this request of the client.
+
+        A batch must begin with it, and its other commands must have been requested too. Raises
+        ClientMismatch.
+        """
+        commands = commands_in(value)
+        self._check_requested(node, client, number, commands[0] if commands else None)
+        for other in commands[1:]:
+            self._check_requested(node, other[0], other[1], other)
+
+    def _check_requested(
+        self, node: str, client: Any, number: Any, decoded: list[Any] | None
+    ) -> None:
+        senders = [(node, client), (client, None)] if isinstance(client, str) else []
+        recorded = ChainMap(*(self.asked[key].requests for key in senders if key in self.asked))
+        if type(number) is not int or number not in recorded:
+            if type(number) is int and self._precedes_record(number, recorded):
+                return
+            raise ClientMismatch(f"the cause is request {number} of {client}, which was never sent")
+        if self.process is None:
+            return
+        request = recorded[number]
+        if decoded is None:
+            taken = "no command"
+        elif repr(decoded) == repr([client, number, *request]):
+            return
+        else:
+            taken = _json(decoded[2:] if decoded[:2] == [client, number] else decoded)
+        raise ClientMismatch(
+            f"request {number} of {client} is {_json(request)}, but the node takes {taken}"
+        )
+
+    def advance(self, process: str, state: dict[str, Value]) -> None:
+        """Replays the commands that a node is the first to execute. `state`: its variables."""
+        if process != self.process or self.entries.count(state) <= self.executed:
+            return
+        for v in self.entries(state, self.executed):
+            self.executed += 1
+            for decoded in commands_in(v):
+                self._execute(*decoded)
+
+    def _execute(self, client: Any, number: int, op: Any, args: list[Any]) -> None:
+        self.commands += 1
+        last = self.sessions.get(client)
+        if last:
+            is_stale = number <= last[0]
+        else:
+            is_stale = number <= 0 or began(client) < self.floor
+        if is_stale:
+            return
+        self.sessions.pop(client, None)
+        self.sessions[client] = number, self.commands
+        if self.max_sessions is not None and len(self.sessions) > self.max_sessions:
+            _, self.floor = self.sessions.pop(next(iter(self.sessions)))
+        answers = self.answers.setdefault(client, {})
+        answers[number] = execute(op, args, self.pairs)
+        if len(answers) > MAX_REQUESTS:
+            del answers[next(iter(answers))]
+
+
+def began(session: str) -> int:
+    """How many commands had been executed when the session NAME@N began; 0 without an N."""
+    executed = session.rpartition("@")[2]
+    is_number = executed.isascii() and executed.isdecimal() and len(executed) < 20
+    return int(executed) if is_number else 0
+
+
+def _json(x: Any) -> str:
+    text = msgspec.json.encode(x).decode()
+    return text if len(text) < 200 else text[:98] + " … " + text[-98:]

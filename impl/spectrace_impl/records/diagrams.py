@@ -1,0 +1,203 @@
+"""Diagrams of the records of `spectrace run`, which can be drawn without their spec.
+
+Records come from files, so any field may have any JSON type.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from typing import Any
+
+from spectrace.core.report.diagrams.diagram import (
+    Diagram,
+    DrawnStep,
+    as_dict,
+    as_list,
+    mark_failure,
+)
+from spectrace.core.report.display import StateChange
+from spectrace.core.report.trace.events import TakenMessage, TraceEvent
+from spectrace.core.report.trace.plain import ENVELOPE_FIELDS
+
+MAX_STEPS = 500  # of a longer record, only the end is drawn
+
+RecordLine = dict[str, Any]
+
+
+class RecordDiagramBuilder:
+    """Reads the lines of a record, and keeps the last steps and the state before them."""
+
+    def __init__(self) -> None:
+        self.nodes: list[str] = []
+        self.step_count = 0
+        self.steps: deque[DrawnStep] = deque()
+        self.first_values: dict[str, str] = {}  # before the steps that are kept
+        self.current_values: dict[str, str] = {}
+        self.messages: dict[str, TakenMessage] = {}  # by id
+        self.request_steps: dict[tuple[str, str], int] = {}  # by client and request number
+
+    def add_line(self, line: RecordLine) -> None:
+        """Adds the step that a line describes."""
+        if line.get("event") == "run":
+            self.nodes += [node for node in as_dict(line.get("nodes")) if node not in self.nodes]
+            return
+        self.step_count += 1
+        self.steps.append(self._read_step(line))
+        if len(self.steps) > MAX_STEPS:
+            dropped = self.steps.popleft()
+            self.first_values |= {change.path: change.new for change in dropped.changes}
+
+    def build(self, **fields: Any) -> Diagram:
+        """Builds the diagram of the steps that were kept, numbered from 1."""
+        dropped = self.step_count - len(self.steps)
+        steps = [replace(step, event=_renumber(step.event, dropped)) for step in self.steps]
+        return Diagram(
+            processes=self.nodes,
+            first=list(self.first_values.items()),
+            steps=mark_failure(steps) if fields.get("wrong") else steps,
+            begin=f"after step {dropped:,}" if dropped else "before the run",
+            **fields,
+        )
+
+    def _read_step(self, line: RecordLine) -> DrawnStep:
+        event = str(line.get("event"))
+        node = _optional_str(line.get("node"))
+        match event:
+            case "start" | "restart" | "resume":
+                changes = self._update_state(node, line)
+                return DrawnStep(f"{node} {event}s", TraceEvent(node, "action", event), changes)
+            case "crash":
+                return DrawnStep(f"{node} crashes", TraceEvent(node, "crash", "crash"))
+            case "lost":
+                return self._read_network_fault(line, node, "loss", "loses")
+            case "duplicated":
+                return self._read_network_fault(line, node, "duplication", "duplicates")
+            case "partition":
+                sides = [side for side in as_list(line.get("sides")) if isinstance(side, list)]
+                text = " | ".join(", ".join(map(str, side)) for side in sides)
+                return DrawnStep(f"partition: {text}", TraceEvent(None, "partition", "partition"))
+            case "invoke" | "return":
+                return self._read_client_step(line, node)
+            case "step":
+                return self._read_node_step(line, node)
+        return DrawnStep(event, TraceEvent(node, "action", event))
+
+    def _read_network_fault(
+        self, line: RecordLine, node: str | None, kind: str, verb: str
+    ) -> DrawnStep:
+        message = self._find_message(line.get("id"), node)
+        label = f"the network {verb} {message.text} to {node}"
+        return DrawnStep(label, TraceEvent(None, kind, message.text, message))
+
+    def _read_node_step(self, line: RecordLine, node: str | None) -> DrawnStep:
+        sent = []
+        for message in map(as_dict, as_list(line.get("sent"))):
+            text = _format_message(message)
+            receiver = _optional_str(message.get("to"))
+            sent.append((text, receiver))
+            message_id = str(message.get("id"))
+            self.messages[message_id] = TakenMessage(text, node, receiver, self.step_count)
+
+        action = str(line.get("action"))
+        arguments = _format_arguments(as_dict(line.get("params")).values())
+        label = f"{node}: {action}{arguments}"
+        taken = None
+        cause = line.get("cause")
+        if received := as_dict(line.get("received")):
+            taken = replace(
+                self._find_message(received.get("id"), node),
+                text=_format_message(received),
+                sender=_optional_str(received.get("from")),
+            )
+            label = f"{node} receives {taken.text} from {taken.sender}"
+            arguments = ""  # the diagram shows those of the message
+        elif isinstance(cause, list) and len(cause) == 2:
+            client, number = map(str, cause)
+            taken = TakenMessage(action, client, node, self.request_steps.get((client, number)))
+
+        kind = "handler" if taken else "action"
+        event = TraceEvent(node, kind, action.removeprefix("on "), taken, tuple(sent), arguments)
+        sends = tuple(f"{text} to {receiver}" for text, receiver in sent)
+        return DrawnStep(label, event, self._update_state(node, line), sends)
+
+    def _read_client_step(self, line: RecordLine, node: str | None) -> DrawnStep:
+        client = _optional_str(line.get("client")) or node
+        if line.get("event") == "invoke":
+            self.request_steps[str(client), str(line.get("number"))] = self.step_count
+            operation = str(line.get("op"))
+            arguments = _format_arguments(as_list(line.get("args"))) or "()"
+            event = TraceEvent(client, "action", operation, arguments=arguments)
+            return DrawnStep(f"{client} requests {operation}{arguments}", event)
+        result = format_json(line.get("result"))
+        reply = TakenMessage(result, node, client) if node != client else None
+        event = TraceEvent(client, "handler", "reply", reply, arguments=f"({result})")
+        return DrawnStep(f"{client} gets the reply {result}", event)
+
+    def _find_message(self, message_id: object, receiver: str | None) -> TakenMessage:
+        message = self.messages.get(str(message_id)) or TakenMessage(f"message {message_id}")
+        return replace(message, receiver=receiver or message.receiver)
+
+    def _update_state(self, node: str | None, line: RecordLine) -> tuple[StateChange, ...]:
+        """Takes over the state that a line gives for a node, and returns what changed."""
+        changes = []
+        for variable, value in as_dict(line.get("state")).items():
+            path = f"{variable}[{node}]"
+            text = format_json(value)
+            if self.current_values.get(path) != text:
+                changes.append(StateChange(path, self.current_values.get(path, ""), text))
+                self.current_values[path] = text
+        return tuple(changes)
+
+
+def _renumber(event: TraceEvent, dropped: int) -> TraceEvent:
+    """Adjusts the step that sent an event's message, after the first steps were dropped."""
+    if event.message is None or event.message.at is None:
+        return event
+    sent_at = event.message.at - dropped
+    return replace(event, message=replace(event.message, at=sent_at if sent_at > 0 else None))
+
+
+def diagram_from_record(lines: Iterable[RecordLine], **fields: Any) -> Diagram:
+    """Builds the diagram of a record. `fields` are further fields of the `Diagram`."""
+    builder = RecordDiagramBuilder()
+    for line in lines:
+        builder.add_line(line)
+    return builder.build(**fields)
+
+
+def lines_until(lines: Iterable[Any], file: str, number: int) -> Iterator[RecordLine]:
+    """Yields the data of log lines, up to and including line `number` of `file`."""
+    for line in lines:
+        yield line.data
+        if (line.file, line.number) == (file, number):
+            return
+
+
+def _format_message(message: dict[str, Any]) -> str:
+    payload = [value for name, value in message.items() if name not in ENVELOPE_FIELDS]
+    return str(message.get("message")) + _format_arguments(payload)
+
+
+def _format_arguments(values: Iterable[Any]) -> str:
+    texts = [format_json(value) for value in values]
+    return f"({', '.join(texts)})" if texts else ""
+
+
+def format_json(value: Any) -> str:
+    """Formats plain JSON in the notation of specs."""
+    match value:
+        case None:
+            return "none"
+        case bool():
+            return str(value).lower()
+        case list():
+            return "[" + ", ".join(map(format_json, value)) + "]"
+        case dict():
+            return "{" + ", ".join(f"{k}: {format_json(v)}" for k, v in value.items()) + "}"
+    return str(value)
+
+
+def _optional_str(value: Any) -> str | None:
+    return None if value is None else str(value)

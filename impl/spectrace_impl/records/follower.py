@@ -1,0 +1,438 @@
+"""Follows one run of an unbounded spec step by step, and checks its properties.
+
+The caller (a simulation or a recorded run) provides the steps and compares the results.
+
+The network is not part of the state. A separate log keeps the kinds of messages that properties
+read: with a set network all that were sent and can still be used, otherwise those in flight.
+
+An invariant is checked after each step that can affect it. If it cannot be split into cheap
+clauses, it is checked less and less often as the run grows, and once more at the end.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable
+from copy import copy
+from functools import lru_cache
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import Same, dataclass
+from spectrace.core.engines.python.choices import Disabled, unwrap_choice
+from spectrace.core.engines.python.compiled import (
+    CompiledAction,
+    CompiledInstance,
+    CompiledProperty,
+)
+from spectrace.core.engines.python.module import DomainTooLarge
+from spectrace.core.spec.semantics.interpreter import EvaluationError, State
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Property
+from spectrace.core.spec.typed.types import MapOf, Seq
+from spectrace.core.spec.typed.values import Bag, Map, Rec, Value
+from spectrace.logs.compiled.clauses import is_cheap, split_into_clauses
+from spectrace.logs.compiled.properties import PropertyChecker
+from spectrace.logs.compiled.shared import new_root
+from spectrace.logs.compiled.start import start_states
+from spectrace.logs.compiled.valuations import Valuations
+from spectrace_impl.local_instance import IN_FLIGHT
+from spectrace_impl.records.discarded import DiscardedMessages
+
+# the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
+STEPS_PER_RATE = 200
+
+Groups = dict[Any, Counter[Value]]
+
+
+class MessageLog:
+    """The messages that were sent, with indexes that are built on first use."""
+
+    def __init__(self) -> None:
+        self.after: MessageLog | None = None  # for step properties: the log after the step
+        self.all: Counter[Rec] = Counter()
+        self.total = 0
+        self.counts: dict[tuple[str, tuple[int, ...]], Counter[Any]] = {}
+        self.values: dict[tuple[str, int, tuple[int, ...]], Groups] = {}
+
+    def seen(self, name: str, positions: tuple[int, ...]) -> Counter[Any]:
+        """Counts the messages by their values at these positions. No count is zero."""
+        if (name, positions) not in self.counts:
+            self.counts[name, positions] = Counter()
+            for message, n in self.all.items():
+                if message.name == name:
+                    _add_count(self.counts[name, positions], _select(message, positions), n)
+        return self.counts[name, positions]
+
+    def having(self, name: str, i: int, positions: tuple[int, ...]) -> Groups:
+        """The values of field `i`, for each combination of values at other positions."""
+        if (name, i, positions) not in self.values:
+            index = self.values[name, i, positions] = {}
+            for message, n in self.all.items():
+                if message.name == name:
+                    self._group(index, i, positions, message, n)
+        return self.values[name, i, positions]
+
+    def add(self, message: Rec, n: int = 1) -> None:
+        self.total += n
+        _add_count(self.all, message, n)
+        for (name, positions), counts in self.counts.items():
+            if name == message.name:
+                _add_count(counts, _select(message, positions), n)
+        for (name, i, positions), groups in self.values.items():
+            if name == message.name:
+                self._group(groups, i, positions, message, n)
+
+    def copy(self) -> MessageLog:
+        """A copy with the same messages."""
+        other = MessageLog()
+        other.all = self.all.copy()
+        other.total = self.total
+        other.counts = {k: v.copy() for k, v in self.counts.items()}
+        return other
+
+    def _group(
+        self, groups: Groups, i: int, positions: tuple[int, ...], message: Rec, n: int
+    ) -> None:
+        group = groups.setdefault(_select(message, positions), Counter())
+        _add_count(group, message.values[i], n)
+
+
+def _select(message: Rec, positions: tuple[int, ...]) -> tuple[Value, ...]:
+    return tuple([message.values[i] for i in positions])
+
+
+def _add_count(counts: Counter[Any], key: Any, n: int) -> None:
+    counts[key] += n
+    if counts[key] <= 0:
+        del counts[key]
+
+
+@dataclass(frozen=True)
+class PropertyFinding:
+    """A violated property."""
+
+    kind: str  # "invariant", "step" or "fault"
+    name: str
+    text: str = ""  # describes the fault
+    fault: EvaluationError | None = None
+
+
+class NotEnabled(Exception):
+    """The spec does not allow the step. `site`: the `require` or `choose` that refuses it."""
+
+    def __init__(self, site: Any) -> None:
+        super().__init__(site)
+        self.site = site
+
+
+class Follower:
+    """The global state, with its properties checked.
+
+    `processes`: checks begin once this many processes have started.
+    """
+
+    def __init__(self, instance: Instance, processes: int) -> None:
+        self.instance = instance
+        self.processes = processes
+        self.compiled, values, costly = _compile(Same(instance))
+        self.empty = new_root()
+        cells = {
+            n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type
+            for n, v in instance.vars.items()
+        }
+        self.sequences = frozenset(n for n, t in cells.items() if isinstance(t, Seq))
+        self.state: State = self._share_sequences(next(start_states(instance)), self.sequences)
+        self.log = MessageLog()
+        # messages that a property asks about
+        self.logged = {name for prop in self.compiled.predicates for name in prop.asks}
+        read = [
+            message
+            for message in instance.messages.values()
+            if any(prop.depends({message.var}) for prop in self.compiled.predicates)
+        ]
+        # kept in the state, as `enabled` of a handler reads them there
+        self.networks = {message.name: message.var for message in read}
+        self.logged |= self.networks.keys()
+        # the log before the last step, of the messages that step properties ask about
+        self.previous_log = MessageLog()
+        of_steps = [prop for prop in self.compiled.predicates if prop.property.kind == "step"]
+        self.read_by_step_properties = {name for prop in of_steps for name in prop.asks}
+        self.changes: tuple[tuple[Rec, int], ...] = ()  # from `previous_log` to `log`
+        self.counts_in_flight = IN_FLIGHT in instance.vars
+        if self.counts_in_flight:
+            self.logged = set(instance.messages)
+        self.discarded = DiscardedMessages(instance, self.logged)
+        self.unreached = [
+            prop for prop in self.compiled.predicates if prop.property.kind == "reachable"
+        ]
+        self.cheap_properties = PropertyChecker(values, costly)
+        names = {c.property.name for c in self.cheap_properties.clauses}
+        rest = [prop for prop in self.compiled.predicates if prop.property.name not in names]
+        self.invariants = [prop for prop in rest if prop.property.kind in ("invariant", "lemma")]
+        self.step_properties = [prop for prop in rest if prop.property.kind == "step"]
+        # invariant → steps that could have affected it
+        self.relevant_steps: Counter[str] = Counter()
+        self.sampled: set[str] = set()  # the invariants that were not checked after all of these
+        self.started: set[Value] = set()
+        # process → its variables, and whether they are indexed by the process
+        self.owned: dict[str, list[tuple[str, bool]]] = {}
+        # `reachable` property → the step at which it was found true
+        self.witnesses: dict[str, int] = {}
+        self.branches = 0  # that were taken, as in engines/python/branches.py
+        self.step_counts: Counter[int] = Counter()  # by the id of the action
+        self.taken = 0  # steps so far, including starts of processes
+
+    def keep_messages(self) -> None:
+        """Keeps messages of all kinds, even those that no property reads.
+
+        Call it before the first step.
+        """
+        self.logged = set(self.instance.messages)
+        self.discarded = DiscardedMessages(self.instance, self.logged)
+
+    def copy(self) -> Follower:
+        """An independent copy."""
+        other = copy(self)
+        other.log = self.log.copy()
+        other.relevant_steps = self.relevant_steps.copy()
+        other.sampled = set(self.sampled)
+        other.started = set(self.started)
+        other.unreached = list(self.unreached)
+        other.witnesses = dict(self.witnesses)
+        other.step_counts = self.step_counts.copy()
+        other.discarded = self.discarded.copy()
+        other.previous_log = self.previous_log.copy()
+        return other
+
+    def own(self, process: str, identity: Value) -> State:
+        """The variables of one process, by name."""
+        state = self.state
+        variables = self.owned.get(process)
+        if variables is None:
+            declared = [
+                v for v in self.instance.vars.values() if v.process == process and not v.ghost
+            ]
+            variables = self.owned[process] = [(v.name, v.keyed) for v in declared]
+        return {n: state[n][identity] if keyed else state[n] for n, keyed in variables}
+
+    def take(
+        self,
+        step: CompiledAction,
+        identity: Value,
+        params: tuple[Value, ...],
+        received: Rec | None,
+        choose: Callable[[int], Value],
+    ) -> list[Rec]:
+        """Takes a step and returns the messages it sends.
+
+        `choose(site)`: the choice made there. Raises NotEnabled, EvaluationError.
+        """
+        action = step.action
+        given = (identity, *params) if action.params and action.params[0][0] == "self" else params
+        fields: tuple[Value, ...] = ()
+        sender = None
+        if received is not None and action.receive:
+            fields = received.values[: len(action.receive.fields)]
+            if action.receive.sender:
+                sender = received.values[-1]
+
+        def pick(site: int, domain: Iterable[Value], options: Any) -> Value:
+            choice = choose(site)
+            if choice in domain:
+                choices = (choice,) if options is None else options((choice,))
+                for y in choices:
+                    return unwrap_choice(y)
+            raise Disabled(site)
+
+        try:
+            result = step.run(self.state, given, fields, sender, pick)
+        except Disabled as stop:
+            result = stop.site
+        if isinstance(result, int):
+            raise NotEnabled(self.compiled.place(result))
+        state, sent, branches = result
+        self.branches |= branches
+        self.step_counts[id(step.action)] += 1
+        self.state = self._share_sequences(state, step.writes & self.sequences)
+        for message, n in self.changes:
+            self.previous_log.add(message, n)
+        self.changes = ()
+        if received is not None and self.instance.network != "set" and received.name in self.logged:
+            self._count(received, -1)
+        for message in sent:
+            if message.name in self.logged and (
+                self.instance.network != "set" or message not in self.log.all
+            ):
+                self._count(message, 1)
+        if self.discarded:
+            logged = [message for message in sent if message in self.log.all]
+            for message in self.discarded.after(self.state, step.writes, logged):
+                self._count(message, -1)
+        if self.counts_in_flight:
+            self.state = {**self.state, IN_FLIGHT: self.log.total}
+        return list(sent)
+
+    def _count(self, message: Rec, n: int) -> None:
+        """A message enters the network (1), or leaves it (-1)."""
+        self.log.add(message, n)
+        if message.name in self.read_by_step_properties:
+            self.changes += ((message, n),)
+        if var := self.networks.get(message.name):
+            self.state = {**self.state, var: _change_count(self.state[var], message, n)}
+
+    def start(self, node: Value, identity: Value, own: State) -> PropertyFinding | None:
+        """A process has started with the initial values `own`."""
+        before = self.state
+        for name, value in own.items():
+            old = self.state[name]
+            is_keyed = isinstance(old, Map) and self.instance.vars[name].keyed
+            self.state = {**self.state, name: old.set(identity, value) if is_keyed else value}
+        self.state = self._share_sequences(self.state, own.keys() & self.sequences)
+        return self.check_start(node, before)
+
+    def _share_sequences(self, state: State, names: Iterable[str]) -> State:
+        """Replaces plain tuples in these variables by shared sequences."""
+        for n in names:
+            x = state[n]
+            if self.instance.vars[n].keyed and isinstance(x, Map):
+                for k, v in x.items():
+                    if type(v) is tuple:
+                        x = x.set(k, self.empty + v)
+                        state = {**state, n: x}
+            elif type(x) is tuple:
+                state = {**state, n: self.empty + x}
+        return state
+
+    def check_start(self, node: Value, before: State) -> PropertyFinding | None:
+        """Counts a process as started, and checks the properties once all have."""
+        self.taken += 1
+        self.started.add(node)
+        return self._check(before, None) if len(self.started) == self.processes else None
+
+    def check(
+        self, before: State, step: CompiledAction, sent: Iterable[Rec], received: Rec | None
+    ) -> PropertyFinding | None:
+        """Checks the properties after a step."""
+        self.taken += 1
+        messages = {
+            *(message.name for message in sent),
+            *([received.name] if received else []),
+            *self.networks.values(),
+            IN_FLIGHT,
+        }
+        self.previous_log.after = self.log
+        return self._check(before, {*step.writes, *messages})
+
+    def _check(self, before: State, written: set[str] | None) -> PropertyFinding | None:
+        for prop in self.invariants:
+            if self._is_due(prop, written) and (
+                finding := self._evaluate(prop, self.state, self.log)
+            ):
+                return finding
+        for prop in self.step_properties if written is not None else ():
+            if finding := self._evaluate(prop, before, self.previous_log):
+                return finding
+        if breach := self.cheap_properties.breach(None if written is None else before, self.state):
+            return _finding(breach.property, breach.fault)
+        for prop in self.unreached:
+            if self._is_due(prop, written) and (
+                finding := self._evaluate(prop, self.state, self.log)
+            ):
+                return finding
+        return None
+
+    def _evaluate(
+        self, prop: CompiledProperty, before: State, log: MessageLog
+    ) -> PropertyFinding | None:
+        """The violation or fault of a property, if any.
+
+        A `reachable` property that is true is noted in `witnesses`.
+        """
+        try:
+            holds = prop.holds(before, self.state, log)
+        except EvaluationError as fault:
+            is_spec_fault = self.cheap_properties.is_spec_fault(prop.property, fault)
+            return _finding(prop.property, fault) if is_spec_fault else None
+        if prop.property.kind != "reachable":
+            return None if holds else _finding(prop.property, None)
+        if holds:
+            self.witnesses[prop.property.name] = self.taken
+            self.unreached = [q for q in self.unreached if q is not prop]
+        return None
+
+    def unchecked(self) -> list[str]:
+        """The properties that quantify over too many values, or that overflowed in some state."""
+        return [
+            *(prop.name for prop, _ in self.compiled.skipped),
+            *self.cheap_properties.overflowed,
+        ]
+
+    def _is_due(self, prop: CompiledProperty, written: set[str] | None) -> bool:
+        """Is a state property to be checked after a step that wrote these variables?"""
+        if written is not None and not prop.depends(written) and prop.asks.isdisjoint(written):
+            return False
+        self.relevant_steps[prop.property.name] += 1
+        n = self.relevant_steps[prop.property.name]
+        is_due = n % (1 + n // STEPS_PER_RATE) == 0
+        if not is_due and prop.property.kind != "reachable":
+            self.sampled.add(prop.property.name)
+        return is_due
+
+    def end(self) -> PropertyFinding | None:
+        """Checks every invariant once more."""
+        self.relevant_steps.clear()
+        return self._check(self.state, None) if len(self.started) == self.processes else None
+
+
+def _finding(prop: Property, fault: EvaluationError | None) -> PropertyFinding:
+    if fault:
+        return PropertyFinding("fault", prop.name, fault.text, fault)
+    return PropertyFinding("step" if prop.kind == "step" else "invariant", prop.name)
+
+
+def _change_count(network: Value, message: Rec, n: int) -> Value:
+    """A network with one more message (1), or without the first copy of it (-1)."""
+    if isinstance(network, frozenset):
+        return network | {message} if n > 0 else network - {message}
+    if isinstance(network, Bag):
+        return network.add(message, n) if network[message] + n >= 0 else network
+    *_, to, sender = message.values
+    queue = network[sender][to]
+    if n > 0:
+        queue = (*queue, message)
+    elif message in queue:
+        at = queue.index(message)
+        queue = (*queue[:at], *queue[at + 1 :])
+    return network.set(sender, network[sender].set(to, queue))
+
+
+@lru_cache(maxsize=16)
+def _compile(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozenset[str]]:
+    """Compiles an instance. Cached, as many runs share it.
+
+    Also returns the properties that are too costly to check after each step: those that read
+    messages, or have a clause that is not cheap.
+    """
+    instance = of.value
+    compiled = CompiledInstance(instance, log=True, branches=True)
+    values = Valuations(instance)
+    by_name = {prop.property.name: prop for prop in compiled.predicates}
+    cheap = {
+        prop.name
+        for prop in instance.properties
+        if prop.name in by_name and not by_name[prop.name].asks and _is_cheap(values, prop)
+    }
+    costly = frozenset(prop.name for prop in instance.properties if prop.name not in cheap)
+    return compiled, values, costly
+
+
+def _is_cheap(values: Valuations, prop: Property) -> bool:
+    try:
+        for clause in split_into_clauses(values.instance, prop):
+            for e in filter(None, (clause.body, clause.guard, clause.frame)):
+                values.valuation(e)
+            if not is_cheap(clause):
+                return False
+    except DomainTooLarge:
+        return False
+    return True

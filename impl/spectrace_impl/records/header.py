@@ -1,0 +1,120 @@
+"""The first line of a record, which describes the run.
+
+An error in it is a UsageError, not a rejection, as no line can be checked.
+"""
+
+from __future__ import annotations
+
+import json
+from functools import lru_cache
+from typing import Any
+
+import msgspec
+
+from spectrace.core.base.errors import BindError, UsageError
+from spectrace.core.base.fast_dataclass import Same
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.types import Int, Record, Seq
+from spectrace.logs.files.lines import LogLine
+from spectrace_impl.local_instance import bind_local
+from spectrace_impl.records.checks import RecordedNode
+from spectrace_impl.records.clients import Clients
+from spectrace_impl.records.values import JsonDecoder, NotAValue
+from spectrace_impl.records.versions import (
+    check_format,
+    model_as_recorded,
+    sizes_from_json,
+)
+
+
+class HeaderFields(msgspec.Struct):
+    """The fields that need a certain type, in every format.
+
+    `nodes`: name → process and identity.
+    """
+
+    spec: str
+    sizes: dict[str, Any]
+    nodes: dict[str, tuple[str, Any]]
+    instance: str | None = None
+
+
+def instance_of(model: Model, header: LogLine) -> Instance:
+    """The instance that was run.
+
+    Call this first: it checks the types of the fields. Raises UsageError, BindError.
+    """
+    check_format(header.data, header.place)
+    try:
+        fields = msgspec.convert(header.data, HeaderFields)
+    except msgspec.ValidationError as why:
+        raise _damage_error(header, str(why)) from None
+    if fields.spec != model.name:
+        raise UsageError(f"{header.place}: this is a run of {fields.spec}, not of {model.name}")
+    model = model_as_recorded(model, header.data, header.file)
+    try:
+        sizes = json.dumps(sizes_from_json(model, fields.sizes))
+    except ValueError:
+        raise _damage_error(header, "`sizes` has a string where the spec needs a number") from None
+    name = fields.instance if fields.instance in model.instances else None
+    try:
+        return _bind_cached(Same(model), name, sizes)
+    except BindError as why:
+        raise type(why)(f"{header.place}: {why.text}", why.span, why.hint) from None
+
+
+@lru_cache(maxsize=4)
+def _bind_cached(model: Same[Model], name: str | None, sizes: str) -> Instance:
+    """Binds an instance; cached, as many records share it. `sizes`: as JSON."""
+    return bind_local(model.value, name, json.loads(sizes))
+
+
+def nodes_of(header: LogLine, reader: JsonDecoder) -> dict[str, RecordedNode]:
+    """The nodes of the run, by name. Raises UsageError."""
+    identity_types = {a.process: dict(a.params).get("self") for a in reader.instance.actions}
+    nodes = {}
+    for name, (process, identity) in header.data["nodes"].items():
+        identity_type = identity_types.get(process)
+        try:
+            value = reader.read(identity_type, identity) if identity_type else None
+        except NotAValue as why:
+            raise _damage_error(header, f"the identity of {name} in `nodes`: {why}") from None
+        nodes[name] = RecordedNode(name, process, value)
+    return nodes
+
+
+def clients_of(header: LogLine, reader: JsonDecoder) -> Clients:
+    """The clients of the run.
+
+    Raises UsageError if `service` does not name a sequence of commands.
+    """
+    clients = Clients(header.data.get("service"), bool(header.data.get("part")))
+    if clients.process is not None:
+        own = {
+            n: reader.type(n)
+            for n, v in reader.instance.vars.items()
+            if v.process == clients.process and not v.ghost
+        }
+        log = own.get(clients.entries.log)
+        until = clients.entries.until
+        part = clients.entries.part
+        if not isinstance(log, Seq) or (until is not None and not isinstance(own.get(until), Int)):
+            raise _damage_error(
+                header,
+                "`service` should name a sequence (`log`) and a number (`until`) of "
+                f"{clients.process}",
+            )
+        if part is not None and not (
+            isinstance(log.elem, Record) and 0 <= part < len(log.elem.fields)
+        ):
+            raise _damage_error(
+                header,
+                f"the entries of `{clients.entries.log}` have no field number {part} (`part` of "
+                "`service`)",
+            )
+    return clients
+
+
+def _damage_error(header: LogLine, why: str) -> UsageError:
+    return UsageError(f"{header.place}: the first line of this record is damaged: {why}")

@@ -1,0 +1,87 @@
+"""Merges the records of several nodes by time, with each message sent before it is received.
+
+All nodes run on one machine, so their times are comparable. Unlike vector clocks, this also works
+for records that begin in the middle of a run. A node numbers its messages consecutively after each
+start, so the number of its last message tells whether a given message has been sent yet. Files are
+streamed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from spectrace.logs.files.lines import LogLine
+
+
+class Stream:
+    """The lines of one node.
+
+    `head`: the next line, None at the end; `last`: start and number of the last message it sent.
+    """
+
+    def __init__(self, lines: Iterable[LogLine]) -> None:
+        self.lines = iter(lines)
+        self.last: tuple[int, ...] = (0, 0)
+        self.node: str | None = None
+        self.head = self._next()
+
+    def _next(self) -> LogLine | None:
+        following = next(self.lines, None)
+        if following and self.node is None and isinstance(node := following.data.get("node"), str):
+            self.node = node
+            if following.data.get("event") == "resume":  # it sent messages before its record begins
+                self.last = _pair(following.data.get("sent"))
+        return following
+
+    def take(self) -> LogLine:
+        """Removes and returns the next line."""
+        assert self.head
+        line = self.head
+        sent = line.data.get("sent") if line.data.get("event") != "resume" else ()
+        for m in sent if isinstance(sent, list) else ():
+            if isinstance(m, dict):
+                self.last = max(self.last, number_of(m.get("id"))[1])
+        self.head = self._next()
+        return line
+
+
+def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
+    """All lines in one order."""
+    streams = [Stream(log) for log in logs]
+
+    def is_ready(stream: Stream) -> bool:
+        """Has the message that this stream receives next been sent?
+
+        Also true if its sender has no lines left.
+        """
+        received = stream.head.data.get("received") if stream.head else None
+        if not isinstance(received, dict):
+            return True
+        node, number = number_of(received.get("id"))
+        sender = next((x for x in streams if x.node == node), None)
+        return sender is None or sender is stream or sender.head is None or sender.last >= number
+
+    while heads := [stream for stream in streams if stream.head]:
+        yield min([stream for stream in heads if is_ready(stream)] or heads, key=_time).take()
+
+
+def _time(stream: Stream) -> float:
+    at = stream.head.data.get("at") if stream.head else None
+    return at if isinstance(at, int | float) else 0.0
+
+
+def _pair(x: Any) -> tuple[int, ...]:
+    is_pair = isinstance(x, list) and len(x) == 2 and all(type(n) is int for n in x)
+    return tuple(x) if is_pair else (0, 0)
+
+
+def number_of(message_id: Any) -> tuple[str, tuple[int, int]]:
+    """Parses NODE.START.NUMBER or NODE.NUMBER into (node, (start, number))."""
+    node, _, number = str(message_id).rpartition(".")
+    before, _, start = node.rpartition(".")
+    if not number.isdecimal() or len(number) > 20 or len(start) > 20:
+        return "", (0, 0)
+    if before and start.isdecimal():
+        return before, (int(start), int(number))
+    return node, (0, int(number))

@@ -1,0 +1,58 @@
+"""A replay of a record as a `Validator`, for `mutate`."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.mutation.validators import UNREADABLE
+from spectrace_impl.records.checks import LineRejected
+from spectrace_impl.records.replay import Replay
+
+
+class RecordValidator:
+    """Validates a record."""
+
+    cheap_copies = False
+
+    def __init__(self, replay: Replay, order: Ordering) -> None:
+        self.replay = replay
+        self.order = order
+
+    def copy(self) -> RecordValidator:
+        return RecordValidator(self.replay.copy(), self.order)
+
+    def take(self, event: LogEvent) -> bool:
+        try:
+            self.replay.line(event)
+        except (LineRejected, UsageError):
+            return False
+        return True
+
+    def end(self) -> bool:
+        try:
+            self.replay.finish()
+        except LineRejected:
+            return False
+        return True
+
+    def has_restart(self, events: list[LogEvent]) -> bool:
+        return False  # a record has a line for every step
+
+    def is_rejection_final(self, has_restart: bool) -> bool:
+        return True
+
+    def same(self, other: RecordValidator) -> bool:
+        return bool(self.replay.position() == other.replay.position())
+
+    def content(self, event: LogEvent) -> Any:
+        """The replay's state after the event, which determines everything else in the line."""
+        after = self.copy()
+        return (
+            (after.replay.position(), after.title(event)) if after.take(event) else next(UNREADABLE)
+        )
+
+    def title(self, event: LogEvent) -> str:
+        return str(event.data.get("action") or event.data.get("event"))

@@ -1,0 +1,119 @@
+"""Validates records of `spectrace run` without a binding. `replay` checks the lines."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.report.coverage import SpecCoverage
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.logs.events.binding import Binding, OrderSection
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import FieldCompiler
+from spectrace.logs.events.order import Ordering
+from spectrace.logs.files.lines import Log, LogLine
+from spectrace_impl.records.checks import LineRejected
+from spectrace_impl.records.lines import read_record
+from spectrace_impl.records.merge import merge_lines
+from spectrace_impl.records.replay import Replay, is_header
+from spectrace_impl.records.versions import is_shipped
+
+
+def is_record(log: Log) -> bool:
+    """Is the log a record of `spectrace run`?"""
+    try:
+        first = first_line(log)
+    except UsageError:
+        return False
+    data = first.data if first else {}
+    return data.get("event") == "run" and {"spec", "sizes", "nodes"} <= data.keys()
+
+
+def first_line(lines: Iterable[LogLine]) -> LogLine | None:
+    """The first line after an optional header."""
+    return next((line for line in lines if not is_header(line)), None)
+
+
+@dataclass
+class RecordResult:
+    """The result for a record."""
+
+    instance: Instance
+    verdict: str = "accept"
+    lines: int = 0
+    steps: int = 0
+    place: str = ""  # the location of the rejected line
+    line: dict[str, Any] = field(default_factory=dict)  # its content
+    rejected: LineRejected | None = None
+    counts: Counter[str] = field(default_factory=Counter)  # lines for each kind of event
+    actions: Counter[str] = field(default_factory=Counter)  # lines for each action
+    unchecked: list[str] = field(default_factory=list)  # properties that could not be evaluated
+    sampled: list[str] = field(default_factory=list)  # those that were checked in only some states
+    # properties that depend on what happened before the record
+    unknown: list[str] = field(default_factory=list)
+    coverage: SpecCoverage | None = None
+    served: bool = False  # the record says how clients are served, so their answers were checked
+
+
+def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
+    """The order of the lines in a record, or in those of several nodes."""
+    order = OrderSection("clock" if len(logs) > 1 else "file", clock="clock")
+    ordering = Ordering(Binding("<record>", "", order=order), FieldCompiler())
+    ordering.forgets = True  # `Replay` checks the clocks
+    return ordering
+
+
+def read_in_order(logs: Sequence[Log]) -> tuple[LogLine, Iterator[LogEvent]]:
+    """The header and the ordered events of a record, or of the records of all nodes of a run."""
+    header = first_line(logs[0])
+    assert header is not None
+    lines: Sequence[Iterable[LogLine]] = [read_record(log) for log in logs]
+    if any(line and line.data.get("part") for line in map(first_line, logs)):
+        header = replace(header, data={**header.data, "part": True})
+        lines = [merge_lines(lines)]
+    return header, order_lines(lines).events(lines)
+
+
+def validate_record(model: Model, logs: list[Log]) -> RecordResult:
+    """Validates a record, or those of all nodes of a run, against its spec.
+
+    Raises UsageError, BindError.
+    """
+    header, events = read_in_order(logs)
+    replay = Replay(model, header)
+    result = RecordResult(replay.instance)
+    last = header
+    try:
+        for event in events:
+            last = event.lines[0]
+            result.lines += 1
+            replay.line(event)
+            if isinstance(last.data.get("action"), str):
+                result.actions[last.data["action"]] += 1
+        replay.finish()
+    except LineRejected as why:
+        recorded_text = header.data.get("text", model.source.packed)
+        if recorded_text != model.source.packed and not is_shipped(model):
+            why.reasons.append(
+                f"the record was made with a version of {model.name} that differs from "
+                f"{model.source.name}"
+            )
+        result.verdict = "reject"
+        result.rejected = why
+        result.place = last.place
+        result.line = last.data
+    result.steps = replay.follower.taken
+    result.coverage = SpecCoverage(replay.follower.instance)
+    for action in replay.follower.instance.actions:
+        steps = replay.follower.step_counts[id(action)]
+        result.coverage.add(action, replay.follower.branches, steps)
+    result.counts = replay.counts
+    result.served = replay.clients.process is not None
+    result.unknown = replay.unknown
+    result.sampled = sorted(replay.follower.sampled)
+    result.unchecked = replay.follower.unchecked()
+    return result

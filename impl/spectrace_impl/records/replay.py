@@ -1,0 +1,517 @@
+"""Checks a record of `spectrace run` line by line against the spec.
+
+Records are complete, so each line is one step to check.
+
+The first line (`"event": "run"`) has the text of the spec and the sizes. For each other line, the
+spec takes the same step (see `Follower`), and everything in the line must agree:
+
+- The step is enabled.
+- The received message was sent to this node with these fields. Over a reliable network, it was not
+  received before.
+- The spec sends exactly these messages, changes these variables to these values, and persists the
+  durable ones.
+- The vector clock advances by one.
+- A restarted node has its durable variables.
+"""
+
+from __future__ import annotations
+
+import json
+from collections import Counter
+from collections.abc import Iterator
+from copy import copy
+from dataclasses import replace
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.engines.python.compiled import CompiledAction
+from spectrace.core.engines.python.module import DomainTooLarge
+from spectrace.core.report.display import Display
+from spectrace.core.report.explanations.explain import Explainer
+from spectrace.core.report.explanations.stuck import obstacle, run
+from spectrace.core.report.trace.plain import field_key
+from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, State
+from spectrace.core.spec.typed.ir import base_name
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.histories.objects.transactions import from_store_operation
+from spectrace.logs.compiled.valuations import fault_text
+from spectrace.logs.events.event import LogEvent
+from spectrace.logs.files.lines import LogLine
+from spectrace_impl.records.checks import LineChecks, LineRejected, RecordedNode, same
+from spectrace_impl.records.clients import ClientMismatch
+from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
+from spectrace_impl.records.header import clients_of, instance_of, nodes_of
+from spectrace_impl.records.partial import EarlierMessages, without_history
+from spectrace_impl.records.sent_messages import SentMessage, SentMessages
+from spectrace_impl.records.values import JsonDecoder
+
+# The fields of events that are not steps of a node, besides `n`, `at` and `event`.
+ENVIRONMENT_EVENTS = {
+    "crash": {"node"},
+    "lost": {"node", "id"},
+    "duplicated": {"node", "id"},
+    "partition": {"sides"},
+    "heal": set[str](),
+    "invoke": {"node", "client", "number", "op", "args"},
+    "return": {"node", "client", "number", "result"},
+    "resume": {"node", "state", "clock", "sent"},
+}
+OPTIONAL = {"client", "result", "node"}
+
+
+def is_header(line: LogLine) -> bool:
+    return "header" in line.data and "event" not in line.data
+
+
+class Replay(LineChecks):
+    """Checks the lines of a record one by one."""
+
+    def __init__(self, model: Model, header: LogLine) -> None:
+        data = header.data
+        self.instance = instance_of(model, header)
+        try:
+            self.earlier = EarlierMessages() if data.get("part") else None
+            # properties that depend on what happened before the record
+            self.unknown: list[str] = []
+            if self.earlier:
+                self.instance, self.unknown = without_history(self.instance)
+            self.follower = Follower(self.instance, len(data["nodes"]))
+        except DomainTooLarge as why:
+            raise UsageError(f"{self.instance.model.place(why.node)}: {why}") from None
+        self.plain_reader = JsonDecoder(self.instance)
+        self.display = Display(self.instance)
+        self.nodes = nodes_of(header, self.plain_reader)
+        self.steps: dict[tuple[str | None, str], list[CompiledAction]] = {}
+        self._index_steps()
+        handlers: dict[str, set[str | None]] = {}
+        for action in self.instance.actions:
+            if action.receive:
+                handlers.setdefault(action.receive.message, set()).add(action.process)
+        self.contents = {
+            m.name: [(field_key(n), self.plain_reader.reader(t)) for n, t in m.payload.fields]
+            for m in self.instance.messages.values()
+        }
+        self.handlers_of = {
+            m: [(n.name, n.party) for n in self.nodes.values() if n.process in ps]
+            for m, ps in handlers.items()
+        }
+        self.sent = SentMessages(self.nodes)
+        self.channels: dict[tuple[str, str], list[str]] = {}  # fifo: ids in flight, in order
+        self.redelivers = self.instance.network == "set"
+        self.numbers: dict[str, int] = {}  # file → the number `n` of its last line
+        self.clients = clients_of(header, self.plain_reader)
+        self.requests: str | None = data.get("clients")  # the action that takes requests of clients
+        # node → (start, number) of its last message
+        self.last_sent: dict[str, tuple[int, int]] = {}
+        self.simulated = data.get("at") == 0
+        self.may_lack_steps = not self.simulated and not data.get("format")
+        self.times: dict[tuple[str, Any], float] = {}
+        self.counts: Counter[str] = Counter()
+
+    def copy(self) -> Replay:
+        """An independent copy."""
+        other = copy(self)
+        other.follower = self.follower.copy()
+        other.nodes = {n: replace(x) for n, x in self.nodes.items()}
+        other.sent = self.sent.copy()
+        other.numbers = dict(self.numbers)
+        other.times = dict(self.times)
+        other.counts = self.counts.copy()
+        other.clients = self.clients.copy()
+        other.last_sent = dict(self.last_sent)
+        other.earlier = self.earlier.copy() if self.earlier else None
+        other.channels = {k: list(v) for k, v in self.channels.items()}
+        return other
+
+    def position(self) -> Any:
+        """The state that decides how further lines are checked, for comparing copies."""
+        return (
+            self.nodes,
+            self.numbers,
+            self.times,
+            self.clients.position(),
+            self.last_sent,
+            self.earlier,
+            self.channels,
+            self.sent,
+            self.follower.state,
+            self.follower.log.all,
+        )
+
+    # ── lines ──
+
+    def line(self, e: LogEvent) -> None:
+        """Checks one line. Raises LineRejected, or UsageError if it does not belong to a record."""
+        line = e.lines[0]
+        data = line.data
+        if is_header(line):
+            return
+        if e.clock_error:
+            raise LineRejected("order", e.clock_error)
+        if (node := data.get("node")) is not None and type(node) is not str:
+            raise LineRejected("behaviour", "`node` should be a name")
+        self._check_number(line)
+        self._check_time(line)
+        if (event := str(data.get("event"))) in ENVIRONMENT_EVENTS:
+            self._check_fields(data, event)
+        match event:
+            case "run":
+                return
+            case "step" | "start" | "restart":
+                self._step(data, self._find_node(data.get("node")))
+            case "crash":
+                # The node may be down already: a crash during start-up has no start line before it.
+                self._find_node(data.get("node")).running = False
+            case "lost" | "duplicated":
+                message = self._message(data.get("id"))
+                if message.target != data.get("node"):
+                    raise LineRejected(
+                        "message",
+                        f"{data['id']} was sent to {message.target}, not to {data.get('node')}",
+                    )
+                if event == "lost" and not self.redelivers:
+                    raise LineRejected(
+                        "message", f"a {self.instance.network} network does not lose messages"
+                    )
+            case "resume":
+                self._resume(data, self._find_node(data.get("node")))
+            case "partition":
+                self._check_sides(data["sides"])
+            case "invoke" | "return":
+                self._client(data, event)
+            case _ if event not in ENVIRONMENT_EVENTS:
+                raise LineRejected("behaviour", f"unknown event `{event}`")
+        self.counts[event] += 1
+
+    def _resume(self, data: dict[str, Any], node: RecordedNode) -> None:
+        """The record of a node begins: its variables are taken as the line gives them."""
+        follower = self.follower
+        if self.earlier is None or node.name in follower.started:
+            raise LineRejected(
+                "behaviour",
+                f"{node.name} cannot resume here, as its earlier steps belong to this record",
+            )
+        own = follower.own(node.process, node.identity)
+        match data:
+            case {
+                "state": dict(state),
+                "sent": [int(start), int(number)],
+                "clock": dict(clock),
+            } if state.keys() <= own.keys():
+                logged = {n: self._variable(n, x, {}) for n, x in state.items()}
+            case _:
+                raise LineRejected(
+                    "state",
+                    f"`resume` should give {node.name}'s variables, its clock and its last message",
+                )
+        if any(type(k) is not int for k in clock.values()):
+            raise LineRejected("order", "the vector clock should have a number for each node")
+        if missing := [v for v in own if self.instance.vars[v].durable and v not in logged]:
+            raise LineRejected("state", f"`{missing[0]}` is missing")
+        if not self.earlier.begin(node.name, (start, number)):
+            raise LineRejected(
+                "message", f"a message that {node.name} sends later was received before"
+            )
+        self.last_sent[node.name] = (start, number)
+        node.clock = clock
+        node.running = True
+        self.sent.skip(node.name, start, number)
+        self.earlier.handled.update(self._in_flight_to(node))
+        finding = follower.start(node.name, node.identity, {**own, **logged})
+        self.clients.advance(node.process, follower.own(node.process, node.identity))
+        self._check_finding(finding)
+
+    def _in_flight_to(self, node: RecordedNode) -> Iterator[str]:
+        for (_, receiver), channel in self.channels.items():
+            if receiver == node.name:
+                yield from channel
+
+    def _check_fields(self, data: dict[str, Any], event: str) -> None:
+        """Checks that the line has the fields of this event, and no others."""
+        present = data.keys() - {"n", "at", "event"}
+        if unknown := sorted(present - ENVIRONMENT_EVENTS[event]):
+            raise LineRejected("behaviour", f"unknown field `{unknown[0]}` in `{event}`")
+        if missing := sorted(ENVIRONMENT_EVENTS[event] - present - OPTIONAL):
+            raise LineRejected("behaviour", f"the field `{missing[0]}` of `{event}` is missing")
+
+    def _check_sides(self, sides: Any) -> None:
+        """Checks that each node is on one side."""
+        are_lists = isinstance(sides, list) and all(isinstance(side, list) for side in sides)
+        if not are_lists or sorted(str(x) for side in sides for x in side) != sorted(self.nodes):
+            raise LineRejected(
+                "behaviour",
+                f"each node must be on one side of the partition: {', '.join(self.nodes)}",
+            )
+
+    def _client(self, data: dict[str, Any], event: str) -> None:
+        """A client sends a request or gets a response."""
+        if str(data.get("client") or data.get("node")) in self.nodes:
+            raise LineRejected(
+                "behaviour", f"{data.get('client') or data.get('node')} is a node, not a client"
+            )
+        must_be_valid = self.simulated and self.clients.process and event == "invoke"
+        if must_be_valid and not from_store_operation(data["op"], data["args"]):
+            # a real node accepts any request, and answers unknown ones with None
+            raise LineRejected(
+                "client",
+                f"invalid request {data['op']} {json.dumps(data['args'])}: "
+                "the store has no such operation",
+            )
+        try:
+            if event == "invoke":
+                self.clients.request(data)
+            else:
+                self.clients.answer(data)
+        except ClientMismatch as why:
+            raise LineRejected("client", str(why)) from None
+
+    def _check_number(self, line: LogLine) -> None:
+        """Checks that lines are numbered without gaps after each start of a recorder."""
+        n = line.data.get("n")
+        before = self.numbers.get(line.file, 0)
+        if n != before + 1 and not (n == 1 and line.data.get("event") == "run"):
+            raise LineRejected(
+                "order", f"a line is missing: `n` is {n}, but was {before} in the previous line"
+            )
+        self.numbers[line.file] = before + 1 if n != 1 else 1
+
+    def _check_time(self, line: LogLine) -> None:
+        """Checks that time never decreases: globally in a simulation, per node on a cluster."""
+        at = line.data.get("at")
+        key = (line.file, None if self.simulated else line.data.get("node"))
+        if isinstance(at, bool) or not isinstance(at, int | float):
+            raise LineRejected("order", "the time (`at`) is missing")
+        if line.data.get("event") == "run":
+            self.times = {k: t for k, t in self.times.items() if k[0] != line.file}
+        before = self.times.get(key, at)
+        if at < before:
+            of = "" if self.simulated else f" of {key[1]}"
+            raise LineRejected(
+                "order",
+                f"time runs backwards: it is {at}, but was {before} in the previous line{of}",
+            )
+        self.times[key] = at
+
+    def _find_node(self, name: Any) -> RecordedNode:
+        if name not in self.nodes:
+            raise LineRejected(
+                "behaviour", f"unknown node `{name}`; the nodes are {', '.join(self.nodes)}"
+            )
+        return self.nodes[name]
+
+    def _check_lifecycle(self, node: RecordedNode, kind: str) -> None:
+        """Checks that a node starts once, takes steps while it is up, and restarts when down."""
+        has_started = node.name in self.follower.started
+        if kind == "start" and has_started:
+            raise LineRejected("behaviour", f"{node.name} has already started")
+        if kind != "start" and not has_started:
+            raise LineRejected("behaviour", f"{node.name} has not started")
+        if kind not in ("start", "restart") and not node.running:
+            raise LineRejected("behaviour", f"{node.name} is not running")
+        # On a real cluster, a kill need not be recorded.
+        if kind == "restart" and node.running and self.simulated:
+            raise LineRejected("behaviour", f"{node.name} restarts without having crashed")
+
+    def _step(self, data: dict[str, Any], node: RecordedNode) -> None:
+        follower = self.follower
+        steps = self.steps.get((node.process, str(data.get("action"))), [])
+        kind = steps[0].action.kind if steps else None
+        starts = kind in ("start", "restart")
+        if kind is None or data["event"] != (kind if starts else "step"):
+            raise LineRejected(
+                "behaviour", f"{node.process} has no {data['event']} `{data.get('action')}`"
+            )
+        self._check_lifecycle(node, kind)
+        before = follower.state
+        own = {} if starts else follower.own(node.process, node.identity)
+        self._check_cause(data, node, kind)
+        received = self._check_received(data.get("received"), node, data.get("clock"))
+        full_message = self._full_message(received) if received else None
+        step, messages = self._take(steps, data, node, received, full_message)
+        may_have_gap = kind == "restart" and self.may_lack_steps
+        if may_have_gap and (logged := self._unrecorded_state(data, node)):
+            before = self._continue_from(node, logged)
+            follower = self.follower
+            step = self.steps[node.process, step.action.name][0]
+        if data["action"] == self.requests:
+            self._check_request(data, node, step)
+        self._check_sent(data.get("sent"), node, messages, data)
+        self._check_variables(data, node, own, step)
+        self._check_clock(data, node, received, starts)
+        node.running = True
+        if kind == "start":
+            self._check_finding(follower.check_start(node.name, before))
+        elif self.earlier and len(follower.started) < len(self.nodes):
+            # The other nodes have not begun, so the global state is not known yet.
+            follower.taken += 1
+        else:
+            self._check_finding(follower.check(before, step, messages, full_message))
+
+    def _unrecorded_state(
+        self, data: dict[str, Any], node: RecordedNode
+    ) -> dict[str, Value] | None:
+        """The variables in the line of a restart, if only durable ones differ from the spec's.
+
+        In format 0, a node could persist a step and be killed before it recorded it.
+        """
+        now = self.follower.own(node.process, node.identity)
+        state = data.get("state")
+        if not isinstance(state, dict) or state.keys() != now.keys():
+            return None
+        logged = {v: self._variable(v, x, {}) for v, x in state.items()}
+        differing = {v for v, x in logged.items() if not same(x, now[v])}
+        return (
+            logged if differing and all(self.instance.vars[v].durable for v in differing) else None
+        )
+
+    def _continue_from(self, node: RecordedNode, logged: dict[str, Value]) -> State:
+        """Continues after missing steps of a node, as in a record that begins in mid-run."""
+        old = self.follower
+        if self.earlier is None:
+            self.earlier = EarlierMessages()
+            self.clients.partial = True
+            self.instance, self.unknown = without_history(self.instance)
+            self.follower = Follower(self.instance, len(self.nodes))
+            self.follower.started = set(old.started)
+            self.follower.taken = old.taken
+            self._index_steps()
+        self.follower.state = {v: old.state[v] for v in self.follower.state}
+        for name, last in self.last_sent.items():
+            self.earlier.begins.setdefault(name, last)
+        self.earlier.begins[node.name] = self.last_sent.get(node.name, (0, 0))[0], 1 << 62
+        self.earlier.handled.update(self._in_flight_to(node))
+        self.follower.start(node.name, node.identity, logged)
+        return self.follower.state
+
+    def _index_steps(self) -> None:
+        self.steps = {}
+        for s in self.follower.compiled.steps:
+            self.steps.setdefault((s.action.process, s.action.name), []).append(s)
+
+    def _check_cause(self, data: dict[str, Any], node: RecordedNode, kind: str) -> None:
+        """Checks `cause`: only actions have one, which is a timer or a client's request."""
+        cause = data.get("cause")
+        action = data["action"]
+        if kind != "action" and cause is not None:
+            raise LineRejected("behaviour", f"`{action}` cannot have a `cause`")
+        if action == self.requests:
+            if not (isinstance(cause, list) and len(cause) == 2):
+                raise LineRejected(
+                    "behaviour", f"the cause of `{action}` should be a request, not {cause}"
+                )
+        elif kind == "action" and cause != "timer":
+            may_be_absent = self.requests is None
+            if cause is not None or not may_be_absent:
+                raise LineRejected(
+                    "behaviour", f"the cause of `{action}` should be a timer, not {cause}"
+                )
+
+    def _check_request(
+        self, data: dict[str, Any], node: RecordedNode, step: CompiledAction
+    ) -> None:
+        """Checks that the step takes the command that the client requested."""
+        name = self.clients.param
+        t = next((t for n, t in step.action.params if base_name(n) == name), None)
+        value = self.value(t, data["params"][name], name) if t else None
+        client, number = data["cause"]
+        try:
+            self.clients.check_command(node.name, client, number, value)
+        except ClientMismatch as why:
+            raise LineRejected("client", str(why)) from None
+
+    def _check_finding(self, finding: PropertyFinding | None) -> None:
+        if finding is None:
+            return
+        if finding.fault:
+            reason = f"{finding.name}: {fault_text(self.instance, finding.fault)}"
+        else:
+            reason = f"{finding.name} is violated after this step"
+        raise LineRejected("property", reason, property=finding.name)
+
+    def finish(self) -> None:
+        """Checks after the last line. Raises LineRejected."""
+        self._check_finding(self.follower.end())
+
+    # ── the step ──
+
+    def _take(
+        self,
+        steps: list[CompiledAction],
+        data: dict[str, Any],
+        node: RecordedNode,
+        received: SentMessage | None,
+        full_message: Rec | None,
+    ) -> tuple[CompiledAction, list[Rec]]:
+        """Takes the first of `steps` that is enabled; returns it and the messages that it sends.
+
+        `full_message`: the received message with its receiver and sender. Raises LineRejected.
+        """
+        reasons: list[str] = []
+        for step in steps:
+            action = step.action
+            handled = action.receive.message if action.receive else None
+            if handled != (received.message if received else None):
+                reasons.append(f"{action.name} receives {handled or 'nothing'}")
+                continue
+            params = self._params(data.get("params"), step)
+            choose = self._choices(data.get("choices"))
+            try:
+                return step, self.follower.take(step, node.identity, params, full_message, choose)
+            except NotEnabled as why:
+                reasons += self._explain(step, node, params, received, why)
+            except EvaluationError as fault:
+                reasons.append(f"{action.name}: {fault_text(self.instance, fault)}")
+        raise LineRejected("behaviour", *reasons)
+
+    def _params(self, given: Any, step: CompiledAction) -> tuple[Value, ...]:
+        wanted = [(base_name(n), t) for n, t in step.action.params if n != "self"]
+        if not isinstance(given, dict) or given.keys() != {n for n, _ in wanted}:
+            raise LineRejected(
+                "behaviour",
+                f"{step.action.name} has the parameters "
+                f"{', '.join(n for n, _ in wanted) or '(none)'}",
+            )
+        return tuple(self.value(t, given[n], n) for n, t in wanted)
+
+    def _choices(self, given: Any) -> Any:
+        """A function that returns the recorded choices one by one."""
+        rest = iter(given if isinstance(given, list) else ())
+        sites = self.follower.compiled.module.sites
+
+        def choose(site: int) -> Value:
+            at: Any = sites[site]
+            pair = next(rest, None)
+            if not isinstance(pair, list) or len(pair) != 2 or pair[0] != base_name(at.name):
+                raise LineRejected("behaviour", f"the choice of `{base_name(at.name)}` is missing")
+            return self.value(at.type, pair[1], pair[0])
+
+        return choose
+
+    def _explain(
+        self,
+        step: CompiledAction,
+        node: RecordedNode,
+        params: tuple[Value, ...],
+        received: SentMessage | None,
+        why: NotEnabled,
+    ) -> Iterator[str]:
+        """Explains why a step is not enabled, with values."""
+        action = step.action
+        names = [n for n, _ in action.params]
+        arguments = (node.identity, *params) if names[:1] == ["self"] else params
+        env = dict(zip(names, arguments, strict=False))
+        if action.receive and received:
+            env |= dict(zip(action.receive.fields, received.payload, strict=False))
+            if action.receive.sender:
+                env[action.receive.sender] = self.nodes[received.source].party
+        scope = EvaluationScope(self.instance, self.follower.state)
+        try:
+            blocked = [path for path in run(action.body, env, scope) if path.statement is why.site]
+        except EvaluationError:
+            blocked = []
+        if blocked:
+            reason = obstacle(Explainer(self.instance), blocked[0])
+        else:
+            reason = f"not enabled ({self.instance.model.place(why.site)})"
+        yield f"{node.name}: {action.name}: {reason}"

@@ -1,0 +1,177 @@
+"""Reads the plain JSON that `report.trace.JsonEncoder` writes, as values of an instance.
+
+Sorts may be of any size.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from functools import lru_cache, partial
+from typing import Any
+
+from spectrace.core.report.display import Display
+from spectrace.core.report.units import truncate
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
+
+# raised where JSON is not a value of the type
+READ_ERRORS = TypeError, ValueError, KeyError, AttributeError
+MAX_TABLE = 1000  # types with up to this many values are read through a table
+
+Read = Callable[[Any], Value]
+
+
+class NotAValue(Exception):
+    """The JSON is not a value of the expected type."""
+
+
+def _fail() -> Any:
+    raise ValueError
+
+
+class NumberRange(dict[str, Value]):
+    """Maps strings to the numbers of a range that is too large to tabulate."""
+
+    def __init__(self, t: types.Int) -> None:
+        self.type = t
+
+    def __missing__(self, text: str) -> Value:
+        n = int(text)
+        if str(n) != text or not types.is_member(n, self.type):
+            raise KeyError(text)
+        return n
+
+    def get(self, text: str, default: Any = None) -> Any:
+        try:
+            return self[text]
+        except (KeyError, ValueError):
+            return default
+
+
+class JsonDecoder:
+    """Reads values of one instance."""
+
+    def __init__(self, instance: Instance) -> None:
+        self.instance = instance
+        self.display = Display(instance)
+        # sort → name → index
+        self.numbers = {
+            s: {n: i for i, n in enumerate(names)} for s, names in instance.names.items()
+        }
+        self.tables: dict[types.Type, dict[str, Value]] = {}
+        self.readers: dict[int, tuple[types.Type, Read]] = {}
+
+    def type(self, var: str) -> types.Type:
+        """The type of a variable as its process sees it."""
+        v = self.instance.vars[var]
+        return v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
+
+    def read(self, t: types.Type, encoded: Any) -> Value:
+        """The value of type t. Raises NotAValue."""
+        try:
+            return self.reader(t)(encoded)
+        except READ_ERRORS:
+            text = truncate(repr(encoded), 60)
+            raise NotAValue(f"{text} is not of type {types.show(t)}") from None
+
+    def reader(self, t: types.Type) -> Read:
+        """A function that reads values of one type. It raises one of READ_ERRORS."""
+        cached = self.readers.get(id(t))  # hashing a type is slow
+        if cached is None:
+            cached = self.readers[id(t)] = t, self._reader(t)
+        return cached[1]
+
+    def _reader(self, t: types.Type) -> Read:
+        match t:
+            case types.Option(e):
+                inner = self.reader(e)
+                return lambda encoded: None if encoded is None else inner(encoded)
+            case types.Bool():
+                return lambda encoded: encoded if type(encoded) is bool else _fail()
+            case types.Int(int(lo), int(hi)):
+                return lambda encoded: (
+                    encoded if type(encoded) is int and lo <= encoded <= hi else _fail()
+                )
+            case types.Int():
+                return lambda encoded: encoded if type(encoded) is int else _fail()
+            case types.Enum(_, members):
+                return {m: m for m in members}.__getitem__
+            case types.Sort(s, int(size)) if size <= MAX_TABLE:
+                return {self.display.identity(Id(s, i)): Id(s, i) for i in range(size)}.__getitem__
+            case types.Sort():
+                # Cached: a value that is new to one node soon reaches the others
+                return lru_cache(MAX_TABLE)(partial(self._identity, t))
+            case types.Record(name, fields):
+                parts = [(n, self.reader(f)) for n, f in fields]
+                return lambda encoded: (
+                    Rec(name, tuple([f(encoded[n]) for n, f in parts]))
+                    if len(encoded) == len(parts)
+                    else _fail()
+                )
+            case types.Union(variants):
+                named = {r.name: self.reader(r) for r in variants}
+                return lambda encoded: named[encoded["record"]](
+                    {n.removeprefix("fields."): x for n, x in encoded.items() if n != "record"}
+                )
+            case types.Tuple(es):
+                items = [self.reader(e) for e in es]
+                return lambda encoded: (
+                    tuple([f(x) for f, x in zip(items, encoded, strict=True)])
+                    if type(encoded) is list
+                    else _fail()
+                )
+            case types.Seq(e, cap) | types.Set(e, cap):
+                item = self.reader(e)
+                collect: Any = tuple if isinstance(t, types.Seq) else frozenset
+                max_length = cap if isinstance(cap, int) else sys.maxsize
+                return lambda encoded: (
+                    collect([item(x) for x in encoded])
+                    if type(encoded) is list and len(encoded) <= max_length
+                    else _fail()
+                )
+            case types.BagOf():
+                return partial(self._bag, t)
+            case types.MapOf(k, e) if types.card(k) <= MAX_TABLE:
+                keys = self.keys(k)
+                value = self.reader(e)
+                return lambda encoded: (
+                    Map((keys[x], value(y)) for x, y in encoded.items())
+                    if len(encoded) == len(keys)
+                    else _fail()
+                )
+            case types.MapOf():
+                return partial(self._large_map, t)
+        return lambda encoded: _fail()
+
+    def _identity(self, t: types.Sort, name: str) -> Id:
+        i = self.numbers.get(t.name, {}).get(name)
+        if i is None and name.startswith(t.name):
+            i = int(name.removeprefix(t.name)) - 1
+        if i is None or not 0 <= i < (t.size or 0) or self.display.identity(Id(t.name, i)) != name:
+            raise ValueError
+        return Id(t.name, i)
+
+    def _bag(self, t: types.BagOf, encoded: list[Any]) -> Bag:
+        item = self.reader(t.elem)
+        bag = Bag({item(x["element"]): x["count"] for x in encoded})
+        return bag if types.is_member(bag, t) else _fail()
+
+    def _large_map(self, t: types.MapOf, encoded: dict[str, Any]) -> Map:
+        keys = self.keys(t.key)
+        value = self.reader(t.val)
+        sparse = types.is_sparse(t)
+        pairs = {keys[x]: value(y) for x, y in encoded.items() if not sparse or x != REST}
+        if not sparse:
+            return Map(pairs) if len(pairs) == types.card(t.key) else _fail()
+        rest = value(encoded[REST])
+        return Sparse(rest, pairs) if rest not in pairs.values() else _fail()
+
+    def keys(self, t: types.Type) -> dict[str, Value]:
+        """The values of a type, keyed by their text."""
+        if t not in self.tables:
+            if isinstance(t, types.Int) and types.card(t) > types.MAX_DENSE_KEYS:
+                return NumberRange(t)
+            self.tables[t] = {self.display.value(x): x for x in types.values(t)}
+        return self.tables[t]

@@ -1,0 +1,103 @@
+"""Format versions of stored data (records and cluster folders), and the spec text it contains.
+
+Stored data contains its `format`, `text` and `sizes`, so it keeps its meaning when a shipped spec
+changes. Data of format 0 only names its spec; `format0.tar.xz` has the specs of that time, and
+never changes.
+"""
+
+from __future__ import annotations
+
+import tarfile
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.source import unpack_source
+from spectrace.core.base.spec_files import shipped_specs
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.types import Bool, Enum
+from spectrace.core.spec.typed.values import Value
+
+FORMAT = 2  # the latest version, in which an entry of a log may have several commands
+ARCHIVE = Path(__file__).with_name("format0.tar.xz")
+
+
+def check_format(data: Any, what: str) -> int:
+    """The format of stored data. Raises UsageError if it is newer than this version."""
+    version = data.get("format", 0) if isinstance(data, dict) else 0
+    if type(version) is not int or version < 0:
+        raise UsageError(f"{what} has an unknown format: {version}")
+    if version > FORMAT:
+        text = f"a later version of spectrace (format {version}; this one knows {FORMAT})"
+        raise UsageError(f"{what} was written by {text}", "use that version, or a later one")
+    return version
+
+
+@cache
+def texts_of_format_0() -> dict[str, str]:
+    """The specs of format 0, by name."""
+    with tarfile.open(ARCHIVE) as tar:
+        return {
+            member.name.removesuffix(".spec"): file.read().decode()
+            for member in tar
+            if (file := tar.extractfile(member))
+        }
+
+
+def is_shipped(model: Model) -> bool:
+    """Is it a spec of this installation, and not a file of the user?"""
+    path = Path(model.source.name).resolve()
+    return any(path == _resolve(known) for known in shipped_specs().values())
+
+
+@cache
+def _resolve(known: Path) -> Path:
+    return known.resolve()
+
+
+def text_of(name: str, data: dict[str, Any]) -> str | None:
+    """The text of the spec that data was made with, if known.
+
+    For format 0, `name` is a shipped spec.
+    """
+    text = data.get("text")
+    if isinstance(text, str):
+        return text
+    return None if data.get("format") else texts_of_format_0().get(name)
+
+
+def model_as_recorded(model: Model, data: dict[str, Any], of: str) -> Model:
+    """The spec as it was when `data` was made, if it is a shipped one.
+
+    A user's file is taken as it is.
+    """
+    text = text_of(model.name, data) if is_shipped(model) else None
+    if text is None or text == model.source.packed:
+        return model
+    return load_stored_model(model.name, text, of)
+
+
+def load_stored_model(name: str, text: str, of: str) -> Model:
+    """The model for a text in stored data."""
+    from spectrace.core.spec.language.model_cache import model_of
+
+    return model_of(unpack_source(f"{name}.spec of {of}", text), refined=False)
+
+
+def sizes_to_json(instance: Instance) -> dict[str, Any]:
+    """The sizes of an instance as JSON; a number of more than 63 bits becomes a string."""
+    return {
+        n: str(v) if type(v) is int and v.bit_length() > 63 else v
+        for n, v in instance.sizes.items()
+    }
+
+
+def sizes_from_json(model: Model, given: dict[str, Any]) -> dict[str, Value]:
+    """Reads what `sizes_to_json` gave, without sorts and parameters that the spec does not have."""
+    symbolic = {n for n, p in model.params.items() if isinstance(p.type, Bool | Enum)}
+    declared = {n: v for n, v in given.items() if n in model.sorts or n in model.params}
+    return {
+        n: int(v) if isinstance(v, str) and n not in symbolic else v for n, v in declared.items()
+    }

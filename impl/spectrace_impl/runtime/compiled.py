@@ -1,0 +1,321 @@
+"""The processes of a spec as compiled Python functions, which the nodes of a cluster execute.
+
+    compiled = CompiledProcesses(bind_local(model))
+    acceptor = compiled.processes["Acceptor"]
+    state = acceptor.start.first(None, me).state  # its own variables, by name
+    step = acceptor.handlers["Prepare"][0].first(state, me, fields=(3,), sender=None)
+
+A step takes the node's own variables, and returns the new ones and the messages sent. There is no
+network, no ghost and no other process. The values are those of the reference interpreter.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import field
+from functools import cached_property, partial
+from itertools import islice, product, starmap
+from typing import Any
+
+from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.engines.python.choices import (
+    ChoiceEnumerator,
+    Pick,
+    find_given_choices,
+    get_chosen_name,
+    has_choices,
+)
+from spectrace.core.engines.python.expressions import ExpressionWriter
+from spectrace.core.engines.python.module import GeneratedModule, NotLocal
+from spectrace.core.engines.python.source import write_action
+from spectrace.core.spec.instantiate.bind import bind_expression
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.semantics.interpreter import EvaluationError
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.instance import Instance, MessageType, Transition, Var
+from spectrace.core.spec.typed.model import Def
+from spectrace.core.spec.typed.values import Value
+
+State = dict[str, Value]
+
+MAX_TRIED = 64  # all values of a parameter are tried only if its type has at most this many
+
+
+class UnstartedState(dict[str, Value]):
+    """The variables of a process that has not started."""
+
+    def __missing__(self, name: str) -> Value:
+        return None
+
+
+@dataclass(frozen=True)
+class SentMessage:
+    message: str  # its name
+    fields: tuple[Value, ...]
+    to: Value = None  # an identity, or None for all processes that handle it
+
+
+@dataclass(frozen=True)
+class LocalStep:
+    """A step of a process."""
+
+    action: Transition
+    state: State  # the variables after the step
+    sent: tuple[SentMessage, ...]
+    choices: tuple[tuple[str, Value], ...] = ()  # by their names in the spec
+
+
+@dataclass(frozen=True)
+class BlockedStep:
+    """A step that is not enabled."""
+
+    node: ir.Node  # the `require` or `choose` that stops it
+
+
+class _ReachedChoice(Exception):
+    """An action got as far as a `choose`."""
+
+
+def _refuse_to_choose(*_: object) -> Value:
+    raise _ReachedChoice
+
+
+@dataclass(frozen=True)
+class LocalAction:
+    """An action or handler of a process."""
+
+    action: Transition
+    run: Callable[..., Any]  # as in `CompiledAction`
+    writes: frozenset[str]  # the variables that it may change
+    chooses: bool
+    sites: list[ir.Node] = field(repr=False)  # the statements that can disable it, by number
+    durable: frozenset[str] = frozenset()  # those of `writes` that survive a crash
+    # The `require` of a handler with `discard`. If it blocks, the message will never be of use.
+    discards: ir.Node | None = None
+
+    @cached_property
+    def params(self) -> tuple[tuple[str, types.Type], ...]:
+        """Its parameters by their names in the spec, without `self`."""
+        return tuple((ir.base_name(name), t) for name, t in self.action.params if name != "self")
+
+    @cached_property
+    def _takes_self(self) -> bool:
+        return bool(self.action.params) and self.action.params[0][0] == "self"
+
+    def outcomes(
+        self,
+        state: State | None,
+        me: Value,
+        params: tuple[Value, ...] = (),
+        fields: tuple[Value, ...] = (),
+        sender: Value = None,
+        known: Mapping[str, Value] | None = None,
+        pick: Pick | None = None,
+    ) -> Iterator[LocalStep | BlockedStep]:
+        """Yields the outcome of each sequence of choices. Raises EvaluationError.
+
+        state: the variables of the process; None if it has not started.
+        me: its identity.
+        params: the parameters, without `self`.
+        fields: the fields of the received message.
+        sender: its sender.
+        known: given choices, by name.
+        pick: a function that makes the choices instead, for a single outcome.
+        """
+        if state is None:
+            state = UnstartedState()
+        run = partial(
+            self.run, state, (me, *params) if self._takes_self else params, fields, sender
+        )
+        if not self.chooses or pick is not None:
+            yield self._make_outcome(run(pick), ())
+            return
+        given = find_given_choices(self.sites, known) if known else None
+        for choices, result in ChoiceEnumerator(run, given):
+            if isinstance(result, EvaluationError):
+                raise result
+            named = [(ir.base_name(get_chosen_name(self.sites, i)), value) for i, value in choices]
+            yield self._make_outcome(result, tuple(named))
+
+    def _make_outcome(
+        self, result: Any, choices: tuple[tuple[str, Value], ...]
+    ) -> LocalStep | BlockedStep:
+        if isinstance(result, int):
+            return BlockedStep(self.sites[result])
+        return LocalStep(self.action, result[0], tuple(starmap(SentMessage, result[1])), choices)
+
+    def only(
+        self,
+        state: State | None,
+        me: Value,
+        params: tuple[Value, ...],
+        fields: tuple[Value, ...],
+        sender: Value,
+    ) -> LocalStep | None:
+        """The step of an action without choices; None if it is disabled. Raises EvaluationError."""
+        if state is None:
+            state = UnstartedState()
+        result = self.run(
+            state, (me, *params) if self._takes_self else params, fields, sender, None
+        )
+        if type(result) is int:
+            return None
+        return LocalStep(self.action, result[0], tuple(starmap(SentMessage, result[1])))
+
+    def first(
+        self, state: State | None, me: Value, *args: Any, **kwargs: Any
+    ) -> LocalStep | BlockedStep:
+        """The first of `outcomes` that is a step; if there is none, the first of all."""
+        blocked = None
+        for outcome in self.outcomes(state, me, *args, **kwargs):
+            if isinstance(outcome, LocalStep):
+                return outcome
+            blocked = blocked or outcome
+        assert blocked is not None
+        return blocked
+
+    def is_blocked_at_once(self, state: State, me: Value, params: tuple[Value, ...]) -> bool:
+        """Does a `require` stop this spontaneous action before its first choice?
+
+        This is cheaper than `outcomes`.
+        """
+        if len(self.action.params) > len(params):
+            params = (me, *params)
+        try:
+            return type(self.run(state, params, (), None, _refuse_to_choose)) is int
+        except (_ReachedChoice, EvaluationError):
+            return False
+
+    def assignments(
+        self,
+        rng: random.Random,
+        known: Mapping[str, Value],
+        ideas: Callable[[types.Type], Iterable[Value]],
+    ) -> Iterator[Any]:
+        """Combinations of values for the parameters, in random order.
+
+        known: given values, by name.
+        ideas: the values to try for a large type. Its first values are tried too, unless it is a
+            range of numbers or a sort.
+        """
+        columns = []
+        for name, t in self.params:
+            if name in known:
+                columns.append([known[name]] if types.is_member(known[name], t) else [])
+                continue
+            if types.card(t) <= MAX_TRIED:
+                candidates = list(types.values(t))
+            elif isinstance(t, types.Int | types.Sort):
+                candidates = list(ideas(t))
+            else:
+                candidates = list(dict.fromkeys([*ideas(t), *islice(types.values(t), MAX_TRIED)]))
+            rng.shuffle(candidates)
+            columns.append(candidates)
+        return product(*columns)
+
+
+@dataclass(frozen=True)
+class CompiledProcess:
+    """A process type: its identities, variables and actions."""
+
+    name: str
+    identities: tuple[Value, ...]  # (None,) for a single process
+    vars: dict[str, types.Type]
+    durable: frozenset[str]  # the variables that survive a crash
+    spontaneous: dict[str, LocalAction]  # the actions that receive no message, by name
+    handlers: dict[str, tuple[LocalAction, ...]]  # by the name of the message
+    start: LocalAction
+    restart: LocalAction
+
+
+class CompiledProcesses:
+    """The process types of an instance from `bind_local`. Raises NotLocal and DomainTooLarge."""
+
+    def __init__(self, instance: Instance) -> None:
+        self.instance = instance
+        self.module = GeneratedModule(instance)
+        writes = [
+            write_action(self.module, f"local_{i}", action, local=True, log=False)
+            for i, action in enumerate(instance.actions)
+        ]
+        namespace = self.module.execute()
+        durable = frozenset(var.name for var in instance.vars.values() if var.durable)
+        self.actions = [
+            LocalAction(
+                action=action,
+                run=namespace[f"local_{i}"],
+                writes=writes[i],
+                chooses=has_choices(action.body),
+                sites=self.module.sites,
+                durable=writes[i] & durable,
+                discards=_find_discard_guard(action),
+            )
+            for i, action in enumerate(instance.actions)
+        ]
+        self.processes = {name: self._collect_process(name) for name in instance.model.processes}
+
+    def definition(self, definition: Def, anybody: bool = False) -> Callable[[State, Value], Value]:
+        """Compiles a definition of a process to a function of a node's variables and identity.
+
+        Raises NotLocal if it reads anything else; with `anybody`, also if it reads the identity.
+        """
+        instance = self.instance
+        writer = ExpressionWriter(GeneratedModule(instance), local=True)
+        writer.env["self"] = "SELF"
+        binder = Binder(instance.model, instance.sizes)
+        params = {name: binder.type(t) for name, t in definition.params}
+        result = writer.expr(bind_expression(instance, definition.body, params))
+        for var in writer.vars:
+            if instance.vars[var].ghost:
+                text = f"`{definition.name}` reads `{var}`, a ghost, which no node has"
+                raise NotLocal(definition, text)
+        if anybody and any("SELF" in line for line in (*writer.out, result)):
+            text = f"`{definition.name}` depends on `self`: it has to tell from the variables alone"
+            raise NotLocal(definition, text)
+        writer.finish("def definition(S, SELF):", writer.load_state(), result)
+        function: Callable[[State, Value], Value] = writer.module.execute()["definition"]
+        return function
+
+    def _collect_process(self, name: str) -> CompiledProcess:
+        actions = [local for local in self.actions if local.action.process == name]
+        sort = dict(actions[0].action.params).get("self") if actions else None
+        variables = [v for v in self.instance.vars.values() if v.process == name and not v.ghost]
+        handlers: dict[str, tuple[LocalAction, ...]] = {}
+        by_kind: dict[str, list[LocalAction]] = {}
+        for local in actions:
+            by_kind.setdefault(local.action.kind, []).append(local)
+            if local.action.receive:
+                message = local.action.receive.message
+                handlers[message] = (*handlers.get(message, ()), local)
+        return CompiledProcess(
+            name=name,
+            identities=tuple(types.values(sort)) if sort else (None,),
+            vars={var.name: _get_local_type(var) for var in variables},
+            durable=frozenset(var.name for var in variables if var.durable),
+            spontaneous={local.action.name: local for local in by_kind.get("action", ())},
+            handlers=handlers,
+            start=by_kind["start"][0],
+            restart=by_kind["restart"][0],
+        )
+
+    def receivers(self, message: MessageType, to: Value) -> list[tuple[str, Value]]:
+        """The possible receivers of a message as (process, identity), in order."""
+        handling = [p for p in self.processes.values() if message.name in p.handlers]
+        everyone = [(p.name, identity) for p in handling for identity in p.identities]
+        if to is None or message.to is None:
+            return everyone
+        # A single process is addressed by its name.
+        return [(name, me) for name, me in everyone if to == (name if me is None else me)]
+
+
+def _get_local_type(var: Var) -> types.Type:
+    """The type of a variable within one process."""
+    if not var.keyed:
+        return var.type
+    assert isinstance(var.type, types.MapOf)
+    return var.type.val
+
+
+def _find_discard_guard(action: Transition) -> ir.Node | None:
+    return action.body[0] if action.receive and action.receive.discard is not None else None
