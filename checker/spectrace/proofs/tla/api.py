@@ -265,7 +265,7 @@ class Attempt:
             try:
                 formula = print_lemma(self.bridge, lemma)
                 imports = lemma_module.list_imports(module, [formula])
-                module.check_expression(formula, imports)
+                module.extend(imports).check_expression(formula)
             except (Unprintable, SpecErrors):
                 shown = result.restore_names(lemma.partition(": ")[2])
                 result.warnings.append(

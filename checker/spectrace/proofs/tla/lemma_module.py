@@ -34,17 +34,24 @@ def find_path(module: LoadedSpec) -> Path:
 
 
 def with_lemmas(module: LoadedSpec) -> tuple[LoadedSpec, list[str]]:
-    """The module of lemmas in its place, if there is one, and the names of the lemmas."""
+    """Adds the names in the module of lemmas, if there is one. Also returns those of the lemmas."""
     path = find_path(module)
-    if path.stem == module.model.name or not spec_files.probe_input(path):
+    root = module.root
+    if path.stem == root.name or not spec_files.probe_input(path):
         return module, []
-    extended = module.reconfigure(module.assignments, path.stem)
-    known = {assumption.location.place for assumption in module.model.assumptions}
-    for place in (assumption.location.place for assumption in extended.model.assumptions):
-        if place not in known:
-            hint = f"move it to {module.model.name}, where the configuration must satisfy it"
+    added = module.find_module(path.stem)
+    is_same = all(added.symbols.get(name) is symbol for name, symbol in root.exports.items())
+    if not is_same or len(added.declarations) != len(root.declarations):
+        raise UsageError(
+            f"{path.stem} must extend {root.name}, and declare no constant or variable"
+        )
+    for assumption in added.assumptions:
+        if assumption not in root.assumptions:
+            hint = f"move it to {root.name}, where the configuration must satisfy it"
+            place = assumption.body.location.place
             raise UsageError(f"{place}: a module of lemmas cannot add an ASSUME", hint)
-    return extended, [x for x in extended.names if x.startswith(PREFIX) and x not in module.names]
+    lemmas = [x for x in added.symbols if x.startswith(PREFIX) and x not in module.names]
+    return module.extend([path.stem]), lemmas
 
 
 def name_lemmas(module: LoadedSpec, formulas: Iterable[str]) -> dict[str, str]:
@@ -58,7 +65,8 @@ def list_imports(module: LoadedSpec, formulas: Iterable[str]) -> list[str]:
     return [
         name
         for name, pattern in NEEDED_FOR.items()
-        if re.search(pattern, text) and builtins.defined_in(name).keys().isdisjoint(module.names)
+        if re.search(pattern, text)
+        and builtins.defined_in(name).keys().isdisjoint(module.public_names)
     ]
 
 

@@ -6,6 +6,7 @@ import os
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from copy import copy
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
@@ -31,7 +32,7 @@ from spectrace.core.tla.language.expand import Expander
 from spectrace.core.tla.language.functions import FunctionCloser
 from spectrace.core.tla.language.levels import DESCRIPTIONS
 from spectrace.core.tla.language.modules import ModuleLoader, ModuleReader, read_module
-from spectrace.core.tla.language.overrides import collect_overrides, find_symbol
+from spectrace.core.tla.language.overrides import collect_overrides, find_replaced, find_symbol
 from spectrace.core.tla.language.parse import parse_expression
 from spectrace.core.tla.language.primes import StateView
 from spectrace.core.tla.language.resolve import Resolver
@@ -203,6 +204,8 @@ class LoadedSpec:
         self._root = root
         self._config = config
         self._loader = loader
+        self._public = root.exports
+        self._scope = root
         declared = [declaration for declaration in root.declarations if declaration.is_variable]
         self._variables = tuple(
             Variable(declaration.name, index, declaration.location)
@@ -223,9 +226,23 @@ class LoadedSpec:
         self.model = self._build_model()
 
     @property
+    def root(self) -> syntax.Module:
+        return self._root
+
+    @property
+    def config(self) -> Config:
+        """The configuration in force, which may be embedded, implied or overridden."""
+        return self._config
+
+    @property
     def names(self) -> Collection[str]:
-        """Those that the root module defines, declares or imports."""
-        return self._root.symbols.keys()
+        """Those that an expression may use."""
+        return self._scope.symbols.keys()
+
+    @property
+    def public_names(self) -> Collection[str]:
+        """Likewise, without those that are LOCAL to the root module."""
+        return self._public.keys()
 
     @property
     def assignments(self) -> list[Assignment]:
@@ -233,37 +250,49 @@ class LoadedSpec:
 
     @property
     def config_text(self) -> str:
-        """The configuration in force, which may be embedded, implied or overridden."""
         return format_config(self._config)
 
     @with_deep_stack
-    def reconfigure(self, assignments: list[Assignment], extension: str = "") -> LoadedSpec:
+    def reconfigure(self, assignments: list[Assignment]) -> LoadedSpec:
         """The same files with other constants. Random definitions are not replaced by one draw.
 
-        extension: a module that extends the root module, and takes its place.
-
-        Raises SpecErrors and UsageError."""
-        root = self._find_module(extension) if extension else self._root
-        is_same = all(root.symbols.get(x) is symbol for x, symbol in self._root.exports.items())
-        if extension and not (is_same and len(root.declarations) == len(self._root.declarations)):
-            name = self._root.name
-            raise UsageError(f"{extension} must extend {name}, and declare no constant or variable")
-        other = LoadedSpec(
-            root, replace(self._config, assignments=assignments), self._loader, folds=False
-        )
+        Raises SpecErrors."""
+        config = replace(self._config, assignments=assignments)
+        other = LoadedSpec(self._root, config, self._loader, folds=False)
         other.model = replace(other.model, algorithms=self.model.algorithms)
+        other._public = self._public
+        other._scope = self._scope
         return other
 
-    def _find_module(self, name: str) -> syntax.Module:
+    def extend(self, modules: Sequence[str]) -> LoadedSpec:
+        """A copy whose expressions may also use the names in other modules. Raises SpecErrors.
+
+        The model and the meaning of the root module's names do not change."""
+        other = copy(self)
+        for name in modules:
+            other._public = self.find_module(name).symbols | other._public
+        other._scope = replace(self._root, symbols=other._public | self._root.symbols)
+        return other
+
+    @with_deep_stack
+    def find_module(self, name: str) -> syntax.Module:
         assert self._root.location
         return self._loader.find(syntax.Reference(self._root.location, name, []))
 
-    def check_expression(self, text: str, modules: Sequence[str]) -> None:
-        """Raises SpecErrors unless it is valid if the root module also extends some modules."""
-        symbols = dict(self._root.symbols)
-        for name in modules:
-            symbols |= self._find_module(name).exports
-        resolver = Resolver(replace(self._root, symbols=symbols), self._loader.find, [])
+    def find_replaced(self, entry: Assignment) -> syntax.Symbol | None:
+        """The symbol that an entry of the configuration replaces; None if it has no effect."""
+        return find_replaced(entry, self._root, self._loader)
+
+    @with_deep_stack
+    def expand(self, symbol: syntax.Symbol) -> Formula:
+        """The meaning of a symbol without parameters, in the root module. Raises SpecErrors."""
+        assert self._root.location
+        formula = self._expand_symbol(symbol, symbol.location or self._root.location)
+        return replace(formula, term=self._finish(formula.term))
+
+    def check_expression(self, text: str) -> None:
+        """Raises SpecErrors unless it is valid in a module that extends the root module."""
+        resolver = Resolver(replace(self._root, symbols=self._public), self._loader.find, [])
         resolver.resolve_within([], parse_expression(make_source("<expression>", text)))
 
     @with_deep_stack
@@ -278,7 +307,7 @@ class LoadedSpec:
                 expression = replace(let, body=expression)
             texts = [x.data if x.kind is Kind.MODEL_VALUE else x.data.text for x in names]
             symbols = [syntax.Parameter(name, expression.location, ()) for name in texts]
-            _ShadowingResolver(self._root, self._loader.find, []).resolve_within(
+            _ShadowingResolver(self._scope, self._loader.find, []).resolve_within(
                 symbols, expression
             )
             self._loader.levels.estimate(expression)

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+
 from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.errors import SpecErrors
 from spectrace.core.tla.language import errors, syntax
 from spectrace.core.tla.language.config import Assignment, Config, Word
 from spectrace.core.tla.language.errors import count_arguments
@@ -29,6 +32,18 @@ def find_symbol(module: Module, word: Word) -> Symbol:
         hint = "name a definition"
         raise errors.error(errors.CONFIGURATION, message, word.location, hint)
     return symbol
+
+
+def find_replaced(entry: Assignment, root: Module, loader: ModuleLoader) -> Symbol | None:
+    """The symbol that an entry of a valid configuration replaces; None if it has no effect."""
+    module = _find_module(entry.module, loader) if entry.module else root
+    with suppress(SpecErrors):
+        symbol = find_symbol(module, entry.name)
+        if not isinstance(symbol, syntax.Declaration):
+            return symbol
+        if symbol in root.declarations and not symbol.is_variable:
+            return symbol
+    return None
 
 
 def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Overrides:

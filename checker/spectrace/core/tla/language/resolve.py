@@ -70,6 +70,7 @@ class Resolver:
             for symbol in extended.exports.values():
                 self.add_import(symbol, name.location, is_local=False, any_arity=True)
             module.assumptions += [a for a in extended.assumptions if a not in module.assumptions]
+            module.instances += [i for i in extended.instances if i not in module.instances]
             module.parameter_free |= extended.parameter_free
             module.fixed_modules |= extended.fixed_modules
             module.submodules |= extended.submodules
@@ -98,6 +99,8 @@ class Resolver:
                 self.resolve_definition(unit, is_local or unit.is_local)
             case Instance():
                 self.resolve_instance(unit, is_local or unit.is_local)
+                if not is_local:
+                    self.module.instances.append(unit)
             case syntax.Recursive():
                 for operator in unit.operators:
                     self.announce(operator, siblings)

@@ -5,6 +5,7 @@ The parser builds the tree; the resolver fills in each `symbol`.
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import field
 from typing import TYPE_CHECKING, Any
 
@@ -257,6 +258,8 @@ class Module:
     """If its algorithm was never translated: what that would add to its configuration."""
     instantiated: list[str] = field(default_factory=list)
     """The names of the modules that it instantiates, other than nested ones."""
+    instances: list[Instance] = field(default_factory=list)
+    """Those outside of a LET, including those of the modules that it extends."""
     symbols: dict[str, Symbol] = field(default_factory=dict)
     """Everything that is in scope at its end."""
     exports: dict[str, Symbol] = field(default_factory=dict)
@@ -289,6 +292,18 @@ def original_of(symbol: Symbol) -> Symbol:
     while isinstance(symbol, Imported):
         symbol = symbol.original
     return symbol
+
+
+def see_through_instances(
+    module: Module, select: Callable[[Module], Iterable[Symbol]]
+) -> Iterator[Symbol]:
+    """Some symbols of a module, and those of the modules that it instantiates as it sees them.
+
+    Instances with parameters are left out."""
+    yield from select(module)
+    for instance in module.instances:
+        if not instance.parameters:
+            yield from map(instance.member, see_through_instances(instance.module, select))
 
 
 def parts_of(expression: Expression) -> list[Expression]:
