@@ -119,6 +119,7 @@ IN_PARTS = {
     "spectrace.conformance.api.history_result": "spectrace.histories.result",
     "spectrace.conformance.api.isolation": "spectrace.histories.isolation_result",
     "spectrace.conformance.api.linearizable": "spectrace.histories.api",
+    "spectrace.conformance.events.toml_file": "spectrace.core.base.toml_file",
     "spectrace.conformance.isolation": "spectrace.histories.isolation",
     "spectrace.conformance.logs": "spectrace.logs.files",
     "spectrace.conformance.objects": "spectrace.histories.objects",

@@ -16,11 +16,11 @@ import pytest
 import spectrace
 from spectrace.core.base.command_result import CommandResult
 from spectrace.logs.api.validate import validate
-from spectrace.logs.api.validation_results import RecordAnswer
 from spectrace.logs.events.binding import load_binding
 from spectrace.logs.files.lines import Log
+from spectrace.logs.files.records import is_record
 from spectrace.logs.validation.validate import find_binding
-from spectrace_impl.records.record import is_record
+from spectrace_impl.records.result import RecordAnswer
 
 TRACES = Path(__file__).parents[2] / "traces"
 INSTANCES = {"hasty": "hasty"}

@@ -18,9 +18,10 @@ from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import shipped_specs
 from spectrace.core.spec.language.load import load_model
 from spectrace.logs.api.validate import validate
-from spectrace.logs.api.validation_results import RecordAnswer
 from spectrace.logs.files.lines import Log
-from spectrace_impl.records.record import is_record, validate_record
+from spectrace.logs.files.records import is_record
+from spectrace_impl.records.record import validate_record
+from spectrace_impl.records.result import RecordAnswer
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.protocol import protocol_of

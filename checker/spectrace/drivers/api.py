@@ -13,6 +13,7 @@ from spectrace.core.base import arguments
 from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import require_posix
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.engines.results import Trace
 from spectrace.core.system.clocks import perf_counter
 from spectrace.drivers.aio.runtime import Runtime
@@ -122,11 +123,8 @@ def drive(
         with _keeping_random_state():
             if threads:
                 require_posix("drive --threads")
-                from spectrace.races.runner import ConcurrentRunner
-
-                result = ConcurrentRunner(player, options, started, threads, schedules).search(
-                    store
-                )
+                runner = load_hook("ConcurrentRunner")(player, options, started, threads, schedules)
+                result: DriveResult = runner.search(store)
             else:
                 warnings += _warn_of_missing_threads(driver) if script is None else []
                 with runtime:

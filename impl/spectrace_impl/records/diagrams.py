@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections import deque
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from pathlib import Path
 from typing import Any
 
 from spectrace.core.report.diagrams.diagram import (
@@ -20,6 +21,9 @@ from spectrace.core.report.diagrams.diagram import (
 from spectrace.core.report.display import StateChange
 from spectrace.core.report.trace.events import TakenMessage, TraceEvent
 from spectrace.core.report.trace.plain import ENVELOPE_FIELDS
+from spectrace.logs.files.lines import Log
+from spectrace.logs.files.records import is_record
+from spectrace_impl.records.record import read_in_order
 
 MAX_STEPS = 500  # of a longer record, only the end is drawn
 
@@ -201,3 +205,14 @@ def format_json(value: Any) -> str:
 
 def _optional_str(value: Any) -> str | None:
     return None if value is None else str(value)
+
+
+def draw_record(path: Path) -> Diagram | None:
+    """The run in a record of `spectrace run`; None if the file is something else."""
+    log = Log(str(path))
+    if not is_record(log):
+        return None
+    header, events = read_in_order([log])
+    return diagram_from_record(
+        (e.lines[0].data for e in events), title=f"{header.data['spec']}, {path.name}"
+    )

@@ -5,10 +5,14 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.spec.typed.model import Model
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.order import Ordering
+from spectrace.logs.files.lines import LogLine
+from spectrace.logs.files.records import first_line
 from spectrace.logs.mutation.validators import UNREADABLE
 from spectrace_impl.records.checks import LineRejected
+from spectrace_impl.records.record import order_lines
 from spectrace_impl.records.replay import Replay
 
 
@@ -56,3 +60,9 @@ class RecordValidator:
 
     def title(self, event: LogEvent) -> str:
         return str(event.data.get("action") or event.data.get("event"))
+
+
+def make_record_validator(model: Model, files: list[list[LogLine]]) -> RecordValidator:
+    header = first_line(files[0])
+    assert header is not None
+    return RecordValidator(Replay(model, header), order_lines(files))

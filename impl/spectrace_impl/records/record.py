@@ -7,7 +7,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
 from spectrace.core.report.coverage import SpecCoverage
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Model
@@ -16,26 +15,12 @@ from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log, LogLine
+from spectrace.logs.files.records import first_line
 from spectrace_impl.records.checks import LineRejected
 from spectrace_impl.records.lines import read_record
 from spectrace_impl.records.merge import merge_lines
-from spectrace_impl.records.replay import Replay, is_header
+from spectrace_impl.records.replay import Replay
 from spectrace_impl.records.versions import is_shipped
-
-
-def is_record(log: Log) -> bool:
-    """Is the log a record of `spectrace run`?"""
-    try:
-        first = first_line(log)
-    except UsageError:
-        return False
-    data = first.data if first else {}
-    return data.get("event") == "run" and {"spec", "sizes", "nodes"} <= data.keys()
-
-
-def first_line(lines: Iterable[LogLine]) -> LogLine | None:
-    """The first line after an optional header."""
-    return next((line for line in lines if not is_header(line)), None)
 
 
 @dataclass

@@ -38,6 +38,7 @@ from spectrace.histories.objects.transactions import from_store_operation
 from spectrace.logs.compiled.valuations import fault_text
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import LogLine
+from spectrace.logs.files.records import is_header
 from spectrace_impl.records.checks import LineChecks, LineRejected, RecordedNode, same
 from spectrace_impl.records.clients import ClientMismatch
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
@@ -58,10 +59,6 @@ ENVIRONMENT_EVENTS = {
     "resume": {"node", "state", "clock", "sent"},
 }
 OPTIONAL = {"client", "result", "node"}
-
-
-def is_header(line: LogLine) -> bool:
-    return "header" in line.data and "event" not in line.data
 
 
 class Replay(LineChecks):

@@ -18,11 +18,11 @@ from typing import Any
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import Error, UsageError
 from spectrace.core.base.spec_files import RUN_FILE, run_file
+from spectrace.core.base.toml_file import TomlFile, read_toml
 from spectrace.core.spec.language.settings import validate_sizes
 from spectrace.core.spec.typed.model import Action, Def, Model
 from spectrace.core.spec.typed.types import Bool, Option, Record, Seq, Sort, Type
 from spectrace.core.spec.typed.values import Value
-from spectrace.logs.events.toml_file import TomlFile, read_toml
 from spectrace_impl.runtime.compiled import CompiledProcesses
 from spectrace_impl.runtime.protocol import (
     COMMANDS,

@@ -14,26 +14,22 @@ from spectrace.core.base import arguments, spec_files
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.checking.api import check, explore
 from spectrace.core.checking.interface import make_report
 from spectrace.core.checking.loading import PlusCalChoice, choose_loader
 from spectrace.core.engines.results import Limits, Result
 from spectrace.core.models.graph import StateGraph
-from spectrace.core.models.loading.api import bind, load_for_proof
+from spectrace.core.models.loading.api import bind
 from spectrace.core.models.loading.tla_options import find_tla_options
 from spectrace.core.report.document import InterruptedFiles, TextDocument, file_of
 from spectrace.core.sizing.exploring import explore_with
 from spectrace.core.spec.language.settings import Size
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Model
-from spectrace.proofs.options import ProveArguments
-from spectrace.proofs.smt.interrupts import interrupting_solvers
-from spectrace.proofs.smt.lock import using_z3
 
 Files = dict[str, str]  # name: text
 
-ANSWER_SECONDS = 60.0  # default total seconds for Z3 to answer the exported queries
-QUERY_SECONDS = 10.0  # seconds for Z3 to answer one query
 # Limits the search for the recursion depth; a time limit would make the export depend on the
 # machine.
 DEPTH_SEARCH_LIMITS = Limits(max_states=1_000_000)
@@ -103,42 +99,6 @@ def export_itf(result: Result, witness: str | None = None) -> Files:
     data = report.itf(trace, f"{name}: {description}", why)
     text = msgspec.json.format(msgspec.json.encode(data), indent=1).decode() + "\n"
     return {f"{spec}.itf.json": text}
-
-
-def export_queries(request: ProveArguments) -> Files:
-    """The proof obligations of an induction as SMT-LIB scripts, by file name.
-
-    Each records the answer that Z3 gave within the limits. Raises the same errors as `prove`.
-    """
-    with interrupting_solvers(), using_z3(request.end):
-        from spectrace.proofs.export import build_query_files  # importing it makes Z3 terms
-
-        return build_query_files(request, ANSWER_SECONDS)
-
-
-def export_smt2(
-    spec: str | Path | Model,
-    instance: str | None = None,
-    sizes: Mapping[str, Size] | None = None,
-    unbounded: bool = False,
-    seconds: float | None = None,
-) -> Files:
-    """The queries of a proof by induction, for an instance or for any size.
-
-    seconds: the limit for encoding them and for Z3's answers (None: ANSWER_SECONDS, for the answers
-    only). Queries without an answer by then get the status unknown.
-    """
-    model, _ = load_for_proof(spec, instance, sizes, unbounded)
-    return export_queries(
-        ProveArguments(
-            model,
-            instance,
-            sizes or {},
-            timeout=QUERY_SECONDS,
-            unbounded=unbounded,
-            time_limit=seconds,
-        )
-    )
 
 
 GRAPHS = ("dot", "html", "svg")
@@ -231,7 +191,7 @@ def export(
             explore(bind(spec, instance, sizes), witnesses=witnesses, deepest=True), witness
         )
     elif to == "smt2":
-        files = export_smt2(spec, instance, sizes, unbounded, seconds)
+        files = load_hook("export_smt2")(spec, instance, sizes, unbounded, seconds)
     else:
         files = export_tla(bind(spec, instance, sizes), warnings)
     written = spec_files.write_all(files, file) if file else []

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.base import arguments, spec_files
 from spectrace.core.base.command_result import to_lines
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.checking.loading import choose_loader
 from spectrace.core.report import text as report
 from spectrace.core.report import trace
@@ -54,7 +55,7 @@ def show(
     if isinstance(spec, str | Path) and str(spec) != "-":
         path = spec_files.find(str(spec))
     if form and path is not None:
-        diagram = _read_record(path)
+        diagram = load_hook("draw_record")(path)
         if diagram:
             return _draw(diagram, form, file_of(output))
     if path is not None and _is_trace(path):
@@ -90,21 +91,6 @@ def _list_unused(spec: str | Path | Model) -> TextDocument:
 
     result = unused(spec)
     return document_from_lines(result.lines(), result.data())
-
-
-def _read_record(path: Path) -> Diagram | None:
-    """The run in a record of `spectrace run`; None if the file is something else."""
-    from spectrace.logs.files.lines import Log
-    from spectrace_impl.records.diagrams import diagram_from_record
-    from spectrace_impl.records.record import is_record, read_in_order
-
-    log = Log(str(path))
-    if not is_record(log):
-        return None
-    header, events = read_in_order([log])
-    return diagram_from_record(
-        (e.lines[0].data for e in events), title=f"{header.data['spec']}, {path.name}"
-    )
 
 
 def _draw(diagram: Diagram, form: str, file: Path | None) -> TextDocument:

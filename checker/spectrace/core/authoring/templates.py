@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from spectrace.core.base import arguments, spec_files
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.spec_files import ENDINGS, is_named_spec
 from spectrace.core.report.document import TextDocument, file_of
 
@@ -163,14 +164,8 @@ def _create_binding(
     library: str | Path | Sequence[str | Path],
 ) -> Created:
     from spectrace.core.report.diagrams.text import escape_invisible
-    from spectrace.logs.api.languages import choose_spec
-    from spectrace.logs.api.new_binding import guess_binding
 
-    guess = guess_binding(
-        log,
-        choose_spec(spec, config=config, library=library) if spec else None,
-        str(file or "binding.toml"),
-    )
+    guess = load_hook("draft_binding")(log, spec, config, library, str(file or "binding.toml"))
     text = guess.text + "\n" + "".join(f"# {escape_invisible(line)}\n" for line in guess.lines())
     trial = {"verdict": guess.verdict, "summary": guess.summary, "to_edit": guess.to_edit}
     data = {"file": str(file) if file else None, "text": text, "trial": trial}
@@ -181,11 +176,9 @@ def _create_binding(
 
 
 def _create_driver(spec: str | Path, instance: str | None, file: Path | None) -> Created:
-    from spectrace.drivers.outline import write_outline
-
     if file and os.path.exists(file):
         raise UsageError(f"{file} is there already", "take another name, or remove it first")
-    text = write_outline(spec, instance, file.parent if file else Path())
+    text = load_hook("write_outline")(spec, instance, file.parent if file else Path())
     data = {"file": str(file) if file else None, "text": text}
     if file is None:
         return Created(text, data, None, file=None)

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
 from spectrace.core.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.spec_files import is_tla
 from spectrace.core.base.stops import STOPS, format_bugs
 from spectrace.core.base.thread_stack import with_deep_stack
@@ -31,7 +32,6 @@ from spectrace.core.system.clocks import perf_counter
 
 if TYPE_CHECKING:
     from spectrace.core.spec.typed.model import Expect
-    from spectrace.distributed.calls import CallFailure
 
 ProgressCallback = Callable[[Progress], None]
 MIN_STATES_TO_REDUCE = 1 << 18  # from this many states on, `reduce` pays off
@@ -113,7 +113,7 @@ def run_cases(
     """
     loaded = (load_tests(spec, limits, ray, pluscal) for spec in specs)
     if ray is not None:
-        yield from _run_remotely(list(loaded), slow, threads, limits, ray)
+        yield from load_hook("run_tests_remotely")(list(loaded), slow, threads, limits, ray)
         return
     for tests in loaded:
         if isinstance(tests, Case):
@@ -142,53 +142,6 @@ def load_tests(
         problems = ["it has no instance to check"]
         return Case(outline["spec"], "", "FAIL", problems=problems, file=outline["file"], line=1)
     return case
-
-
-def _run_remotely(
-    loaded: list[list[ModelTest] | Case], slow: bool, threads: int, limits: Limits, ray: str
-) -> Iterator[Case]:
-    from spectrace.distributed.calls import CallFailure, CallPool, RemoteCall
-    from spectrace.distributed.cluster import connect
-    from spectrace.distributed.serialization import serialize
-
-    with connect(ray, threads) as cluster:
-        items: list[ModelTest | Case] = []  # each test becomes a case when it is finished
-        calls = []
-        for tests in loaded:
-            if isinstance(tests, Case):
-                items.append(tests)
-                continue
-            uploaded = cluster.ray.put(serialize(tests))
-            for number, test in enumerate(tests):
-                args = (uploaded, number, slow, threads, limits)
-                calls.append(RemoteCall(len(items), _run_serialized, args, limits.time_limit))
-                items.append(test)
-        results = CallPool(cluster, max(1, cluster.threads // threads)).results(calls)
-        for position in range(len(items)):
-            while not isinstance(case := items[position], Case):
-                index, reply = next(results)
-                has_failed = isinstance(reply, CallFailure)
-                items[index] = _describe_call_failure(items[index], reply) if has_failed else reply
-            yield case
-
-
-def _run_serialized(tests: bytes, number: int, slow: bool, threads: int, limits: Limits) -> Case:
-    from spectrace.distributed.serialization import deserialize
-
-    return run_case(with_deep_stack(deserialize)(tests)[number], slow, threads, None, limits)
-
-
-def _describe_call_failure(test: ModelTest | Case, failure: CallFailure) -> Case:
-    """The case for a remote check that timed out or failed."""
-    return Case(
-        test.spec,
-        test.instance,
-        "unknown" if failure.late else "FAIL",
-        found="unknown" if failure.late else "",
-        problems=[failure.why],
-        seconds=failure.seconds,
-        file=test.file,
-    )
 
 
 @with_deep_stack

@@ -4,20 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.spec_files import load_bytes
+from spectrace.core.base.toml_file import TomlFile
 from spectrace.core.checking.loading import AnySpec, PlusCalChoice, choose_loader
 from spectrace.core.engines.results import Trace
 from spectrace.core.explorer.session import Explorer
 from spectrace.core.models.loading.instances import locating_errors
 from spectrace.core.models.spec.presenter import SpecPresenter
 from spectrace.core.report.trace import read_itf
-
-if TYPE_CHECKING:
-    from spectrace.logs.events.binding import Binding
 
 
 @arguments.validate_arguments
@@ -28,7 +26,7 @@ def explorer(
     *,
     start: Trace | str | Path | None = None,
     step: int | None = None,
-    binding: str | Path | Binding | None = None,
+    binding: str | Path | TomlFile | None = None,
     faults: str | Sequence[str] = "",
     config: str | Path | None = None,
     library: str | Path | Sequence[str | Path] = (),
@@ -71,19 +69,15 @@ def explorer(
         return Explorer(presenter)
     if isinstance(start, Trace):
         return _follow_trace(Explorer(presenter), presenter.read_trace(start), step)
-    from spectrace.logs.files.lines import Log
-    from spectrace.logs.spec.itf import is_itf
-
-    if not isinstance(presenter, SpecPresenter) or (binding is None and is_itf(Log(str(start)))):
-        data = read_itf(load_bytes(Path(start)), str(start))
-        if step is not None:
-            data["states"] = data["states"][: step + 1]
-        return Explorer(presenter).replay(data)
-    from spectrace.logs.spec.resuming import resume_log
-
-    model = presenter.bound.model
-    with locating_errors(model, given=True):
-        return Explorer(*resume_log(model, str(start), step, binding, instance))
+    if isinstance(presenter, SpecPresenter):
+        model = presenter.bound.model
+        with locating_errors(model, given=True):
+            if resumption := load_hook("resume_log")(model, str(start), step, binding, instance):
+                return Explorer(*resumption)
+    data = read_itf(load_bytes(Path(start)), str(start))
+    if step is not None:
+        data["states"] = data["states"][: step + 1]
+    return Explorer(presenter).replay(data)
 
 
 def _follow_trace(run: Explorer, trace: Trace, step: int | None) -> Explorer:

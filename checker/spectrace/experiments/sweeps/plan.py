@@ -18,6 +18,7 @@ from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import Error, UsageError
 from spectrace.core.base.files import is_file
 from spectrace.core.base.spec_files import is_tla, run_file
+from spectrace.core.base.toml_file import TomlFile, read_toml
 from spectrace.core.models.loading.api import load
 from spectrace.core.models.loading.released import find_released_text
 from spectrace.core.spec.language.settings import validate_instance_name, validate_sizes
@@ -36,7 +37,6 @@ from spectrace.experiments.sweeps.kind import (
 )
 from spectrace.experiments.sweeps.modules import SweptModule, SweptSpec
 from spectrace.experiments.sweeps.registry import MEASURED, figures_of_commands, kind_of
-from spectrace.logs.events.toml_file import TomlFile, read_toml
 
 MAX_RUNS = 100_000
 MAX_INVALID = 10  # invalid values reported for one key

@@ -9,20 +9,19 @@ from pathlib import Path
 from spectrace.core.base import arguments
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.models.loading.tla_options import PlusCalChoice
 from spectrace.core.system.clocks import perf_counter
 from spectrace.logs.api.languages import Model, Sizes, choose_spec
 from spectrace.logs.api.mutation_scores import Scores
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import Log, LogLine, no_lines_error
+from spectrace.logs.files.records import is_header, is_record
 from spectrace.logs.mutation.mutants import KINDS, Sampler
 from spectrace.logs.mutation.mutate import MutantOutcome, Mutation, run_mutants
 from spectrace.logs.mutation.validators import LogValidator, Validator
 from spectrace.logs.spec.itf import is_itf
 from spectrace.logs.validation.validate import Validation
-from spectrace_impl.records.mutation import RecordValidator
-from spectrace_impl.records.record import first_line, is_record, order_lines
-from spectrace_impl.records.replay import Replay, is_header
 
 
 @arguments.validate_arguments
@@ -117,9 +116,7 @@ def _prepare_record(model: Model, files: list[list[LogLine]], horizon: int) -> M
     """Validates the original record. Raises UsageError if it is not accepted."""
 
     def make_validators() -> list[Validator]:
-        header = first_line(files[0])
-        assert header is not None
-        return [RecordValidator(Replay(model, header), order_lines(files))]
+        return [load_hook("make_record_validator")(model, files)]
 
     mutation = Mutation(make_validators, files, horizon)
     if rejected := mutation.run_original():

@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import islice
+from pathlib import Path
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_limits
 from spectrace.core.base.errors import Error
 from spectrace.core.report.units import format_count
 from spectrace.core.system.clocks import perf_counter
-from spectrace.logs.api.languages import ChosenSpec
+from spectrace.logs.api.languages import ChosenSpec, Model, choose_spec
 from spectrace.logs.diagnosis.diagnose import diagnose
 from spectrace.logs.events.binding import parse_binding
 from spectrace.logs.files.lines import Log, MemoryLog
@@ -40,6 +42,18 @@ class GuessedBinding:
         if not self.to_edit:
             return [self.summary]
         return [self.summary, "left to edit:", *(f"  {item}" for item in self.to_edit)]
+
+
+def draft_binding(
+    log: str,
+    spec: str | Path | Model | None,
+    config: str | Path | None,
+    library: str | Path | Sequence[str | Path],
+    name: str,
+) -> GuessedBinding:
+    """`new --binding`. `name` is that of the file to be written."""
+    chosen = choose_spec(spec, config=config, library=library) if spec else None
+    return guess_binding(log, chosen, name)
 
 
 def guess_binding(file: str, spec: ChosenSpec | None, output: str) -> GuessedBinding:

@@ -15,6 +15,7 @@ from spectrace.core.base.deadline import (
     memory_limit,
 )
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.models.loading.instances import locating_errors
 from spectrace.core.models.loading.tla_options import PlusCalChoice
 from spectrace.core.report.units import format_count
@@ -24,7 +25,6 @@ from spectrace.logs.api.languages import ChosenSpec, Model, Sizes, choose_spec, 
 from spectrace.logs.api.per_key import run_per_key, whole_binding
 from spectrace.logs.api.validation_results import (
     LogReport,
-    RecordAnswer,
     Unfinished,
     Validated,
 )
@@ -35,22 +35,15 @@ from spectrace.logs.events.regex import limit_search_time
 from spectrace.logs.files import otlp
 from spectrace.logs.files.following import FollowedLog, is_stdin_ndjson
 from spectrace.logs.files.lines import Log
+from spectrace.logs.files.records import is_record
 from spectrace.logs.spec.itf import ItfValidation, is_itf
 from spectrace.logs.spec.keys.independence import check_sort
 from spectrace.logs.spec.keys.keyed_binding import validation_of_one_key
 from spectrace.logs.spec.keys.keyed_search import KeyedSearch
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.validate import LogResult, Validation
-from spectrace_impl.records.record import is_record, validate_record
 
 INTERRUPTED = "it was interrupted"
-
-
-def _validate_record(model: Model, traces: list[str], logs: list[Log]) -> RecordAnswer:
-    started = perf_counter()
-    with locating_errors(model, given=True):
-        result = validate_record(model, logs)
-    return RecordAnswer(traces, result, perf_counter() - started, logs)
 
 
 @dataclass(frozen=True)
@@ -145,7 +138,8 @@ def _validate(options: ValidateOptions) -> Validated:
             raise UsageError("-D takes a log of events, not a record or a trace of states")
         if has_records:
             model = options.spec.require_model("a record of `spectrace run`")
-            return _validate_record(model, traces, logs)
+            result: Validated = load_hook("report_record")(model, traces, logs)
+            return result
         if itf:
             model = options.spec.require_model("a trace of states")
             if len(logs) > 1:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
@@ -12,10 +11,9 @@ from spectrace.core.base.exits import Exit
 from spectrace.core.report.units import format_count, format_seconds, truncate
 from spectrace.logs.api.text import COLUMNS, Report, ReportedResult, all_of, section
 from spectrace.logs.diagnosis.diagnose import Diagnosis
-from spectrace.logs.files.lines import Log, json_text
+from spectrace.logs.files.lines import json_text
 from spectrace.logs.validation.coverage import Coverage
 from spectrace.logs.validation.validate import LogResult
-from spectrace_impl.records import record
 
 if TYPE_CHECKING:
     from spectrace.core.report.coverage import SpecCoverage
@@ -241,119 +239,6 @@ def _explain(diagnosis: Diagnosis) -> list[str]:
         *section("the message:", diagnosis.related),
         *section("it would be explained by:", diagnosis.remedies),
     ]
-
-
-class RecordAnswer(Validated):
-    """The result for a record of `spectrace run`."""
-
-    def __init__(
-        self,
-        traces: list[str],
-        result: record.RecordResult,
-        seconds: float,
-        logs: Sequence[Log] = (),
-    ) -> None:
-        self.traces = traces
-        self.found = result
-        self.seconds = seconds
-        self.verdict = result.verdict
-        self.logs = logs
-
-    @property
-    def spec_coverage(self) -> SpecCoverage | None:
-        return self.found.coverage
-
-    def pictured(self) -> bool:
-        return True
-
-    def picture(self) -> Diagram:
-        """The recorded run, up to the rejected line."""
-        from spectrace_impl.records.diagrams import diagram_from_record, lines_until
-
-        file, _, number = self.found.place.rpartition(":")
-        lines = (e.lines[0] for e in record.read_in_order(self.logs)[1])
-        place = f"{self.place}: " if self.place else ""
-        return diagram_from_record(
-            lines_until(lines, file, int(number or 0)),
-            title=self._title(),
-            claim=f"{self.verdict}: {place}{self.report().claim}",
-            wrong=self.found.rejected is not None,
-            why=self._explain()[1:],
-        )
-
-    @property
-    def place(self) -> str | None:
-        return self.found.place if self.found.rejected else None
-
-    def data(self) -> dict[str, Any]:
-        recorded = self.found
-        rejection = self.found.rejected
-        return {
-            "spec": recorded.instance.model.name,
-            "traces": self.traces,
-            "binding": None,
-            "verdict": recorded.verdict,
-            "lines": recorded.lines,
-            "events": recorded.counts.total() + bool(rejection),
-            "explained": recorded.counts.total(),
-            "seconds": round(self.seconds, 3),
-            "coverage": {
-                "actions": dict(sorted(recorded.actions.items())),
-                "spec": self._require_coverage().data(),
-            },
-            "unchecked": recorded.unchecked,
-            "sampled": recorded.sampled,
-            "clients": {
-                "requests": recorded.counts["invoke"],
-                "answers": recorded.counts["return"],
-                "explained": recorded.served,
-            },
-            "diagnosis": {
-                "place": recorded.place,
-                "line": recorded.line,
-                "about": rejection.about,
-                "reasons": rejection.reasons,
-                "property": rejection.property,
-            }
-            if rejection
-            else None,
-        }
-
-    def report(self, verbose: bool = False) -> Report:
-        recorded = self.found
-        claim = f"{all_of(recorded.lines, 'line')} explained"
-        details = []
-        body = []
-        if recorded.rejected:
-            claim = "the spec does not allow this line"
-            body = section("the line:", [f"--> {recorded.place}", json_text(recorded.line)])
-        elif recorded.counts["return"]:
-            served = "nothing says where it was executed"
-            if recorded.served:
-                served = "linearizable, in the order in which nodes executed it"
-            requests = f"{recorded.counts['invoke']:,} requests of clients"
-            details.append(f"{requests}, {recorded.counts['return']:,} answers: {served}")
-        if names := ", ".join(recorded.unchecked):
-            details.append(f"not checked, as it needs too many or too large values: {names}")
-        if not recorded.rejected and (names := ", ".join(recorded.sampled)):
-            details.append(f"checked in only some states, as it is costly: {names}")
-        if names := ", ".join(recorded.unknown):
-            details.append(f"not checked, as the record does not begin with the run: {names}")
-        steps = format_count(recorded.steps, "step")
-        details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
-        spec = recorded.instance.model.name
-        files = ", ".join(self.traces)
-        return Report(
-            spec, files, self.verdict, claim, details, (), body + self._explain(), self.place
-        )
-
-    def _explain(self) -> list[str]:
-        rejection = self.found.rejected
-        return section(f"why ({rejection.about}):", rejection.reasons) if rejection else []
-
-    def _list_coverage(self) -> list[str]:
-        counts = [f"  {n:,} × {action}" for action, n in sorted(self.found.actions.items())]
-        return counts + self._require_coverage().lines()
 
 
 @dataclass(repr=False, eq=False)

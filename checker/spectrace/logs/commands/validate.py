@@ -10,10 +10,10 @@ from typer import Argument, Option
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.files import exists
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.commands import options
 from spectrace.core.report.output import is_stdout, write_output
 from spectrace.core.spec.language.settings import parse_definitions
-from spectrace.histories.commands import linearizable
 from spectrace.logs.api.validate import validate
 
 
@@ -73,20 +73,16 @@ def command(
             raise UsageError(
                 "--history takes neither --binding, --follow, --coverage nor --max-memory"
             )
-        return linearizable.command(
-            traces[0],
-            traces[1:],
+        result = load_hook("linearizable")(
+            traces,
             spec,
             instance,
-            time_limit=time_limit,
-            html=html,
-            brief=brief,
-            verbose=verbose,
+            time_limit=options.parse_limits(None, time_limit)[1],
             strict=strict,
-            json=json,
             config=config,
-            library=library,
+            library=library or (),
         )
+        return options.print_result(result, json, html=html, brief=brief, verbose=verbose)
     if follow and not exists(traces[0]) and traces != ["-"]:
         sys.stderr.write(f"waiting for {traces[0]}\n")
     max_bytes, seconds = options.parse_limits(max_memory, time_limit)

@@ -10,8 +10,8 @@ from dataclasses import dataclass, field, is_dataclass
 from pathlib import Path
 from typing import Any
 
+from spectrace.core.base.toml_file import TomlFile, read_toml
 from spectrace.core.report.units import truncate
-from spectrace.logs.events.toml_file import TomlFile, read_toml
 
 Texts = dict[str, Any]
 

@@ -19,6 +19,7 @@ from types import CodeType
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.toml_file import TomlFile
 from spectrace.core.models.plain.scalars import ConversionError, name_of
 from spectrace.core.report.units import truncate
 from spectrace.logs.events.compiler import (
@@ -44,7 +45,6 @@ from spectrace.logs.events.functions import (
     other_notation,
 )
 from spectrace.logs.events.regex import TooCostly, shorten
-from spectrace.logs.events.toml_file import TomlFile
 from spectrace.logs.files.lines import Log, json_text
 
 Fields = dict[str, Any]

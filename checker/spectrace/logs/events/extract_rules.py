@@ -13,10 +13,10 @@ from typing import Any
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.toml_file import TomlFile, read_toml
 from spectrace.logs.events.compiler import WORDS, free_names, parse_expression
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.logs.events.regex import compile_pattern
-from spectrace.logs.events.toml_file import TomlFile, read_toml
 from spectrace.logs.files.times import AnyTimeReader
 
 KEYS = (

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.toml_file import TomlFile
 from spectrace.core.models.plain.reader import Converter, PlainReader
 from spectrace.core.models.plain.scalars import ConversionError, find_name, name_of
 from spectrace.core.report.display import Display
@@ -13,7 +14,6 @@ from spectrace.core.report.units import truncate
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.values import Id, Value
-from spectrace.logs.events.toml_file import TomlFile
 from spectrace.logs.events.values import FieldDecoder, FieldReader
 from spectrace.logs.files.lines import json_text
 

@@ -20,12 +20,12 @@ from typing import TYPE_CHECKING, Any
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.spec_files import shipped_binding
+from spectrace.core.base.toml_file import TomlFile, read_toml
 from spectrace.core.system.clocks import perf_counter
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
-from spectrace.logs.events.toml_file import TomlFile, read_toml
 from spectrace.logs.files.lines import Log, LogLine, MemoryLog, no_lines_error
 from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.lookahead import Lookahead

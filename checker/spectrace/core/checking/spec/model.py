@@ -16,6 +16,7 @@ from spectrace.core.base.deadline import (
     raise_if_stopped,
 )
 from spectrace.core.base.errors import AuditError
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.core.checking.options import SearchOptions, shorten_limits
@@ -102,9 +103,7 @@ class SpecModel(CheckedModel[SpecConclusion]):
         result = conclusion.result
         cross = None
         if options.crosscheck:
-            from spectrace.proofs.crosscheck import crosscheck
-
-            cross = crosscheck(instance)
+            cross = load_hook("crosscheck")(instance)
         reporter = SpecReporter(
             instance,
             options.deadlock,

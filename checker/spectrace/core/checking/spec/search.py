@@ -11,9 +11,10 @@ from contextlib import AbstractContextManager, closing, nullcontext
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.errors import Disagreement, UsageError
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.stops import STOPS, name_stop, recording_bugs
 from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.paging import repeat_with_paging
@@ -30,7 +31,6 @@ if TYPE_CHECKING:
     from spectrace.core.engines.native.searching.checkpoint import SearchFolder
     from spectrace.core.spec.typed.instance import Instance
     from spectrace.core.spec.typed.model import Model
-    from spectrace.distributed.cluster import RayCluster
 
 ADVICE_AFTER_SECONDS = 10.0  # after a longer search, check whether `reduce` would help
 RESUMABLE_STOPS = ("states", "depth", "memory", "time", "disk", "interrupt")
@@ -184,12 +184,12 @@ def _reject_conflicts(instance: Instance, options: SearchOptions) -> None:
             )
 
 
-def _connect(options: SearchOptions) -> AbstractContextManager[RayCluster | None]:
+def _connect(options: SearchOptions) -> AbstractContextManager[Any]:
+    """A context that gives the Ray cluster, or None without `--ray`."""
     if options.ray is None:
         return nullcontext()
-    from spectrace.distributed.cluster import connect
-
-    return connect(options.ray, options.threads)
+    cluster: AbstractContextManager[Any] = load_hook("connect")(options.ray, options.threads)
+    return cluster
 
 
 def _interrupt(result: Result) -> Result:
@@ -223,7 +223,7 @@ class NativeSearch:
     def __init__(
         self,
         options: SearchOptions,
-        cluster: RayCluster | None,
+        cluster: object | None,
         checkpoints: SearchFolder | None,
         spill: Callable[[], SearchFolder] | None,
     ) -> None:
@@ -312,9 +312,8 @@ class NativeSearch:
 
             return ViewExploration(instance, symmetry, deadlock)
         if self.cluster:
-            from spectrace.distributed.exploration import DistributedExploration
-
-            return DistributedExploration(instance, self.cluster, symmetry, deadlock)
+            distributed: Callable[..., Exploration] = load_hook("DistributedExploration")
+            return distributed(instance, self.cluster, symmetry, deadlock)
         return Exploration(instance, symmetry, deadlock)
 
     def _conclude(

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, cast
 
 from spectrace.core.base.deadline import enforce_limits, memory_limit
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.paging import repeat_with_paging
@@ -140,11 +141,8 @@ class ModelSearch:
         if self.options.ray is None:
             yield TlaExploration(self.model, self.evaluator, self.model.check_deadlock)
             return
-        from spectrace.distributed.cluster import connect
-        from spectrace.distributed.tla.exploration import DistributedTlaExploration
-
-        with connect(self.options.ray, self.options.threads) as cluster:
-            yield DistributedTlaExploration(self.opened, cluster)
+        with load_hook("connect")(self.options.ray, self.options.threads) as cluster:
+            yield load_hook("DistributedTlaExploration")(self.opened, cluster)
 
     @property
     def _is_saved(self) -> bool:

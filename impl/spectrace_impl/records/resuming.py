@@ -1,0 +1,116 @@
+"""Finds the state after a line of a record, from which `spectrace explore` resumes."""
+
+from __future__ import annotations
+
+from collections import Counter
+from contextlib import suppress
+
+from spectrace.core.base.errors import BindError, UsageError
+from spectrace.core.engines.results import State
+from spectrace.core.models.spec.presenter import present_instance
+from spectrace.core.spec.instantiate.bind import bind
+from spectrace.core.spec.semantics.initial import initial_states
+from spectrace.core.spec.typed import types
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Model
+from spectrace.core.spec.typed.subtyping import TypeMismatch
+from spectrace.core.spec.typed.values import Bag, Map, Rec, Value
+from spectrace.logs.files.lines import Log
+from spectrace.logs.spec.instance import without_capacity
+from spectrace.logs.spec.resuming import Resumption, describe_start
+from spectrace_impl.records.checks import LineRejected
+from spectrace_impl.records.record import read_in_order
+from spectrace_impl.records.replay import Replay
+from spectrace_impl.records.versions import sizes_from_json
+
+MAX_PARAMETER = 64  # a larger parameter value is taken to mean "no limit"
+
+
+def resume_record(model: Model, log: Log, line: int | None) -> Resumption:
+    """`resume_log` for a record of `spectrace run`."""
+    header, events = read_in_order([log])
+    replay = Replay(model, header)
+    replay.follower.keep_messages()
+    last_line = 0
+    rejected = False
+    for event in events:
+        number = event.lines[-1].number
+        if line is not None and number > line:
+            break
+        try:
+            replay.line(event)
+        except LineRejected as error:
+            if line is not None:
+                message = f"line {number} of {log.name} is rejected: {error}"
+                raise UsageError(message, "`spectrace validate` gives the details") from None
+            rejected = True
+            break
+        last_line = number
+    model = replay.instance.model
+    name = header.data.get("instance")
+    if name not in model.instances:
+        name = None
+    sizes = sizes_from_json(model, header.data["sizes"])
+    instance, state = _shrink_instance(model, name, sizes, replay)
+    return Resumption(present_instance(instance), [state], describe_start(log, last_line, rejected))
+
+
+def _shrink_instance(
+    model: Model, name: str | None, sizes: dict[str, Value], replay: Replay
+) -> tuple[Instance, State]:
+    """Returns a small instance that contains the replayed state, and that state.
+
+    A cluster's numbers are practically unbounded, so its steps could not be enumerated. Parameters
+    above MAX_PARAMETER become the least power of two that fits. Raises UsageError if none does.
+    """
+    variables = {var: value for var, value in replay.follower.state.items() if var in model.vars}
+    unbounded = [
+        param
+        for param, value in sizes.items()
+        if param in model.params and type(value) is int and value > MAX_PARAMETER
+    ]
+    for exponent in range(2, 12):
+        with suppress(BindError, TypeMismatch, types.Infinite):
+            smaller_sizes = sizes | dict.fromkeys(unbounded, 2**exponent)
+            instance = bind(without_capacity(model), name, smaller_sizes)
+            state = dict(next(initial_states(instance)))
+            for var, value in (variables | _network_state(instance, replay)).items():
+                state[var] = _restrict_maps(value, instance.vars[var].type)
+            if all(types.is_member(value, instance.vars[var].type) for var, value in state.items()):
+                return instance, state
+    hint = "choose an earlier line: --from FILE:N"
+    raise UsageError("the numbers in this state are too large to explore from it", hint)
+
+
+def _restrict_maps(value: Value, t: types.Type) -> Value:
+    """Restricts the maps in a value to the keys of type t."""
+    if isinstance(value, Map) and isinstance(t, types.MapOf) and not types.is_sparse(t):
+        return Map((key, _restrict_maps(value[key], t.val)) for key in types.values(t.key))
+    return value
+
+
+def _network_state(instance: Instance, replay: Replay) -> State:
+    """The variables that hold the messages in transit."""
+    if instance.network == "fifo":
+        return _channel_state(instance, replay)
+    contents: dict[str, Counter[Rec]] = {}
+    for message, copies in replay.follower.log.all.items():
+        if copies > 0:
+            contents.setdefault(instance.messages[message.name].var, Counter())[message] = copies
+    if instance.network == "set":
+        return {var: frozenset(messages) for var, messages in contents.items()}
+    return {var: Bag(messages) for var, messages in contents.items()}
+
+
+def _channel_state(instance: Instance, replay: Replay) -> State:
+    state: State = {}
+    for (source, target), message_ids in replay.channels.items():
+        sender = replay.nodes[source].party
+        receiver = replay.nodes[target].party
+        for sent in filter(None, map(replay.sent.get, message_ids)):
+            var = instance.messages[sent.message].var
+            channels: Map = state[var] if var in state else next(initial_states(instance))[var]
+            message = Rec(sent.message, (*sent.payload, receiver, sender))
+            queue = (*channels[sender][receiver], message)
+            state[var] = channels.set(sender, channels[sender].set(receiver, queue))
+    return state
