@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager, nullcontext, suppress
 from dataclasses import dataclass, replace
 from itertools import islice
 from pathlib import Path
@@ -15,9 +15,12 @@ from spectrace.core.models.loading.instances import locating_errors
 from spectrace.core.models.loading.tla_options import TlaOptions, find_tla_options
 from spectrace.core.spec.typed.model import Model as Model
 from spectrace.logs.events.binding import Binding, OrderSection, load_binding
+from spectrace.logs.events.expressions import FieldCompiler, Getter
 from spectrace.logs.files.lines import Log
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.validate import Validation, find_binding, find_nearby_binding
+
+FIRST_LINES = 100  # of a log, in which a vector clock is looked for
 
 Sizes = Mapping[str, int | bool | str]
 
@@ -47,8 +50,10 @@ class ChosenSpec:
     def load_binding(self, given: str | Path | Binding | None, traces: list[str]) -> Binding:
         """The given binding, or else the one near the logs. TLA+ needs none."""
         find = find_binding if isinstance(self.source, Model) else find_nearby_binding
-        found = given or find(self.name, traces) or _make_default_binding(traces)
+        found = given or find(self.name, traces) or Binding("", "")
         binding = found if isinstance(found, Binding) else load_binding(found)
+        if not binding.states_order:
+            binding = replace(binding, order=_find_order(binding, traces))
         return replace(binding, sizes={**binding.sizes, **self.sizes})
 
     def make_validation(self, binding: Binding, logs: list[Log]) -> Validation:
@@ -79,19 +84,30 @@ def choose_spec(
     return ChosenSpec(name_of(spec), source, instance, sizes or {})
 
 
-def _make_default_binding(traces: list[str]) -> Binding:
-    """Several logs are those of several nodes, which only their clocks can order."""
+def _find_order(binding: Binding, traces: list[str]) -> OrderSection:
+    """Vector clocks order several logs, and must agree with the lines of a single one."""
+    order = binding.order
+    get_clock = FieldCompiler(binding.fields, binding).read_leniently(order.clock)
+    files = [Log(trace) for trace in traces if Path(trace).is_file()]
+    clocked = [log for log in files if _has_clocks(log, get_clock)]
     if len(traces) == 1:
-        return Binding("", "")
-    for line in (
-        line for trace in traces if Path(trace).is_file() for line in islice(Log(trace), 1)
-    ):
-        if "vc" not in line.data:
-            raise UsageError(
-                f"{line.place}: without a vector clock `vc`, the order of the logs is unknown",
-                'give it in a binding: `[order]` with `by = "time"`, or `by = "file"`',
-            )
-    return Binding("", "", order=OrderSection(by="clock"))
+        return replace(order, checks_clocks=bool(clocked))
+    if binding.file and not clocked:
+        return order
+    for line in (line for log in files if log not in clocked for line in islice(log, 1)):
+        raise UsageError(
+            f"{line.place}: without a vector clock `{order.clock}`, "
+            "the order of the logs is unknown",
+            'give it in a binding: `[order]` with `by = "time"`, or `by = "file"`',
+        )
+    return replace(order, by="clock")
+
+
+def _has_clocks(log: Log, get_clock: Getter) -> bool:
+    with suppress(UsageError):  # the validation reports it in its turn
+        if log.start().lstrip().startswith(("{", "[")):  # a table would be read as a whole
+            return any(type(get_clock(line.data)) is dict for line in islice(log, FIRST_LINES))
+    return False
 
 
 def name_of(spec: str | Path | Model) -> str:

@@ -106,6 +106,8 @@ class OrderSection:
     sent: str = "missing"  # by time: the id of the message that an event sends
     # the id that it receives; if no earlier line has sent that, the event is not postponed
     received: str = "missing"
+    # no key: without `by`, the lines of a single file must not contradict their clocks
+    checks_clocks: bool = False
 
 
 @dataclass
@@ -162,6 +164,12 @@ class Binding(TomlFile):
     initial: str = "spec"  # without effect; accepted because released bindings may have it
     states: int = 20_000  # limit on the states that explain a prefix of the log
     repeat: int = 64  # limit on the repetitions of `*` in one event
+    not_checked: list[str] = field(default_factory=list)  # the entries that are intended
+
+    @property
+    def states_order(self) -> bool:
+        """Does it say how the events are ordered?"""
+        return self.order.by != "file" or self.order.merge or "by" in self.data().get("order", {})
 
 
 def load_binding(path: str | Path) -> Binding:
@@ -199,7 +207,7 @@ TYPE_NAMES = {str: "a string", dict: "a table", list: "a list", bool: "true or f
 def _fill(binding: Binding, target: Any, data: dict[str, Any], where: str) -> None:
     """Sets the attributes of `target` from a TOML table, and checks their types."""
     fields = {KEYS.get(name, name): f for name, f in target.__dataclass_fields__.items()}
-    keys = sorted(fields.keys() - {"file", "text", "at"})
+    keys = sorted(fields.keys() - {"file", "text", "at", "checks_clocks"})
     for key, value in data.items():
         binding.check_key(key, keys, where)
         name = fields[key].name

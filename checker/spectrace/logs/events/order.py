@@ -89,6 +89,8 @@ class Ordering:
             ordered = self._with_deadlines(ordered)
         elif self.kind == "pairs" and self.sent and self.received:
             ordered = map(PairClocks(self.sent, self.received, self.shared_ids).stamp, ordered)
+        elif self.binding.order.checks_clocks:
+            ordered = self._with_clock_errors(ordered)
         statements: Statements = {}
         for n, e in enumerate(ordered):
             e.seq = n
@@ -119,6 +121,34 @@ class Ordering:
                 if not self.is_ignored(e):
                     raise
             e.time = last if timed or self.by_time else 0.0
+            yield e
+
+    def read_own_clock(self, data: Fields) -> dict[str, int]:
+        """The vector clock of a line; empty unless it is one, with an entry for the line's node."""
+        clock = self.clock(data)
+        is_clock = type(clock) is dict and INTEGERS.issuperset(map(type, clock.values()))
+        return clock if is_clock and key_of(self.node(data)) in clock else {}
+
+    def _with_clock_errors(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
+        """Marks the events of one file that happened before an earlier line, by their clocks."""
+        own: dict[str, int] = {}  # node → its count in its last line
+        known: dict[str, tuple[int, LogEvent]] = {}  # node → its highest count in any line
+        name = self.binding.order.clock
+        for e in events:
+            clock = self.read_own_clock(e.lines[-1].data)
+            if e.node in clock:
+                count, later = known.get(e.node, (-1, e))
+                is_early = own.get(e.node) != clock[e.node] <= count
+                # The field may also be a variable of the spec, with rules of its own.
+                if is_early and not any(name in log.checked_fields for log in self.reader.logs):
+                    e.clock_error = (
+                        f"its vector clock says that it happened before {later.place}; "
+                        '`by = "file"` in [order] of a binding disregards the clocks'
+                    )
+                own[e.node] = clock[e.node]
+            for node, count in clock.items():
+                if count and (node not in known or known[node][0] < count):
+                    known[node] = count, e
             yield e
 
     def is_ignored(self, e: LogEvent) -> bool:

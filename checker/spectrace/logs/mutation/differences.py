@@ -36,6 +36,7 @@ class DifferenceFinder:
         self.lines_are_events = order.grouping.by is None and order.grouping.begin is None
         merges_files = order.binding.order.merge and len(files) > 1
         self.is_in_file_order = order.kind == "file" and not merges_files
+        self.checks_clocks = order.binding.order.checks_clocks
 
     def find(self, mutant: Mutant) -> Difference:
         """Raises UsageError if the changed log cannot be ordered."""
@@ -44,6 +45,8 @@ class DifferenceFinder:
         new_lines = mutant.new_lines(lines)
         is_field = mutant.kind == "field"
         if not self.lines_are_events or (is_field and self._affects_agree(old_line, new_lines[0])):
+            return self._find_by_ordering(mutant)
+        if self.checks_clocks and not (is_field and self._keeps_clock(old_line, new_lines[0])):
             return self._find_by_ordering(mutant)
         at = self.position[id(old_line)]
         if self.is_in_file_order:
@@ -60,6 +63,10 @@ class DifferenceFinder:
     def _affects_agree(self, old: LogLine, new: LogLine) -> bool:
         """Does an [[agree]] rule read the change? Then other events may conflict with it."""
         return self.order.agreement.content(old.data) != self.order.agreement.content(new.data)
+
+    def _keeps_clock(self, old: LogLine, new: LogLine) -> bool:
+        reads = self.order.node, self.order.clock
+        return all(read(old.data) == read(new.data) for read in reads)
 
     def _make_event(self, line: LogLine, position: int) -> LogEvent:
         (event,) = self.order.events([[line]])

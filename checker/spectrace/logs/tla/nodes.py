@@ -6,15 +6,20 @@ without parameters may bind the node itself: `Timeout == \E n \in Node : ...`.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from itertools import chain
+from typing import Any
 
-from spectrace.core.models.machine import Action
+from spectrace.core.models.machine import Action, Value
 from spectrace.core.models.tla.named import NamedTlaMachine
 from spectrace.core.tla.semantics.routes import Route, list_subactions
 from spectrace.core.tla.semantics.terms import Kind, Term, walk
 
 
-def find_node_argument(machine: NamedTlaMachine, action: Action, node: str | int) -> str | None:
+def find_node_argument(
+    machine: NamedTlaMachine, action: Action, nodes: Sequence[str | int]
+) -> str | None:
+    """`nodes`: values of `node` in the log. Some may be wrong, and so in no set of the spec."""
     actions = list(chain.from_iterable(machine.named_actions.values()))
     if action.parameters:
         first = action.parameters[0]
@@ -25,14 +30,24 @@ def find_node_argument(machine: NamedTlaMachine, action: Action, node: str | int
     for name in action.types:
         if not all(_always_binds(route.formula, name) for route in action.origin):
             continue
+        leading = [x for x in actions if x.parameters[:1] == (name,)]
+        own = _list_sets(machine, [action], name)
+        if own and own == _list_sets(machine, leading, name):  # there, `node` is in this set
+            return name
         # A number is in many sets that are not those of nodes.
-        is_subject = is_key(action, name) or any(x.parameters[:1] == (name,) for x in actions)
-        # If its set depends on the state, other actions tell what the name is used for.
-        sets = _list_sets(machine, [action], name) or _list_sets(machine, actions, name)
-        found = [x for each in sets for x in machine.reader.select(node, each)]
+        is_subject = leading or is_key(action, name)
+        found = [x for node in nodes for x in select_arguments(machine, action, name, node)]
         if any(is_subject or type(x) is not int for x in found):
             return name
     return None
+
+
+def select_arguments(machine: NamedTlaMachine, action: Action, name: str, node: Any) -> list[Value]:
+    """The values that a node may stand for in the constant sets of an argument."""
+    # If its set depends on the state, other actions tell what the name is used for.
+    actions = list(chain.from_iterable(machine.named_actions.values()))
+    sets = _list_sets(machine, [action], name) or _list_sets(machine, actions, name)
+    return [x for each in sets for x in machine.reader.select(node, each)]
 
 
 def is_key(action: Action, name: str) -> bool:
@@ -74,16 +89,14 @@ def _always_binds(term: Term, name: str) -> bool:
     )
 
 
-def _list_sets(
-    machine: NamedTlaMachine, actions: list[Action], name: str
-) -> list[frozenset[object]]:
-    """The finite constant sets over which the actions bind a name."""
+def _list_sets(machine: NamedTlaMachine, actions: list[Action], name: str) -> set[frozenset[Value]]:
+    """The finite constant sets over which the actions bind a name, or their parameter of it."""
     terms = {
         collection
         for action in actions
         for route in action.origin
         for binder, collection in route.binders.items()
-        if binder.data.text == name
+        if _is_named(route, binder, name)
     }
     values = (machine.evaluator.read_argument(term, {}) for term in terms)
-    return [value for value in values if type(value) is frozenset]
+    return {value for value in values if type(value) is frozenset}

@@ -22,7 +22,7 @@ from spectrace.logs.events.binding import Binding, EventSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler
 from spectrace.logs.events.values import FieldDecoder
-from spectrace.logs.tla.nodes import find_node_argument, is_key, is_record
+from spectrace.logs.tla.nodes import find_node_argument, is_key, is_record, select_arguments
 from spectrace.logs.validation.plans import ActionCall, PlanItem, PlanParser
 from spectrace.logs.validation.rules import (
     BindingRules,
@@ -38,6 +38,7 @@ from spectrace.logs.validation.state_expressions import (
 )
 
 NODE = "node"
+MAX_NODES = 16  # that are remembered, to recognise the set of nodes
 INITIAL = "Init"  # the `ev` of a line that describes the initial state
 WITHOUT_FIELDS = ("definitions", "where", "require", "require_before", "spec")  # keys
 TYPED_NAME = re.compile(r"([^'\"]+?)(?<![=!<>])=(?!=)(.+)", re.S)  # `SET = FIELD`
@@ -167,6 +168,12 @@ def _list_strings(toml: Any) -> Iterator[str]:
         yield toml
 
 
+def list_field_names(machine: NamedTlaMachine) -> list[str]:
+    """The variables and the arguments, which the default format reads from fields."""
+    actions = chain.from_iterable(machine.named_actions.values())
+    return [*machine.variables, *(name for action in actions for name in action.types)]
+
+
 class DefaultRules(TlaRules):
     """Makes a rule for each action and set of fields that occurs."""
 
@@ -174,12 +181,18 @@ class DefaultRules(TlaRules):
         super().__init__(planner)
         self._get_name = self.reader.field("ev")
         self._get_node = self.reader.field(NODE)
-        actions = chain.from_iterable(self.machine.named_actions.values())
-        self._meaningful = frozenset(self.machine.variables).union(*(a.types for a in actions))
+        self._meaningful = frozenset(list_field_names(self.machine))
+        renamed = self._meaningful.intersection(self.binding.fields) - {*self.machine.variables}
+        self._renamed = [(name, self.reader.field(name)) for name in renamed]  # arguments
+        for log in self.reader.logs:  # the columns of a table may be spelt differently
+            log.used_fields |= self._meaningful
+        self._nodes: dict[str | int, None] = {}  # the first values of `node`
         self._rules: dict[Hashable, tuple[EventRule, set[str], set[str]]] = {}
         self._variables: dict[tuple[str, bool], StateComparison] = {}
         self._find_argument = lru_cache(4096)(self._find_node_argument)
         self._keys: dict[str, str] = {}  # by action, the parameter that replaces a missing `node`
+        # by the id of a rule, the argument for which its lines have both a field and `node`
+        self._named_nodes: dict[int, str] = {}
         self.unlogged_only = set()
 
     def _find_other_rule(self, e: LogEvent) -> EventRule:
@@ -195,12 +208,14 @@ class DefaultRules(TlaRules):
             and NODE not in self.machine.variables
         )
         fields = self._meaningful.intersection(e.data)
+        for field, get in self._renamed:
+            fields = fields - {field} if get(e.data) is MISSING else fields | {field}
         argument = has_node and self._find_argument(
             name, node if type(node) in (str, int) else None
         )
         key = name, has_node, argument, fields
         if key not in self._rules:
-            self._rules[key] = *self._make_rule(e, name, has_node, argument or None), set()
+            self._rules[key] = *self._make_rule(e, name, fields, has_node, argument or None), set()
         rule, _, seen = self._rules[key]
         seen.update(e.data)
         return rule
@@ -210,11 +225,13 @@ class DefaultRules(TlaRules):
         for action in self.machine.named_actions.get(name, ()):
             if node is None:
                 return next(iter(action.parameters), None)
-            return find_node_argument(self.machine, action, node)
+            if len(self._nodes) < MAX_NODES:
+                self._nodes[node] = None
+            return find_node_argument(self.machine, action, [node, *self._nodes])
         return None
 
     def _make_rule(
-        self, e: LogEvent, name: str, has_node: bool, argument: str | None
+        self, e: LogEvent, name: str, given: frozenset[str], has_node: bool, argument: str | None
     ) -> tuple[EventRule, set[str]]:
         """The rule for lines like this one, and the fields that it reads."""
         known = self.machine.named_actions
@@ -223,7 +240,7 @@ class DefaultRules(TlaRules):
             raise UsageError(
                 f"{e.place}: {self.machine.name} has no action `{truncate(name, 60)}`", hint
             )
-        fields = {*e.data, *self.binding.fields} - {"ev"}
+        fields = {*given, *self.binding.fields.keys() & self.machine.variables} - {"ev"}
         calls = tuple(self._make_call(action, fields, argument) for action in known.get(name, ()))
         if calls and not has_node and NODE not in self.machine.variables:
             action = calls[0].action
@@ -235,6 +252,8 @@ class DefaultRules(TlaRules):
         rule = self._kind(EventSection(name))
         rule.after += [self._compare_variable(variable, has_node) for variable in variables]
         rule.plans = [[PlanItem(calls)] if calls else []]
+        if argument and argument != NODE and argument in fields:
+            self._named_nodes[id(rule)] = argument
         rule.is_initial = not calls
         rule.acts = bool(calls)
         self.kinds.append(rule)
@@ -252,7 +271,7 @@ class DefaultRules(TlaRules):
 
     def _compare_variable(self, name: str, has_node: bool) -> StateComparison:
         def compare(text: str) -> StateComparison:
-            expression = self.phrase_reader.expr(text, [NODE])
+            expression = self.phrase_reader.expr(text, [] if text == name else [NODE])
             read = self.decoder.field_reader(None, name)
             return StateComparison(text, expression, name, self.reader.field(name), read=read)
 
@@ -264,11 +283,28 @@ class DefaultRules(TlaRules):
 
     def decode(self, e: LogEvent, kind: EventRule) -> DecodedEvent:
         decoded = super().decode(e, kind)
+        if argument := self._named_nodes.get(id(kind)):
+            self._check_node(e, kind, argument)
         if kind.after and (node := self._get_node(e.data)) is not None and node is not MISSING:
             decoded.env.setdefault(NODE, self.decoder.field(e, None, node, NODE))
         elif self._keys and (key := self._keys.get(kind.title, "")) in e.data:
             decoded.env.setdefault(NODE, self.decoder.field(e, None, e.data[key], key))
         return decoded
+
+    def _check_node(self, e: LogEvent, kind: EventRule, argument: str) -> None:
+        """Raises UsageError if `node` and the field of an argument give it different values."""
+        node = self._get_node(e.data)
+        (call,) = kind.last_calls
+        named = call.args[argument][1](e.data)
+        if named is MISSING or named == node:
+            return
+        for value in select_arguments(self.machine, call.action, argument, node):
+            if not self.machine.reader.matches(named, value):
+                raise UsageError(
+                    f"{e.place}: `node` and `{argument}` differ, "
+                    f"but both give the argument `{argument}` of {kind.title}",
+                    "if `node` means something else, write an [[event]] rule in a binding",
+                )
 
     def list_unread(self, fields: Iterable[str]) -> list[str]:
         """A field that only some actions read is named with the others."""

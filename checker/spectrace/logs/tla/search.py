@@ -102,6 +102,8 @@ class TlaSearch(LogSearch):
         selection: dict[str, Any] = {}
         if call.where:
             names = call.where.names.difference(call.action.parameters)
+            if attempt.is_hidden and not names <= decoded.env.keys():
+                return iter(())  # like any condition on a missing field, it is false
             self.rules.require_names(decoded.event, names, decoded.env)
             selection["where"] = call.where, {name: decoded.env[name] for name in names}
         if decoded.after and call in decoded.kind.last_calls:

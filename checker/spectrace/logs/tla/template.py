@@ -22,17 +22,46 @@ from spectrace.logs.guessing.field_statistics import (
     value_at,
 )
 from spectrace.logs.guessing.sections import quote, write_fields, write_head, write_order
+from spectrace.logs.tla.nodes import find_node_argument
+from spectrace.logs.tla.rules import INITIAL, NODE, list_field_names
 
 
 def make_tla_template(file: str, options: TlaOptions, log: Log) -> str:
     presenter = present_module(options)
     machine = presenter.machine
+    log.used_fields |= {"ev", NODE, *list_field_names(machine)}  # as the columns of a table
     stats = FieldStatistics(log, machine.named_actions)
     lines = [*write_head(stats, file, machine.name, []), *write_fields(stats), "[sizes]"]
     lines += [f"# The configuration has {presenter.format_sizes() or 'no constants'}"]
     lines += [f'# NAME = {{ from = "{stats.node or "FIELD"}" }} takes a set from the log', ""]
-    if stats.node:
-        lines += ["[names]", f'self = "{stats.node}"', ""]
+    known = [*machine.named_actions, INITIAL]
+    if all(row.get("ev") in known for row in stats.rows):
+        lines += _write_default_format(stats, machine)
+    else:
+        lines += _write_rules(stats, machine, log)
+    actions = chain.from_iterable(machine.named_actions.values())
+    steps = [f"#   {a.name}({', '.join(a.parameters)})".removesuffix("()") for a in actions]
+    return "\n".join([*lines, f"# The steps of {machine.name}:", *dict.fromkeys(steps)]) + "\n"
+
+
+def _write_default_format(stats: FieldStatistics, machine: NamedTlaMachine) -> Iterator[str]:
+    """Rules would check only what this log shows, and so less than no binding does."""
+    yield "# Each line names its action in `ev`, so no [[event]] is needed."
+    yield "[fields]"
+    names = list_field_names(machine)
+    for name in dict.fromkeys([NODE, *names]):
+        field = stats.node if name == NODE else similar_field(name, stats, MESSAGES)
+        is_free = field and field.split(".")[0] not in (*names, "ev", NODE, "vc")
+        if is_free and name not in stats.count:
+            yield f'{name} = "{field}"  # ?'
+            names.append(str(field))
+    yield ""
+    if stats.clock not in (None, "vc"):
+        yield from ["[order]", f'clock = "{stats.clock}"', ""]
+
+
+def _write_rules(stats: FieldStatistics, machine: NamedTlaMachine, log: Log) -> list[str]:
+    lines = ["[names]", f'self = "{stats.node}"', ""] if stats.node else []
     lines += [*([] if log.has_spans() else write_order(stats, has_pairs=False)), "[after]"]
     lines += [*_compare_variables(stats, machine), ""]
     for event, count in stats.events().most_common():
@@ -40,9 +69,7 @@ def make_tla_template(file: str, options: TlaOptions, log: Log) -> str:
         lines += [*_guess_step(stats, machine, event), ""]
     if not stats.event:
         lines += ["[[event]]", 'when = "true"', '# do = "…"', ""]
-    actions = chain.from_iterable(machine.named_actions.values())
-    steps = [f"#   {a.name}({', '.join(a.parameters)})".removesuffix("()") for a in actions]
-    return "\n".join([*lines, f"# The steps of {machine.name}:", *dict.fromkeys(steps)]) + "\n"
+    return lines
 
 
 def _compare_variables(stats: FieldStatistics, machine: NamedTlaMachine) -> Iterator[str]:
@@ -73,8 +100,9 @@ def _guess_step(stats: FieldStatistics, machine: NamedTlaMachine, event: str) ->
     yield f'do = "{name}"  # ?'
     action = machine.named_actions[name][0]
     fields = {x: x if x in stats.count else similar_field(x, stats) for x in action.types}
-    if action.parameters and stats.node not in fields.values():
-        first = action.parameters[0]
+    nodes = [json.loads(text) for text in stats.values.get(stats.node or "", ())]
+    first = find_node_argument(machine, action, nodes)
+    if first and stats.node not in fields.values():
         rows = (row for row in stats.rows if json_text(value_at(row, str(stats.event))) == event)
         if value_at(next(rows), fields[first] or "") is None:
             fields[first] = stats.node

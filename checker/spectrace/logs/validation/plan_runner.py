@@ -157,6 +157,8 @@ class PlanRunner:
         """The runs of `A` or `A{n}`."""
         event = attempt.decoded.event
         rounds = item.count(event.data) if item.count else 1
+        if rounds is MISSING and attempt.is_hidden:
+            return []
         if not isinstance(rounds, int):
             raise UsageError(f"{event.place}: the number of steps is missing, or not a number")
         runs = [progress]

@@ -157,7 +157,8 @@ class PlainReader:
         number = read_integer(given) if self._is_strict else read_whole_number(given)
         numbers = [boolean(given)] if is_bool(given) else [] if number is None else [number]
         if text in self._translations:  # with "0" for Nil, a count of 0 is still a number
-            return (self._translations[text], *numbers)
+            meaning = self._translations[text]
+            return (meaning, *(x for x in numbers if type(x) is not type(meaning)))
         if given is None and not self._is_strict:
             return self.find_named(NULL_NAMES)
         if text is None or is_bool(given):

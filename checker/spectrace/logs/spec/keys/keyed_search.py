@@ -133,10 +133,11 @@ class KeyedSearch:
     def _events(self) -> Iterator[LogEvent]:
         logs = self.validation.logs
         order = self.search.order
+        is_by_file = order.kind == "file" and not order.binding.order.checks_clocks
         lines: Iterable[LogLine]
         if self.has_spans:
             lines = merge(*logs, key=_start) if len(logs) > 1 else logs[0]
-        elif self._is_simple and order.kind == "file" and not order.reorders:
+        elif self._is_simple and is_by_file and not order.reorders:
             lines = (line for log in logs for line in log) if len(logs) > 1 else logs[0]
         else:
             return order.events(logs)
