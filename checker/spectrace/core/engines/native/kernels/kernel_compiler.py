@@ -23,8 +23,6 @@ from typing import Any
 
 import llvmlite.binding as llvm
 
-from spectrace.core.base.spec_files import PACKAGE
-
 from .kernel_code import KernelDefinition
 
 WORD = 64
@@ -83,9 +81,10 @@ def _parse_signature(text: str, members: dict[str, Any]) -> Any:
 
 
 def _import_source(source: Path) -> Any:
+    package = Path(__file__).resolve().parents[4]  # spectrace
     source = source.resolve()
-    if source.is_relative_to(PACKAGE):
-        parts = source.relative_to(PACKAGE.parent).with_suffix("").parts
+    if source.is_relative_to(package):
+        parts = source.relative_to(package.parent).with_suffix("").parts
         return import_module(".".join(parts))
     sys.path.insert(0, str(source.parent))
     return import_module(source.stem)
