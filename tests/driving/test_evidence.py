@@ -39,7 +39,8 @@ def only_warning(result, verdict="accept"):
 def test_accept_says_what_it_covered(drive_shelf, language):
     result = drive_shelf({}, language)
     assert (result.verdict, result.warnings) == ("accept", [])
-    assert "compared: stock; after every step\n  not compared: rooms" in str(result)
+    assert "compared: stock; after every step" in str(result)
+    assert "not checked: variable rooms: never compared" in str(result)
     data = json.loads(json.dumps(result.data()))
     assert data["compared_steps"] == data["steps"] > 0
     assert (data["compared"], data["not_compared"], data["unchanged"]) == (["stock"], ["rooms"], [])

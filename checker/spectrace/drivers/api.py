@@ -14,8 +14,10 @@ from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import require_posix
 from spectrace.core.base.hooks import load_hook
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.engines.results import Trace
 from spectrace.core.system.clocks import perf_counter
+from spectrace.drivers.accounting import list_unused
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.driver import Driver
 from spectrace.drivers.errors import DriverError
@@ -126,12 +128,21 @@ def drive(
                 runner = load_hook("ConcurrentRunner")(player, options, started, threads, schedules)
                 result: DriveResult = runner.search(store)
             else:
-                warnings += _warn_of_missing_threads(driver) if script is None else []
                 with runtime:
                     runner = Runner(player, options, started)
                     result = runner.replay(script) if script else runner.search(store)
-    result.warnings += warnings
-    result.declare_intended(graph.methods.intended)
+    for text in warnings:
+        remedy = "let it exit with 0 at the end of its input"
+        result.add_not_checked(NotChecked(Unchecked.RESULT, "exit", text, remedy, warning=text))
+    if threads or script:
+        idle = {"steps": steps, "tour": tour, "max_transitions": max_transitions}
+        idle |= {"depth": depth, "seed": seed} if script else {}
+        result.add_not_checked(*_list_idle_options(idle, "threads" if threads else "replay"))
+    else:
+        result.add_not_checked(*_list_thread_settings(driver), warns=True)
+    if result.verdict in ("accept", "inconclusive") and result.stopped_by != "interrupt":
+        result.add_not_checked(*list_unused(result, player))
+    result.declare_intended([*graph.methods.intended, *spec.machine.intended])
     return result
 
 
@@ -144,11 +155,20 @@ def _check_threads(threads: object, schedules: object, command: object, replay: 
         raise UsageError("`threads` cannot be combined with `replay`")
 
 
-def _warn_of_missing_threads(driver: type[Driver]) -> list[str]:
-    for name in ("switch_in", "clients", "aborts", "blocking", "preconditions"):
-        if isinstance(value := getattr(driver, name), list | tuple) and value:
-            return [f"`{name}` needs `threads`: no calls have overlapped, so no race could show"]
+def _list_thread_settings(driver: type[Driver]) -> list[NotChecked]:
+    for name in ("switch_in", "clients", "aborts", "blocking", "preconditions", "callers"):
+        if isinstance(value := getattr(driver, name), list | tuple | str) and value:
+            reason = f"`{name}` needs `threads`: no calls have overlapped, so no race could show"
+            return [NotChecked(Unchecked.CONFIGURATION, name, reason, "pass `threads=2`")]
     return []
+
+
+def _list_idle_options(options: Mapping[str, object], mode: str) -> Iterator[NotChecked]:
+    defaults = inspect.signature(drive).parameters
+    for name, value in options.items():
+        if value != defaults[name].default:
+            reason = f"it has no effect with `{mode}`"
+            yield NotChecked(Unchecked.CONFIGURATION, name, reason, "leave it out")
 
 
 def _check_driver(driver: object) -> None:

@@ -1,4 +1,4 @@
-"""Guesses from its bytecode whether a driver that compares nothing has assertions instead."""
+"""Guesses from its bytecode whether a driver has assertions, and which of its members it uses."""
 
 from __future__ import annotations
 
@@ -20,19 +20,11 @@ Code = tuple[CodeType, FunctionType]  # with the function that it is, or is nest
 
 def has_assertions(driver: type[Driver]) -> bool:
     """Does the driver assert or raise after `setup`: itself, or in a helper that it names?"""
-    todo = list(_list_methods(driver))
-    seen = set()
-    while todo:
-        code, function = todo.pop()
-        if code in seen or _is_annotation(code):
-            continue
-        seen.add(code)
+    for code in _walk(list(_list_methods(driver, skipped=("setup", "__init__")))):
         if any(map(CHECKING_NAME.match, code.co_names)):
             return True
         if any(step.opname == "RAISE_VARARGS" for step in dis.get_instructions(code)):
             return True
-        todo += _list_nested(code, function)
-        todo += _list_helpers(code, function)
     if "RAISE_VARARGS" not in dis.opmap:
         raise DriverError(
             f"{driver.__name__} compares nothing, and its assertions cannot be found, since this "
@@ -42,15 +34,33 @@ def has_assertions(driver: type[Driver]) -> bool:
     return False
 
 
+def list_used_names(driver: type[Driver]) -> set[str]:
+    """The attributes, variables and strings that its methods and their helpers mention."""
+    codes = _walk(list(_list_methods(driver)))
+    return {x for code in codes for x in code.co_names + code.co_consts if isinstance(x, str)}
+
+
+def _walk(todo: list[Code]) -> Iterator[CodeType]:
+    seen = set()
+    while todo:
+        code, function = todo.pop()
+        if code not in seen and not _is_annotation(code):
+            seen.add(code)
+            yield code
+            todo += _list_nested(code, function)
+            todo += _list_helpers(code, function)
+
+
 def _is_annotation(code: CodeType) -> bool:
     """Python 3.14 compiles annotations and type aliases to hidden functions with a `raise`."""
     return code.co_name == "__annotate__" or ".format" in code.co_varnames
 
 
-def _list_methods(driver: type[Driver]) -> Iterator[Code]:
+def _list_methods(driver: type[Driver], skipped: tuple[str, ...] = ()) -> Iterator[Code]:
     for name, member in list_members(driver):
-        for code, function in _unwrap(getattr(member, "__func__", member)):
-            if name in ("setup", "__init__"):  # only its callbacks run later
+        getter = member.fget if isinstance(member, property) else getattr(member, "func", member)
+        for code, function in _unwrap(getattr(member, "__func__", getter)):
+            if name in skipped:  # only its callbacks run later
                 yield from _list_nested(code, function)
             else:
                 yield code, function

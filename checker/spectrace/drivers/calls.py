@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.report.units import format_count
 from spectrace.drivers.aio.loop import Incarnation
 from spectrace.drivers.graph import AbstractInput, Situation
@@ -79,7 +80,7 @@ class Calls:
         lost = [name for name, count in self._lost.items() if count]
         return [name for name in (*lost, *sorted(self.cancelled_at_once)) if name not in ending]
 
-    def list_warnings(self) -> Iterator[str]:
+    def list_unfinished(self) -> Iterator[NotChecked]:
         ending = {input.name for input in self.ended}
         for name, count in self.count_unfinished().items():
             own = [input for input in self._unfinished if input.name == name]
@@ -97,9 +98,8 @@ class Calls:
             hint = "start what is meant to wait for ever with `self.spawn(...)`"
             if name in self._with_timers:
                 hint = f"{TIMEOUT_HINT}, or else {hint}"
-            yield f"{text}, {UNTESTED}; {hint}"
+            yield NotChecked(Unchecked.RESULT, name, f"{text}, {UNTESTED}", hint)
         for name in sorted(self.cancelled_at_once):
-            yield (
-                f"a call of `{name}` is cancelled in its own step, {UNTESTED}; "
-                "catch `asyncio.CancelledError` in the method if that is intended"
-            )
+            reason = f"a call of `{name}` is cancelled in its own step, {UNTESTED}"
+            hint = "catch `asyncio.CancelledError` in the method if that is intended"
+            yield NotChecked(Unchecked.RESULT, name, reason, hint)

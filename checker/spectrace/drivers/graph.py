@@ -121,6 +121,7 @@ class InputGraph:
         """Is there a label so far that leads outside the bound?"""
         self.taken = 0
         """The number of different transitions that the code has taken."""
+        self.taken_steps: set[Signature] = set()
         self._roles: dict[int, tuple[Label, AbstractInput | None]] = {}
         self._inputs: dict[Hashable, AbstractInput] = {}
 
@@ -205,6 +206,7 @@ class InputGraph:
     def mark(self, source: Node, label: Label) -> None:
         """Notes that the code has taken a transition for the first time."""
         source.taken += (label,)
+        self.taken_steps.add(label.signature)
         self.taken += not label.is_beyond
         self.spec.record(source.key, label.number)
 

@@ -6,6 +6,7 @@ docs/reference/drivers.md states the rules.
 from __future__ import annotations
 
 from spectrace.core.base.errors import Error
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.report.units import format_count
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import DriverError
@@ -48,7 +49,9 @@ class Judge:
         self.result = result
         self.player = player
         self.graph = player.graph
-        self.warn = result.warnings.append
+
+    def warn(self, kind: Unchecked, subject: str, reason: str, remedy: str) -> None:
+        self.result.add_not_checked(NotChecked(kind, subject, reason, remedy), warns=True)
 
     def judge_search(self) -> None:
         """Raises DriverError if nothing was compared."""
@@ -65,7 +68,8 @@ class Judge:
         if self.result.steps or self.result.output_count:
             self._judge_steps()
         elif self.result.verdict == "accept":
-            self.warn("the trace has no step, so at most the initial state was compared")
+            reason = "the trace has no step, so at most the initial state was compared"
+            self.warn(Unchecked.STATES, "states", reason, "replay a longer one")
 
     def _doubt(self, reason: str) -> None:
         if self.result.verdict != "inconclusive":
@@ -84,9 +88,11 @@ class Judge:
             return
         extent = f"{format_count(taken, 'different transition')}, less than half of the spec's"
         if not result.stopped_by:
-            self.warn(f"the test has taken only {extent}; allow the tour, or more `steps`")
+            reason = f"the test has taken only {extent}"
+            self.warn(Unchecked.STATES, "states", reason, "allow the tour, or more `steps`")
             return
-        self.warn(f"the time limit has ended the test after {extent}")
+        reason = f"the time limit has ended the test after {extent}"
+        self.warn(Unchecked.STATES, "states", reason, "allow more time")
         if taken < FEW_TRANSITIONS:
             self._doubt("has run out of time with next to nothing covered")
 
@@ -98,25 +104,31 @@ class Judge:
 
     def _judge_steps(self) -> None:
         player = self.player
-        self.result.warnings += player.calls.list_warnings()
+        self.result.add_not_checked(*player.calls.list_unfinished(), warns=True)
         for name in player.runtime.background.list_endless():
-            self.warn(f"no thread or job that `{name}` starts has ended, so it may yet fail")
-        self.result.warnings += player.runtime.background.warnings.values()
+            reason = f"no thread or job that `{name}` starts has ended, so it may yet fail"
+            self.warn(Unchecked.RESULT, name, reason, "end it in `teardown`")
+        self.result.add_not_checked(*player.runtime.background.list_doubts())
         if self.result.verdict != "inconclusive":
             self._judge_comparisons()
         for name, (actual, expected) in player.evidence.ignored_results.items():
             self.warn(
+                Unchecked.RESULT,
+                name,
                 f"`{name}` has returned {actual} where its `result` is {expected}, but that is "
-                "not compared, since the driver gets `result` as an argument; write an `@action` "
-                "method without a parameter for it, or assert it"
+                "not compared, since the driver gets `result` as an argument",
+                "write an `@action` method without a parameter for it, or assert it",
             )
         if mismatch := player.evidence.late_mismatch:
-            self.warn(f"while timers fire after the last step, {mismatch}; this was not judged")
+            reason = f"while timers fire after the last step, {mismatch}; this was not judged"
+            self.warn(Unchecked.CLOCK, "timers", reason, "call `self.advance()` in a step")
         if player.evidence.was_uncertain:
             self.warn(
-                "some steps were not tried, since it was unknown what the code had chosen; let "
-                "`observe` return more, or let the test choose: name a `choose` in the method, "
-                "read initial values from `self.initial`"
+                Unchecked.STATES,
+                "choices",
+                "some steps were not tried, since it was unknown what the code had chosen",
+                "let `observe` return more, or let the test choose: name a `choose` in the method, "
+                "read initial values from `self.initial`",
             )
 
     def _judge_comparisons(self) -> None:
@@ -133,25 +145,36 @@ class Judge:
         has_output = result.message_count or result.compared_outputs or evidence.results
         if not (self.player.observer.changed or has_output):
             self.warn(
-                "nothing that is compared has ever changed, so code that does nothing would pass; "
-                "let `observe` return what the steps change"
+                Unchecked.STATES,
+                "changes",
+                "nothing that is compared has ever changed, so code that does nothing would pass",
+                "let `observe` return what the steps change",
             )
         elif result.compared_steps < MIN_COMPARED_SHARE * result.steps:
             self.warn(
+                Unchecked.STATES,
+                "steps",
                 f"only {result.compared_steps:,} of {result.steps:,} steps were compared; "
-                "after the others, `observe` has returned no value"
+                "after the others, `observe` has returned no value",
+                "let it return one",
             )
         if evidence.was_output_enabled and not result.output_count and result.reproduced is None:
-            self.warn("the code has never reported one of the `outputs` with `self.did`")
-        if _list_messages(self.player) and not result.compared_messages:
-            self.warn("messages are not compared, since the driver does not use `self.network`")
+            reason = "the code has never reported one of the `outputs` with `self.did`"
+            for name in sorted(output.name for output in methods.outputs):
+                self.warn(Unchecked.ACTION, name, reason, "let it, or move them to `skip`")
+        for name in () if result.compared_messages else sorted(_list_messages(self.player)):
+            reason = "messages are not compared, since the driver does not use `self.network`"
+            self.warn(Unchecked.EVENT, name, reason, "use it, or list them in `ignored_messages`")
 
     def _judge_blind(self) -> None:
         driver = self.graph.methods.driver
         if driver.checks_itself is None and has_assertions(driver):
             self.warn(
-                "nothing is compared, so only an exception can fail this test; define `observe`, "
-                "or set `checks_itself = True` if the driver's assertions are the test"
+                Unchecked.STATES,
+                "changes",
+                "nothing is compared, so only an exception can fail this test",
+                "define `observe`, or set `checks_itself = True` if the driver's assertions are "
+                "the test",
             )
             return
         cause = "no variable, message or output came after any step"

@@ -52,7 +52,7 @@ def _write_file(spec: str, keywords: str, methods: list[list[str]], has_handlers
         "    outputs = []  # actions that the code takes by itself, and reports with self.did\n\n"
         f"{body}\n\n\n"
         f"def test_{python_name(spec).lower()}(spectrace):\n"
-        f"    report = spectrace.drive({name})\n"
+        f"    report = spectrace.drive({name}, strict=True)\n"
         "    assert not report.never_taken\n"
     )
 

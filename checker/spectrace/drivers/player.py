@@ -65,12 +65,15 @@ class Behaviour:
     """Did the error come from a thread or a finalizer, at a time that no step determines?"""
 
 
+def list_pytest_outcomes() -> list[type[BaseException]]:
+    """The exceptions with which a driver ends its test without failing it."""
+    pytest = sys.modules.get("pytest")
+    return [x.Exception for x in (pytest.skip, pytest.xfail, pytest.exit)] if pytest else []
+
+
 def as_failure(error: BaseException) -> BaseException:
     """Raises the errors that are no failures of the code."""
-    pytest = sys.modules.get("pytest")
-    outcomes = (pytest.skip, pytest.xfail, pytest.exit) if pytest else ()
-    is_for_pytest = any(isinstance(error, outcome.Exception) for outcome in outcomes)
-    if is_for_pytest or isinstance(error, Error | KeyboardInterrupt | SpecSideError):
+    if isinstance(error, (Error, KeyboardInterrupt, SpecSideError, *list_pytest_outcomes())):
         raise error
     return error
 
@@ -250,9 +253,10 @@ class _Run:
         except CannotFollow:
             pass
         except BaseException as error:  # also `SystemExit` and `pytest.fail`
-            failure = as_failure(error)
             if self.behaviour.error is None:
-                self.behaviour.error = failure
+                self.behaviour.error = as_failure(error)
+            elif isinstance(error, KeyboardInterrupt):  # nothing else in `teardown` hides a failure
+                raise
 
     def _run(self, choose: Chooser) -> None:
         runtime = self.runtime

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import traceback
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -99,10 +99,6 @@ def _format_traceback(error: BaseException, is_shown: Callable[[str], bool]) -> 
         part.stack = traceback.StackSummary.from_list([f for f in frames if is_shown(f.filename)])
         part = part.__cause__ or part.__context__
     return "".join(report.format()).rstrip() if report.stack else None
-
-
-def _as_warning(entry: NotChecked) -> str:
-    return f"{entry.reason}; {entry.remedy}"
 
 
 @dataclass(repr=False)
@@ -199,21 +195,23 @@ class DriveResult(CommandResult):
     def add_not_checked(self, *entries: NotChecked, warns: bool = False) -> None:
         """warns: put their reasons and remedies into `warnings`, too."""
         for entry in entries:
+            if warns:
+                entry = replace(entry, warning=f"{entry.reason}; {entry.remedy}")
             if entry not in self._entries:
                 self._entries.append(entry)
-            if warns and _as_warning(entry) not in self.warnings:
-                self.warnings.append(_as_warning(entry))
+            if entry.warning and entry.warning not in self.warnings:
+                self.warnings.append(entry.warning)
 
     def declare_intended(self, declarations: Sequence[str]) -> None:
         """Applies the driver's `not_checked`. What is intended is no warning."""
         self._entries = mark_intended(self._entries, declarations)
-        unintended = {_as_warning(entry) for entry in self._entries if not entry.intended}
+        unintended = {entry.warning for entry in self._entries if not entry.intended}
         others = self.list_other_warnings()
         self.warnings = [text for text in self.warnings if text in unintended or text in others]
 
     def list_other_warnings(self) -> list[str]:
         """The `warnings` that do not repeat an entry of `not_checked`."""
-        repeated = set(map(_as_warning, self._entries))
+        repeated = {entry.warning for entry in self._entries}
         return [text for text in self.warnings if text not in repeated]
 
     # text
@@ -249,7 +247,7 @@ class DriveResult(CommandResult):
             yield self._describe_transitions()
             yield from self._describe_comparisons()
             if self.steps:
-                yield from self.coverage.lines()
+                yield from self._describe_coverage()
         cost = [format_count(self.behaviours, "behaviour")]
         if self.failure:
             cost.insert(0, format_count(self.steps, "step"))
@@ -259,6 +257,13 @@ class DriveResult(CommandResult):
         if verbose:
             yield "steps: " + ", ".join(f"{name} {n:,}" for name, n in self.phases.items())
             yield "time: " + ", ".join(f"{x} {format_seconds(s)}" for x, s in self.seconds.items())
+
+    def _describe_coverage(self) -> Iterator[str]:
+        """The actions that were never taken are in `not_checked`."""
+        yield self.coverage.lines()[0]
+        gaps = self.coverage.data()["never_taken"]
+        if branches := [f"  {gap['text']}" for gap in gaps if gap["kind"] == "branch"]:
+            yield from ["never taken:", *branches]
 
     def _describe_discovery(self) -> Iterator[str]:
         text = f"found by {PHASES[str(self.found_by)]}"
@@ -286,8 +291,6 @@ class DriveResult(CommandResult):
         elif compared:
             text += f"; after {self.compared_steps:,} of {self.steps:,} steps"
         yield text
-        if self.not_compared:
-            yield f"not compared: {', '.join(self.not_compared)}"
         if self.unfinished_calls:
             calls = ", ".join(f"{name} {n:,}" for name, n in self.unfinished_calls.items())
             yield f"calls left waiting: {calls}"

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.stops import REPORTS_INTERRUPT
 from spectrace.core.system.clocks import perf_counter
 from spectrace.drivers.errors import DriverError, describe_exception
@@ -21,6 +22,10 @@ from spectrace.drivers.strategies import Strategies
 
 GUIDED_FACTOR = 4  # the guided walks take this many times the steps of the random ones
 SHRINK_SECONDS = 20.0
+NOT_REPEATED = (
+    "the same steps did not fail again: the code depends on something that `setup` does not reset, "
+    "such as a global variable, a file, a thread or the real time"
+)
 
 
 @dataclass(frozen=True)
@@ -135,10 +140,10 @@ class Runner:
         except DriverError:  # such as for a socket, which no step of the test needs
             return
         if error is not None and not _is_timeout(error):
-            self.result.warnings.append(
-                "no step lets time pass, but if it did, the code would raise "
-                f"{describe_exception(error)}; call `self.advance()` in a step"
-            )
+            reason = "no step lets time pass, but if it did, the code would raise "
+            reason += describe_exception(error)
+            entry = NotChecked(Unchecked.CLOCK, "timers", reason, "call `self.advance()` in a step")
+            self.result.add_not_checked(entry, warns=True)
 
     def _add_probes(self, behaviours: Iterator[Behaviour]) -> Iterator[Behaviour]:
         """Repeats each behaviour up to the new places where an output waited for a timer.
@@ -194,14 +199,11 @@ class Runner:
         seconds = min(SHRINK_SECONDS, self.options.time_limit or math.inf)
         shrinker = Shrinker(player, failure, seconds)
         try:
-            if shrinker.is_repeatable():
-                with stopping_at_interrupt(self.result):
+            with stopping_at_interrupt(self.result):
+                if shrinker.is_repeatable():
                     shrinker.shrink()
-            else:
-                self.result.warnings.append(
-                    "the same steps did not fail again: the code depends on something that `setup` "
-                    "does not reset, such as a global variable, a file, a thread or the real time"
-                )
+                else:
+                    self.result.warnings.append(NOT_REPEATED)
         finally:
             if store and shrinker.best is not failure:
                 store.save(shrinker.best.plan)

@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from itertools import combinations
 
+from spectrace.core.base.errors import Error
 from spectrace.core.system.clocks import perf_counter
-from spectrace.drivers.errors import DriverError
 from spectrace.drivers.graph import AbstractInput, Plan, Situation
-from spectrace.drivers.player import Behaviour, Chooser, Player
+from spectrace.drivers.player import Behaviour, Chooser, Player, list_pytest_outcomes
 from spectrace.drivers.strategies import MIN_COST, Walker
 
 # The most steps for each phase.
@@ -43,10 +44,8 @@ class Shrinker:
         return self.best.plan.inputs
 
     def is_repeatable(self) -> bool:
-        try:
-            return repeat(self.player, self.best.plan).error is not None
-        except DriverError:
-            return False
+        behaviour = self._play_safely(self.best.plan, _follow(self._inputs, is_lenient=False))
+        return behaviour is not None and behaviour.error is not None
 
     def shrink(self) -> None:
         try:
@@ -69,10 +68,13 @@ class Shrinker:
     def _play(self, plan: Plan, choose: Chooser) -> Behaviour | None:
         if perf_counter() > self._end:
             raise _OutOfTime
-        try:
+        return self._play_safely(plan, choose)
+
+    def _play_safely(self, plan: Plan, choose: Chooser) -> Behaviour | None:
+        """No error of the driver or the spec, and no `pytest.skip`, may hide the failure."""
+        with suppress(Error, *list_pytest_outcomes()):
             return self.player.play(plan, choose)
-        except DriverError:
-            return None  # it must not hide the failure that was found
+        return None
 
     def _is_better(self, behaviour: Behaviour | None) -> bool:
         if behaviour is None or behaviour.error is None:

@@ -201,8 +201,6 @@ class ConcurrentResult(DriveResult):
         else:
             yield f"calls overlapped in {self.overlapping:,} of them; they are a random sample"
             yield f"compared: {', '.join(self._list_compared()) or 'no variable and no result'}"
-            if self.not_compared:
-                yield f"not compared: {', '.join(self.not_compared)}"
             for kind, places in self.switched_at.items():
                 yield f"switches at {kind}: {', '.join(places)}"
             if self.extensions:
@@ -212,7 +210,7 @@ class ConcurrentResult(DriveResult):
             if self.unfinished_calls:
                 calls = ", ".join(f"{name} {n:,}" for name, n in self.unfinished_calls.items())
                 yield f"calls left waiting: {calls}"
-            yield from self.coverage.lines()
+            yield from self._describe_coverage()
         cost = [f"{self.threads} threads", format_count(self.steps, "call")]
         if self.failure:
             cost.append(format_count(self.schedules, "schedule"))

@@ -33,6 +33,8 @@ State = dict[str, Value]  # it is never changed in place
 
 EMPTY: Mapping[str, Any] = MappingProxyType({})
 
+NEEDS_CHECK = "only a search decides it"
+
 
 class ModelError(UsageError):
     """An evaluation error in the model.
@@ -157,6 +159,10 @@ class StateMachine(ABC):
     """What each name stands for that a user may give to a step."""
     properties: Sequence[Property]
     """Of the kinds "invariant", "lemma", "reachable", "initial" and "step"."""
+    liveness: Mapping[str, str] = {}
+    """The temporal properties, which only a search decides, with their places."""
+    intended: Sequence[str] = ()
+    """What the instance or configuration declares as `not_checked`."""
     reads_level = False
     """Do its steps or properties depend on the level?"""
 

@@ -24,6 +24,7 @@ from multiprocessing.pool import ApplyResult
 from types import CoroutineType
 from typing import Any
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.system.clocks import perf_counter
 from spectrace.drivers.aio.patches import SharedContext, wrapping
 from spectrace.drivers.errors import DriverError, Malfunction, describe_exception
@@ -118,6 +119,12 @@ class Background:
 
     def warn(self, circumstance: str, error: BaseException) -> None:
         self.warnings.setdefault(circumstance, f"{circumstance}: {describe_exception(error)}")
+
+    def list_doubts(self) -> list[NotChecked]:
+        """The exceptions that were seen, and that may not be the fault of the code."""
+        remedy = "handle the exception, or list its class in `allowed_errors`"
+        texts = self.warnings.values()
+        return [NotChecked(Unchecked.RESULT, "exception", x, remedy, warning=x) for x in texts]
 
     def list_endless(self) -> list[str]:
         """The steps whose threads and jobs have never ended."""

@@ -41,6 +41,8 @@ class Runtime:
 
     def __init__(self, step_timeout: float | None = 10.0) -> None:
         self.watchdog = Watchdog(step_timeout)
+        self.steps_with_values: set[str] = set()
+        """The steps whose methods have returned something."""
         self._calls = 0
         self.background = Background(self._is_in_code)
 
@@ -209,6 +211,8 @@ class Runtime:
                 task = self._adopt(result)
             elif inspect.isawaitable(result):
                 result = _await(result)
+            else:
+                self.steps_with_values.add(self.scope.step)
         if type(result) is CoroutineType:
             name = self._name_of(result)
             task = self._start(result)
@@ -216,7 +220,9 @@ class Runtime:
             if self._driver.settle:
                 self._run_through_sleeps(task)
             if task.done() and not task.cancelling():
-                refuse_generator(_result_of(task))
+                refuse_generator(value := _result_of(task))
+                if value is not None:
+                    self.steps_with_values.add(self.scope.step)
         elif (loop.callbacks or loop.timers) and self._driver.settle:
             self._settle()
         if loop.tasks or self.scope.errors:

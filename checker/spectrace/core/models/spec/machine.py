@@ -53,6 +53,8 @@ class SpecMachine(StateMachine):
         self.actions = [_make_action(instance, action) for action in instance.actions]
         self.named_actions = _name_actions(self.actions)
         self.properties = [self._make_property(prop) for prop in instance.properties]
+        self.liveness = {each.name: instance.model.place(each) for each in instance.temporal}
+        self.intended = instance.intended
         asked = [self._make_property(prop) for prop, _ in instance.asked()]
         self.bounds = [prop for prop in asked if prop.kind == "bound"]
         self.conditions = [prop for prop in asked if prop.kind in ("terminal", "temporal")]

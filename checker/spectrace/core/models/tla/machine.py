@@ -54,6 +54,8 @@ class TlaMachine(StateMachine):
             initial=model.initial_properties,
             step=model.action_properties,
         )
+        self.liveness = {each.name: each.location.place for each in model.temporal_properties}
+        self.intended = model.intended
         self.bounds = self._make_properties(bound=model.constraints, step=model.action_constraints)
         self.terminal = Property("terminal", "terminal", "", lambda *_: not model.check_deadlock)
         self.reads_level = any(map(is_level, Inspector(model, evaluator).walk_terms()))

@@ -1,0 +1,142 @@
+"""What a run without a failure has left out: all that the spec and the driver have, minus what the
+run has used. `judging` adds the doubts about what it did use.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
+from spectrace.core.models.machine import NEEDS_CHECK, ModelError, Property
+from spectrace.core.models.step_table import Key, StepTable
+from spectrace.drivers.assertions import list_used_names
+from spectrace.drivers.driver import MARKS, Driver
+from spectrace.drivers.graph import InputGraph
+from spectrace.drivers.methods import FAULT_HOOKS, RESULT, DriverMethods
+from spectrace.drivers.player import Player
+from spectrace.drivers.result import DriveResult
+
+PROPERTY_UNITS = 200_000  # the work of evaluating all properties: a fraction of a second
+UNITS_PER_STEP = 20
+DECLARE = "list it in the driver's `not_checked`"
+
+
+def list_unused(result: DriveResult, player: Player) -> list[NotChecked]:
+    graph = player.graph
+    account = Account()
+    if result.reproduced is None:  # a replay is meant to take only its own steps
+        _enter_steps(account, result, graph)
+        _enter_properties(account, graph)
+    _enter_members(account, graph.methods)
+    _enter_comparisons(account, result, player)
+    for entry in result.not_checked:  # it says more
+        account.use(entry.kind, entry.subject)
+    return account.list_unused()
+
+
+def _enter_steps(account: Account, result: DriveResult, graph: InputGraph) -> None:
+    # The coverage tells the handlers of one message apart, but it has no faults.
+    gaps = result.coverage.data()["never_taken"]
+    places = {x["action"]: f"{x['file']}:{x['line']}" for x in gaps if x["kind"] != "branch"}
+    for signature in graph.spec.actions:
+        name = signature.name
+        place = places.get(f"on {name}" if signature.kind == "handler" else name)
+        if signature.is_switched_off or (signature in graph.taken_steps and not place):
+            continue
+        is_skipped = signature in graph.methods.skipped
+        reason = "in `skip`" if is_skipped else "never taken"
+        remedy = f"choose an instance or more `steps` that reach it, or {DECLARE}"
+        account.supply(NotChecked(Unchecked.ACTION, name, reason, remedy, place, is_skipped))
+
+
+def _enter_members(account: Account, methods: DriverMethods) -> None:
+    """A misspelt hook or setting, or a method without its decorator, has no effect."""
+    driver = methods.driver
+    classes = [cls for cls in driver.__mro__ if issubclass(cls, Driver) and cls is not Driver]
+    members = [member for cls in classes for member in vars(cls).items()]
+    called = set(dir(Driver)) - {"crash", *FAULT_HOOKS.values()}
+    called |= {name for name, member in members if hasattr(member, MARKS)}
+    for signature in methods.spec.actions:
+        called |= {signature.kind, FAULT_HOOKS.get(signature.kind, "")}
+        if driver.perform is not Driver.perform:  # it may look methods up by the names of steps
+            called.add(signature.name)
+    spare = {name: x for name, x in members if name not in called and not name.startswith("_")}
+    used = list_used_names(driver) if spare else set()
+    for name in sorted(spare.keys() - used):
+        kind = Unchecked.ACTION if callable(spare[name]) else Unchecked.CONFIGURATION
+        reason = "a member of the driver that no step and no method uses"
+        remedy = f"correct its name, add its decorator or its fault, or {DECLARE}"
+        account.supply(NotChecked(kind, name, reason, remedy))
+
+
+def _enter_comparisons(account: Account, result: DriveResult, player: Player) -> None:
+    graph = player.graph
+    methods = graph.methods
+
+    def supply(kind: Unchecked, name: str, how: str, is_ignored: bool = False) -> None:
+        intended = is_ignored or bool(methods.driver.checks_itself)
+        remedy = f"{how}, or {DECLARE}"
+        account.supply(NotChecked(kind, name, "never compared", remedy, intended=intended))
+
+    for name, variable in graph.spec.variables.items():
+        if not (variable.is_hidden or variable.is_ghost):
+            supply(Unchecked.VARIABLE, name, "let `observe` return it")
+    account.use(Unchecked.VARIABLE, *result.compared)
+    for name in graph.spec.messages:
+        is_ignored = name in methods.ignored_messages
+        supply(Unchecked.EVENT, name, "give `self.network` to the code", is_ignored)
+    if result.compared_messages:
+        account.use(Unchecked.EVENT, *graph.spec.messages.keys() - methods.ignored_messages)
+    given = graph.taken_steps - methods.outputs - methods.returning
+    for name in sorted(s.name for s in given if s.kind == "action" and RESULT in s.parameters):
+        supply(Unchecked.RESULT, name, "let its method return `result` instead of taking it")
+    for name in sorted(player.runtime.steps_with_values - {s.name for s in methods.returning}):
+        supply(Unchecked.RESULT, name, "give its action a parameter `result`")
+
+
+def _enter_properties(account: Account, graph: InputGraph) -> None:
+    """Code that follows a faulty spec is accepted, so the report has to name that fault."""
+    machine = graph.spec.machine
+    remedy = f"leave it to `spectrace check`, and {DECLARE}"
+    safety = [p for p in (*machine.properties, *machine.refinements) if p.kind != "reachable"]
+    meter = Meter(PROPERTY_UNITS)
+    evaluated = 0
+    with suppress(WorkLimitExceeded), meter.running(), machine.session():
+        meter.spend(UNITS_PER_STEP * graph.taken)
+        steps = list(_list_steps(graph)) if safety else []
+        for prop in safety:
+            if not _holds(prop, steps, graph.spec.table):
+                reason = "it does not hold where the code has followed the spec"
+                hint = "`spectrace check` shows why"
+                account.supply(NotChecked(Unchecked.PROPERTY, prop.name, reason, hint, prop.place))
+            evaluated += 1
+    for prop in safety[evaluated:]:
+        reason = "too costly to evaluate in every state of this run"
+        account.supply(NotChecked(Unchecked.PROPERTY, prop.name, reason, remedy, prop.place))
+    for name, place in machine.liveness.items():
+        account.supply(NotChecked(Unchecked.PROPERTY, name, NEEDS_CHECK, remedy, place))
+
+
+def _list_steps(graph: InputGraph) -> Iterator[tuple[Key | None, Key]]:
+    """The initial states that the code has been in, and the transitions that it has taken."""
+    yield from ((None, key) for key in graph.starts if key in graph.nodes)
+    for key, node in graph.nodes.items():
+        taken = {label.number for label in node.taken if not label.is_beyond}
+        edges = graph.spec.table.expand(key) if taken else ()
+        yield from ((key, target) for number, target in edges if number in taken)
+
+
+def _holds(prop: Property, steps: list[tuple[Key | None, Key]], table: StepTable) -> bool:
+    if prop.kind in ("invariant", "lemma"):
+        steps = list(dict.fromkeys((None, key) for _, key in steps))
+    states = {key: table.state(key) for _, key in steps}
+    try:
+        return all(
+            prop.holds(states.get(before), states[key], table.levels.get(key, 1))
+            for before, key in steps
+            if prop.kind == "refinement" or prop.is_required(before is None)
+        )
+    except ModelError:
+        return False
