@@ -43,7 +43,8 @@ def compare_translation(path: Path, unbounded: bool) -> int:
     with suppress(Untranslatable, RealFailure):
         options = ProveArguments(path, unbounded=unbounded)
         attempt = translate(open_request(TlaOptions(path), CLAIMS, options))
-        return audit_translation(attempt.bridge, attempt.model, Budget(0.005), None).states
+        parts = attempt.bridge, attempt.model, attempt.witnesses
+        return audit_translation(*parts, Budget(0.005), None).states
     return 0
 
 

@@ -29,7 +29,7 @@ from spectrace.proofs.smt.plan import FAULT, START
 from spectrace.proofs.tla import lemma_module
 from spectrace.proofs.tla.assumptions import list_guesses, read_intersection, with_intersections
 from spectrace.proofs.tla.audit import RealFailure, audit_translation
-from spectrace.proofs.tla.constants import Constants, list_atoms, list_left_out
+from spectrace.proofs.tla.constants import Constants, list_atoms, list_claims, list_left_out
 from spectrace.proofs.tla.instances import SEARCH_UNITS, Bridge, confirm, search_sizes
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
 from spectrace.proofs.tla.result import TlaProof, make_report
@@ -37,6 +37,7 @@ from spectrace.proofs.tla.theorem import quote, state_theorem
 from spectrace.proofs.tla.translation.bounds import TOP
 from spectrace.proofs.tla.translation.forms import Untranslatable
 from spectrace.proofs.tla.translation.spec import Translation
+from spectrace.proofs.tla.witnesses import Witnesses
 
 Prover = Callable[[ProveArguments, Callable[[Progress], None] | None], object]
 PROVER_SHARE = 0.85  # of a time limit; the rest is for the audit, or for a search at other sizes
@@ -64,8 +65,8 @@ def open_request(tla: TlaOptions, invariants: Sequence[str], options: ProveArgum
     opened.check_assumptions()
     model = opened.model
     left_out = list_left_out(model)
-    claims = [x for x in (*model.invariants, *model.action_properties) if x.name not in left_out]
-    if model.init is None or not model.variables or not (claims or invariants):
+    has_claims = any(list_claims(opened.module)) or invariants
+    if model.init is None or not model.variables or not has_claims:
         lack = "invariant" if model.init and model.variables else "behaviour"
         hint = "name a SPECIFICATION and an INVARIANT there, or use --invariant"
         if left_out:
@@ -110,6 +111,7 @@ class Attempt:
         used = [*self.translation.assumed, *(clause for clause, pair in pairs.items() if pair)]
         used += [clause for clause in others if clause.term in problem.frozen.values()]
         self.theorem = state_theorem(self.bridge, used, problem.assumptions)
+        self.witnesses = Witnesses(request.opened.module, self.theorem, constants)
 
     def run(self, prover: Prover) -> TlaProof:
         """Raises Untranslatable if the prover refuses the translation."""
@@ -222,7 +224,9 @@ class Attempt:
         found = None
         try:
             if budget and is_claim:
-                audit = audit_translation(self.bridge, self.model, budget, options.end)
+                audit = audit_translation(
+                    self.bridge, self.model, self.witnesses, budget, options.end
+                )
                 result.translation_audit = audit
             elif options.unbounded and isinstance(translated, Inductive) and not is_claim:
                 is_thorough = options.find_lemmas or translated.verdict is Verdict.UNKNOWN

@@ -11,11 +11,12 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import chain, islice
+from math import inf
 from random import Random
 from typing import Any
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.base.errors import AuditError, BindError
+from spectrace.core.base.errors import AuditError, BindError, SpecErrors
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.checking.auditing.budget import Budget, deadline
 from spectrace.core.models.machine import ModelError
@@ -32,14 +33,24 @@ from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.terms import Term
 from spectrace.core.tla.semantics.values import State, Value
 from spectrace.proofs.sizes import LEVELS, small_instances, vary_sizes
-from spectrace.proofs.tla.instances import LIMITS, Bridge, Counterexample, Decoder, TlaInstance
+from spectrace.proofs.tla.instances import (
+    LIMITS,
+    Bridge,
+    Counterexample,
+    Decoder,
+    Loader,
+    TlaInstance,
+)
 from spectrace.proofs.tla.translation.bounds import TOP
+from spectrace.proofs.tla.translation.forms import symbol
+from spectrace.proofs.tla.witnesses import Witnesses
 
 TypedState = dict[str, Any]
 INITIAL_STATES = 8  # from each side
 INITIAL_UNITS = 20_000  # of work, after which no further ones are taken
 FIRST_STATE_FACTOR = 40  # the budget is stretched by this much until one state is compared
 UNITS_PER_VALUE = 50  # for decoding one
+ACTIONS_FACTOR = 3  # and by this much until a step of every action is
 SPARE_SIZES = 6
 BUDGET_FACTOR = 2  # two interpreters share it
 
@@ -51,6 +62,10 @@ class TranslationAudit:
     states: int = 0
     sizes: list[dict[str, int]] = field(default_factory=list)
     includes_configured: bool = False
+    includes_theorem: bool = False
+    """Was a model compared that was loaded from the text of the theorem?"""
+    actions: list[str] = field(default_factory=list)
+    """Those of which a step was compared."""
 
 
 class RealFailure(Exception):
@@ -61,23 +76,42 @@ class RealFailure(Exception):
 
 
 def audit_translation(
-    bridge: Bridge, model: Model, budget: Budget, end: float | None
+    bridge: Bridge, model: Model, witnesses: Witnesses, budget: Budget, end: float | None
 ) -> TranslationAudit:
     """Raises AuditError and RealFailure."""
     audit = TranslationAudit()
     units = budget.units() * BUDGET_FACTOR
-    usual = _list_instances(bridge, model)
-    for index, instance in enumerate(chain(usual, _list_spares(model, usual, audit))):
+    all_actions = {action.name for action in bridge.constants.model.actions}
+
+    def compare(instance: Instance, load: Loader | None, is_configured: bool = False) -> bool:
         meter = Meter(units * FIRST_STATE_FACTOR)
-        comparison = _Comparison(Decoder(bridge, instance), meter, is_configured=index == 0)
+        comparison = _Comparison(Decoder(bridge, instance), load, meter, is_configured)
         limit = enforce_deadline(deadline(meter.limit, end))
+        first = inf
         with suppress(WorkLimitExceeded, TimeLimitExceeded), limit, meter.running():
             for _ in comparison.run():
-                meter.limit = min(meter.limit, meter.spent + units)
-        if comparison.states:
-            audit.states += comparison.states
-            audit.includes_configured |= index == 0
+                first = min(first, meter.spent)
+                is_covered = all_actions <= {*audit.actions, *comparison.actions}
+                allowed = units if is_covered else units * ACTIONS_FACTOR
+                meter.limit = min(meter.limit, first + allowed)
+        audit.states += comparison.states
+        audit.actions = sorted({*audit.actions, *comparison.actions})
+        if comparison.states and comparison.decoder.sizes not in audit.sizes:
             audit.sizes.append(comparison.decoder.sizes)
+        return comparison.states > 0
+
+    unbounded = bridge.constants.unbounded
+    given, *others = usual = _list_instances(bridge, model)
+    audit.includes_configured = audit.includes_theorem = compare(
+        given, witnesses.load_stated, is_configured=not unbounded
+    )
+    if not bridge.constants.dropped:  # otherwise `check` explores another spec, as the verdict says
+        audit.includes_configured = compare(given, witnesses.load_configured, is_configured=True)
+    for instance in chain(others, _list_spares(model, usual, audit)):
+        if unbounded:
+            audit.includes_theorem |= compare(instance, witnesses.load_stated)
+        else:  # the theorem says nothing of this size, but it may reveal a wrong translation
+            compare(instance, None)
     return audit
 
 
@@ -114,20 +148,29 @@ def _list_spares(
 
 
 class _Comparison:
-    def __init__(self, decoder: Decoder, meter: Meter, is_configured: bool) -> None:
+    """is_configured: must all constants have their configured values?"""
+
+    def __init__(
+        self, decoder: Decoder, load: Loader | None, meter: Meter, is_configured: bool
+    ) -> None:
+        self.load = load
         self.meter = meter
         self.decoder = decoder
         self.translation = decoder.translation
         self.is_configured = is_configured
         self.machine = SpecMachine(decoder.instance)
-        self.random = Random(0)
+        self.random = Random(is_configured)
         self.states = 0
+        self.actions: set[str] = set()
+        values = decoder.bridge.constants.values
+        frozen = self.translation.frozen
+        self.configured = {frozen[symbol(x)]: values[x] for x in self.translation.problem.frozen}
 
     def run(self) -> Iterator[None]:
         """Yields after each state."""
         try:
             starts = self._compare_initial_states()
-        except (BindError, EvaluationError):
+        except (BindError, EvaluationError, SpecErrors):
             return  # the proof does not cover these sizes, or the evaluator cannot list the states
         paths = [[state] for state in starts]
         seen = set(map(self.decoder.state, starts))
@@ -151,7 +194,14 @@ class _Comparison:
 
         def pick(var: Var, _process: object, options: list[Any]) -> Iterator[Any]:
             variable = self.translation.declared.meanings[var.name]
-            for option in self.random.sample(options, len(options)):
+            options = self.random.sample(options, len(options))
+            is_constant = options and variable in self.configured
+            if (
+                is_constant
+                and self.decoder.value(options[0], variable) == self.configured[variable]
+            ):
+                options.reverse()  # another value says more about an arbitrary constant
+            for option in options:
                 if (
                     variable not in values
                     or self.decoder.value(option, variable) == values[variable]
@@ -164,10 +214,10 @@ class _Comparison:
         translation = self.translation
         example = None
         if translation.problem.frozen and (TOP in translation.sizes or not self.is_configured):
-            example = self._find_initial({})
+            example = self._find_initial(self.configured if self.is_configured else {})
             if example is None:
                 return []
-        self.tla = TlaInstance(self.decoder.bridge, self.decoder.read_symbols(example))
+        self.tla = TlaInstance(self.decoder.bridge, self.decoder.read_symbols(example), self.load)
         self.is_claimed = self.is_configured or translation.problem.unbounded
         if not self.tla.satisfies_assumptions():
             self.is_claimed = False
@@ -214,7 +264,9 @@ class _Comparison:
         inspector = self.tla.inspector
         expected = {}
         if not typed.get(cut_off) and inspector.allows_state(state, 1):
-            expected = {step.state: step.action for step in inspector.list_steps(state, 1)}
+            real_steps = inspector.list_steps(state, 1)
+            expected = {step.state: step.action for step in real_steps}
+            self.actions.update(step.action for step in real_steps)
         for successor, action in expected.items():
             if successor not in successors or (
                 successors[successor].get(cut_off) and inspector.allows_step(state, successor, 1)

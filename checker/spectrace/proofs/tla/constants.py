@@ -14,6 +14,7 @@ from math import comb
 
 from spectrace.core.base.errors import SpecErrors
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.tla.language import syntax
 from spectrace.core.tla.language.config import Assignment, Word
 from spectrace.core.tla.language.load import LoadedSpec
 from spectrace.core.tla.replay import silence
@@ -21,7 +22,7 @@ from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.operands import expand
-from spectrace.core.tla.semantics.terms import Kind, Term, conjuncts, make, number, walk
+from spectrace.core.tla.semantics.terms import Kind, Location, Term, conjuncts, make, number, walk
 from spectrace.core.tla.semantics.values import ModelValue, Value, boolean
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.bounds import MAX_BELOW_TOP, TOP
@@ -50,6 +51,8 @@ class Constants:
         self.invariants = invariants
         self._evaluator = silence(Evaluator(module.model))
         self.values = {x.name: self._evaluate(x.term) for x in module.model.constants}
+        self.instantiated = [x for x in list_instantiated_assumptions(module) if self._holds(x)]
+        """The assumptions of instantiated modules that the configuration satisfies."""
         self.dropped: list[Assignment] = []
         """The entries of the configuration that make an infinite set finite."""
         if unbounded:
@@ -59,13 +62,13 @@ class Constants:
         self.defined = [
             entry.name.text
             for entry in module.assignments
-            if entry.name.text in self.values
+            if self.name_constant(entry)
             and isinstance(entry.value, Word)
             and find_symbols([symbolic.expression(entry.value.text)])
         ]
         """Those that the configuration defines in terms of others."""
         symbols = {name: symbol(name) for name in self.values if name not in self.defined}
-        clauses = _list_clauses(self.load(symbols).model) if unbounded else []
+        clauses = _list_clauses(self._list_assumptions(self.load(symbols))) if unbounded else []
         self._domains = {name: x.operands[1] for name, x in _find_memberships(clauses).items()}
         equations = [x.term.operands for x in clauses if x.term.kind is Kind.EQUAL]
         given = [forms.symbol_name(left) for left, right in equations if not find_symbols([right])]
@@ -79,26 +82,48 @@ class Constants:
             return None if term.has_effects else expand(self._evaluator.evaluate(term))
         return None
 
+    def _holds(self, assumption: syntax.Symbol) -> bool:
+        with suppress(SpecErrors):
+            term = self.module.expand(assumption).term
+            return not term.free and self._evaluate(term) is boolean(True)
+        return False
+
+    def _list_assumptions(self, module: LoadedSpec) -> tuple[Formula, ...]:
+        return (*module.model.assumptions, *map(module.expand, self.instantiated))
+
+    def name_constant(self, entry: Assignment) -> str:
+        """The constant that an entry sets. Empty if it replaces something else of that name."""
+        target = self.module.find_replaced(entry)
+        return target.name if isinstance(target, syntax.Declaration) and not target.arities else ""
+
     def load(self, terms: Mapping[str, Term]) -> LoadedSpec:
         """The module with other values for some constants."""
         entries = [entry for entry in self.module.assignments if entry not in self.dropped]
         return self.module.reconfigure(
-            [replace(x, value=terms.get(x.name.text, x.value)) for x in entries]
+            [replace(x, value=terms.get(self.name_constant(x), x.value)) for x in entries]
         )
 
-    def select_claims(self, module: LoadedSpec) -> Model:
+    def find_fixed_values(self) -> dict[str, Value]:
+        """The constants that have their configured values in the proof, whatever the others are."""
+        values = {name: value for name, value in self.values.items() if value is not None}
+        if not self.unbounded:
+            return values
+        terms = {x.name: x.term for x in self.model.constants if not find_symbols([x.term])}
+        return {x: v for x, v in values.items() if x in terms and self._evaluate(terms[x]) == v}
+
+    def select_claims(self, module: LoadedSpec, invariants: Sequence[str]) -> Model:
         """The model with only the properties that are to be proved, and with nothing that hides
-        states. A PROPERTY is proved entirely or not at all."""
+        states. invariants: expressions to add."""
         model = module.model
-        left_out = list_left_out(model)
-        invariants = [x for x in model.invariants if x.name not in left_out]
-        known = {formula.name for formula in invariants}
-        invariants += [module.predicate(text) for text in self.invariants if text not in known]
+        on_states, on_steps = list_claims(module)
+        known = {formula.name for formula in on_states}
+        on_states += [module.predicate(text) for text in invariants if text not in known]
         bounds = () if self.unbounded else model.bounds
         return replace(
             model,
-            invariants=tuple(invariants),
-            action_properties=tuple(x for x in model.action_properties if x.name not in left_out),
+            assumptions=self._list_assumptions(module),
+            invariants=tuple(on_states),
+            action_properties=tuple(on_steps),
             initial_properties=(),
             constraints=tuple(x for x in model.constraints if x in bounds),
             action_constraints=tuple(x for x in model.action_constraints if x in bounds),
@@ -107,16 +132,20 @@ class Constants:
         )
 
     def _find_finite_stand_ins(self) -> list[Assignment]:
-        entries = self.module.assignments
-        names = set(INFINITE_SETS)
-        for name in {entry.name.text for entry in entries} - names - self.values.keys():
-            others = [x for x in entries if x.name.text not in (name, *INFINITE_SETS)]
+        module = self.module
+        entries = [x for x in module.assignments if not self.name_constant(x)]
+        library = [x for x in entries if _is_infinite_set(module.find_replaced(x))]
+
+        def is_part(entry: Assignment) -> bool:
+            namesakes = [x for x in entries if x.name.text == entry.name.text]
+            others = [x for x in module.assignments if x not in (*library, *namesakes)]
             with suppress(SpecErrors):
-                whole = self.module.reconfigure(others).expression(name)
-                is_part = make(Kind.SUBSETEQ, self.module.expression(name), whole)
-                if is_infinite(whole) and self._evaluate(is_part) is not boolean(False):
-                    names.add(name)
-        return [x for x in entries if x.name.text in names - self.values.keys()]
+                whole = _find_meaning(module.reconfigure(others), entry)
+                test = make(Kind.SUBSETEQ, _find_meaning(module, entry), whole)
+                return is_infinite(whole) and self._evaluate(test) is not boolean(False)
+            return False
+
+        return [x for x in entries if x in library or (module.find_replaced(x) and is_part(x))]
 
     def _open_all_but(self, kept: Collection[str]) -> set[str]:
         """Classifies the other constants. Returns the sorts whose elements are then named."""
@@ -151,8 +180,8 @@ class Constants:
                 self.terms[name] = symbol(name)
                 self.frozen.append(name)
         self._opened = self.load(self.terms)
-        self.model = self.select_claims(self._opened)
-        memberships = _find_memberships(_list_clauses(self.model))
+        self.model = self.select_claims(self._opened, self.invariants)
+        memberships = _find_memberships(_list_clauses(self.model.assumptions))
         self._memberships = {name: memberships[name] for name in self.frozen}
         return self._find_named_sorts([*self._list_roots(), *self._memberships.values()])
 
@@ -193,7 +222,7 @@ class Constants:
 
     def make_problem(self, lemmas: Collection[str]) -> Problem:
         """Leaves out the constants that neither the spec nor its assumptions depend on."""
-        clauses = _list_clauses(self.model) if self.unbounded else []
+        clauses = _list_clauses(self.model.assumptions) if self.unbounded else []
         clauses = [x for x in clauses if not self._find_named_sorts([x.term])]
         used = find_symbols(self._list_roots())
         for _ in self.terms:
@@ -217,7 +246,7 @@ class Constants:
     def _choose_top(self) -> int:
         for entry in self.dropped:
             with suppress(SpecErrors):
-                value = self._evaluate(self.module.expression(entry.name.text))
+                value = self._evaluate(_find_meaning(self.module, entry))
                 if isinstance(value, frozenset) and _is_interval(value):
                     return int(min(max(*value, 0), MAX_BELOW_TOP))
         return SAMPLED_TOP
@@ -237,6 +266,42 @@ def list_left_out(model: Model) -> list[str]:
     return list(dict.fromkeys(formula.name for formula in formulas))
 
 
+def list_claims(module: LoadedSpec) -> tuple[list[Formula], list[Formula]]:
+    """What can be proved of states, and of steps. A PROPERTY is proved entirely or not at all."""
+    model = module.model
+    partial = {x.name for x in (*model.initial_properties, *model.temporal_properties)}
+    count = len(module.config.names("INVARIANT"))
+    parts = [x for x in model.invariants[count:] if x.name not in partial]
+    on_steps = [x for x in model.action_properties if x.name not in partial]
+    return [*model.invariants[:count], *parts], on_steps
+
+
+def list_instantiated_assumptions(module: LoadedSpec) -> list[syntax.Symbol]:
+    found = syntax.see_through_instances(module.root, lambda each: each.assumptions)
+    return [symbol for symbol in found if isinstance(symbol, syntax.Imported)]
+
+
+def _is_infinite_set(target: syntax.Symbol | None) -> bool:
+    original = target and syntax.original_of(target)
+    return isinstance(original, syntax.Native) and original.name in INFINITE_SETS
+
+
+def _find_meaning(module: LoadedSpec, entry: Assignment) -> Term:
+    """The term for the name that an entry replaces, which may be one of an instantiated module.
+
+    Raises SpecErrors."""
+    target = module.find_replaced(entry)
+    if target is None or target.arities:
+        return forms.UNDEFINED
+
+    def select(each: syntax.Module) -> list[syntax.Symbol]:
+        is_here = each.symbols.get(target.name) is target or not entry.module
+        return [target] if is_here else []
+
+    view = next(syntax.see_through_instances(module.root, select), None)
+    return module.expand(view).term if view else forms.UNDEFINED
+
+
 def list_atoms(roots: Iterable[Term]) -> set[Value]:
     """The strings, field names and model values in some terms."""
     atoms: set[Value] = set()
@@ -250,10 +315,20 @@ def list_atoms(roots: Iterable[Term]) -> set[Value]:
     return atoms
 
 
-def _list_clauses(model: Model) -> list[Formula]:
-    return [
-        replace(x, term=part) for x in model.assumptions for part in forms.split_clauses(x.term)
-    ]
+def _list_clauses(assumptions: Iterable[Formula]) -> list[Formula]:
+    """Each has the location of its conjunct of the ASSUME, not one in a definition that it uses."""
+    clauses: list[Formula] = []
+    for whole in assumptions:
+        for term, location in _list_written_conjuncts(whole.term, whole.location):
+            for part in forms.split_clauses(term):
+                if not any(forms.is_same(part, known.term) for known in clauses):
+                    clauses.append(Formula(whole.name, part, location))
+    return clauses
+
+
+def _list_written_conjuncts(term: Term, location: Location) -> Iterable[tuple[Term, Location]]:
+    is_written = term.kind is Kind.AND and len(location.parts) == len(term.operands)
+    return zip(term.operands, location.parts, strict=True) if is_written else [(term, location)]
 
 
 def _find_memberships(clauses: Iterable[Formula]) -> dict[str, Term]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from itertools import chain, count, islice
@@ -42,6 +42,7 @@ from spectrace.proofs.tla.translation.infinite import limit_numbers, list_quanti
 from spectrace.proofs.tla.translation.spec import Translation
 
 TypedState = Mapping[str, Any]
+Loader = Callable[[Mapping[str, Term]], Model]
 UNITS_PER_STEP = 100  # the evaluator only counts the elements that it lists
 SEARCH_UNITS = 200_000  # of work, for a search that confirms what cannot be replayed
 SIZES_SECONDS = 15.0  # at most, for the searches at other sizes
@@ -110,18 +111,22 @@ class Decoder:
 
 
 class TlaInstance:
-    """The module, loaded again with values for the symbols."""
+    """The module, loaded again with values for the symbols. By default, as for the prover."""
 
-    def __init__(self, bridge: Bridge, symbols: Mapping[str, Value]) -> None:
+    def __init__(
+        self, bridge: Bridge, symbols: Mapping[str, Value], load: Loader | None = None
+    ) -> None:
         constants = bridge.constants
         self.symbols = symbols
         quoting = Evaluator(constants.module.model)
         self._terms = {forms.symbol(x): quote_value(v, quoting, None) for x, v in symbols.items()}
         terms = {name: self.fill_in(term) for name, term in constants.terms.items()}
-        self.module = constants.load(
-            {x: v for x, v in terms.items() if not forms.find_symbols([v])}
-        )
-        self.model = self._restrict(constants.select_claims(self.module), bridge)
+        terms = {name: term for name, term in terms.items() if not forms.find_symbols([term])}
+        if load:
+            self.unlimited = load(terms)
+        else:
+            self.unlimited = constants.select_claims(constants.load(terms), constants.invariants)
+        self.model = self._restrict(self.unlimited, bridge)
         self.evaluator = silence(Evaluator(self.model))
         self.inspector = Inspector(self.model, self.evaluator)
 
@@ -267,7 +272,7 @@ def _may_depend_on_top(bridge: Bridge, tla: TlaInstance, failure: Failure) -> bo
 
     But a formula that only compares numbers cannot tell those apart that are far above all its
     values. So it is replayed with some of them."""
-    model = bridge.constants.select_claims(tla.module)
+    model = tla.unlimited
     assert model.init
     assert failure.behaviour
     name = failure.formula and failure.formula.name

@@ -15,6 +15,7 @@ from spectrace.proofs.tla.constants import list_left_out
 from spectrace.proofs.tla.instances import Bridge
 
 MAX_SHOWN = 200  # characters of a value or an assumption
+OWN_NAME = re.compile(r"(\w+) = \1")  # an entry that only declares a model value
 
 
 @dataclass
@@ -64,13 +65,15 @@ def state_theorem(bridge: Bridge, used: Sequence[Formula], given: Sequence[Formu
     model = constants.module.model
     claims = _list_names(*constants.model.invariants, *constants.model.action_properties)
     arbitrary = dict(_describe_arbitrary(bridge)) if constants.unbounded else {}
-    varying = {*constants.terms, *constants.defined} if constants.unbounded else set()
-    values = {x: show(v) for x, v in constants.values.items() if x not in varying and v is not None}
+    values = {name: show(value) for name, value in constants.find_fixed_values().items()}
     overrides = [
         format_assignment(entry)
         for entry in constants.module.assignments
-        if entry not in constants.dropped and entry.name.text not in (*values, *constants.terms)
+        if entry not in constants.dropped
+        and constants.module.find_replaced(entry)
+        and constants.name_constant(entry) not in (*values, *arbitrary)
     ]
+    assumptions = _quote_all(used)
     constraints = _list_names(*translation.constraints)
     ignored = [f"CONSTRAINT {x}" for x in _list_names(*model.bounds) if x not in constraints]
     ignored += [
@@ -80,10 +83,10 @@ def state_theorem(bridge: Bridge, used: Sequence[Formula], given: Sequence[Formu
         properties=[name for name in claims if name not in translation.problem.lemmas],
         arbitrary=arbitrary,
         fixed={name: value for name, value in values.items() if name != value},
-        overrides=[x for x in overrides if not re.fullmatch(r"(\w+) = \1", x)],
-        assumptions=_quote_all(used),
+        overrides=[x for x in overrides if not OWN_NAME.fullmatch(x)],
+        assumptions=assumptions,
         conditions=list(_list_conditions(bridge)) if constants.unbounded else [],
-        unused_assumptions=_quote_all(clause for clause in given if clause not in used),
+        unused_assumptions=[text for text in _quote_all(given) if text not in assumptions],
         constraints=constraints,
         ignored=[*ignored, *dict.fromkeys(map(format_assignment, constants.dropped))],
         left_out=list_left_out(model),
@@ -126,8 +129,13 @@ def _list_names(*formulas: Formula) -> list[str]:
 
 
 def _quote_all(clauses: Iterable[Formula]) -> list[str]:
-    locations = [clause.term.location or clause.location for clause in clauses]
-    return list(dict.fromkeys(f"{quote(location)} ({location.place})" for location in locations))
+    return list(dict.fromkeys(map(_quote_assumption, clauses)))
+
+
+def _quote_assumption(clause: Formula) -> str:
+    instance = clause.name.rpartition("!")[0]
+    where = f", in the instance {instance}" if instance else ""
+    return f"{quote(clause.location)} ({clause.location.place}{where})"
 
 
 def quote(location: Location) -> str:

@@ -6,7 +6,7 @@ to both variables. As in TLC, an action is read from left to right.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import NamedTuple
@@ -43,9 +43,11 @@ class Path:
     values: Mapping[Term, Term] = field(default_factory=dict)
     loosened: tuple[Term, ...] = ()
     """The CHOOSE expressions for which it allows every candidate."""
+    assertions: tuple[Term, ...] = ()
+    """Those in the values since the last step. They must hold even if a later test fails."""
 
     def then(self, step: Choice | Term) -> Path:
-        return replace(self, steps=(*self.steps, step))
+        return replace(self, steps=(*self.steps, *self.assertions, step), assertions=())
 
     def can_evaluate(self, term: Term) -> bool:
         chosen = {step.name for step in self.steps if isinstance(step, Choice)}
@@ -108,7 +110,7 @@ class _Splitter:
                 yield from self.split([*first, *rest], longer)
         elif term is not FALSE:
             yield from self.split(rest, path.then(term))
-        elif any(x.kind is Kind.FAIL for x in walk(x for x in path.steps if isinstance(x, Term))):
+        elif _may_fail(x for x in (*path.steps, *path.assertions) if isinstance(x, Term)):
             yield path.then(FALSE).then(forms.UNDEFINED)  # an earlier Assert must still hold
 
     def _is_known(self, term: Term) -> bool:
@@ -132,7 +134,9 @@ class _Splitter:
         if not is_assignment(term, self.targets):
             raise Untranslatable("it reads a variable that has no value yet", term.location)
         target, value = operands
-        if term.kind is not Kind.EQUAL:
+        if term.kind is Kind.EQUAL and _may_fail([value]):
+            path = replace(path, assertions=(*path.assertions, _extract_assertions(value)))
+        elif term.kind is not Kind.EQUAL:
             options = value if term.kind is Kind.IN else make(Kind.POWERSET, value)
             value = new_bound(target.data.name)
             path = path.then(Choice(value, options))
@@ -146,7 +150,7 @@ class _Splitter:
             )
         middle = {make(Kind.VARIABLE, data=x.data): value for x, value in first.values.items()}
         then = substitute(second, middle) if len(middle) == len(self.targets) else forms.UNDEFINED
-        return [then], replace(first, values={})
+        return [then], replace(first.then(TRUE), values={})
 
     def _find_choose(self, term: Term, path: Path) -> Term | None:
         """A CHOOSE that the next step evaluates, and that depends on no name bound inside it."""
@@ -200,6 +204,26 @@ class _Splitter:
         for value, step in branches:
             rest = [forms.replace_part(term, old, value) for term in pending]
             yield from self.split(rest, path.then(step))
+
+
+def _may_fail(terms: Iterable[Term]) -> bool:
+    return any(part.kind is Kind.FAIL for part in walk(terms))
+
+
+def _extract_assertions(value: Term) -> Term:
+    """A formula that fails where the value does for an Assert or a CASE, and is otherwise true."""
+    if value.kind is Kind.FAIL:
+        return value
+    if not _may_fail([value]) or value.kind is Kind.LAMBDA:
+        return TRUE
+    if value.kind in (*forms.QUANTIFIERS, Kind.AND, Kind.OR, Kind.IMPLIES):
+        return make(Kind.OR, value, TRUE)
+    first, *others = parts = list(map(_extract_assertions, value.operands))
+    if value.kind is Kind.IF:
+        return make(Kind.AND, first, forms.conditional(value.operands[0], *others))
+    if value.kind in BINDERS:
+        return make(Kind.AND, first, make(Kind.FORALL, value.operands[0], *others, data=value.data))
+    return make(Kind.AND, *parts)
 
 
 def is_assignment(term: Term, targets: Collection[Term]) -> bool:
