@@ -31,6 +31,10 @@ from spectrace.races.tasks import Stuck, Task, local
 from spectrace.races.threads import ThreadRun
 
 DJANGO_GUARD = "DJANGO_ALLOW_ASYNC_UNSAFE"
+# The bits of a scenario's seed decide what a schedule does not record.
+IN_THREADS = 0b01  # actions with blocking statements run in their callers' threads
+GOES_FIRST = 0b10  # the task of the first call precedes the ready ones; higher bits for later calls
+ORDERED_CALLS = 16  # that have such a bit of their own
 
 
 class _DriverLoop(asyncio.SelectorEventLoop):
@@ -136,7 +140,7 @@ class AsyncRun(ThreadRun):
     def _call(self, task: Task, position: int) -> None:
         scheduler, loop = self._scheduler, self._loop
         name = self.scenario.calls[position][1].name
-        if name in scheduler.findings.blocking and self.scenario.seed % 2:
+        if name in scheduler.findings.blocking and self.scenario.seed & IN_THREADS:
             super()._call(task, position)
             return
         call = asyncio.Task(
@@ -145,7 +149,8 @@ class AsyncRun(ThreadRun):
         scheduler.loops.futures[call] = True
         self._awaiting[task.number] = call
         # The task that makes a call may have been ready before or after the others.
-        loop._ready.rotate((self.scenario.seed >> (1 + position % 16)) % 2)
+        if self.scenario.seed & (GOES_FIRST << position % ORDERED_CALLS):
+            loop._ready.rotate()
         task.wait(lambda: call.done() and not call.cancelled() and call.result())
 
     async def _await_call(self, position: int, name: str) -> bool:

@@ -33,7 +33,7 @@ def _sleep(original: Callable[..., Any], seconds: float) -> None:
     if local.task is None or seconds < 0:
         original(seconds)
     else:
-        local.task.sleep(seconds, find_site("sleep")[1])
+        local.task.sleep(seconds, find_site("sleep").place)
 
 
 def _read_clock(is_wall: bool, original: Callable[..., float], *args: int) -> float:

@@ -18,9 +18,7 @@ from functools import cache
 from types import FrameType
 
 from spectrace.drivers.result import STANDARD_FOLDER
-from spectrace.races.schedules import Event, Origin
-
-Place = tuple[str, int] | None
+from spectrace.races.schedules import Event, Frame, Kind, Origin, Place
 
 
 @dataclass(eq=False)
@@ -52,10 +50,15 @@ BOUNDARIES = (f"{__package__}.clients.web_requests", "asgiref.sync")
 OWN_PACKAGE = os.path.join(sys.modules["spectrace"].__path__[0], "")
 
 
-def make_event(thread: int, kind: str, text: str, place: Place = None) -> Event:
+def make_event(thread: int, kind: Kind, text: str, place: Place | None, is_wait: bool) -> Event:
     """Must be called by the thread or task that acts."""
     call = CALL.get(None)
-    return Event(call.thread if call else thread, kind, text, place, find_origin(sys._getframe(1)))
+    if place and classify_file(place.file) == "project":
+        # A report shows such a place itself, so the stack need not be read.
+        origin: Origin = (Frame(*place, ""),)
+    else:
+        origin = find_origin(sys._getframe(1))
+    return Event(call.thread if call else thread, kind, text, place, origin, is_wait)
 
 
 def find_origin(innermost: FrameType | None) -> Origin:
@@ -66,11 +69,11 @@ def find_origin(innermost: FrameType | None) -> Origin:
         code = frame.f_code
         kind = classify_file(code.co_filename)
         if kind == "project":
-            own = ((code.co_filename, frame.f_lineno, code.co_name), *own)
+            own = (Frame(code.co_filename, frame.f_lineno, code.co_name), *own)
         elif own and code.co_name not in ("__enter__", "__exit__", "__aenter__", "__aexit__"):
             break
         elif kind == "installed":
-            installed = installed or ((code.co_filename, frame.f_lineno, code.co_name),)
+            installed = installed or (Frame(code.co_filename, frame.f_lineno, code.co_name),)
         elif frame.f_globals.get("__name__") in BOUNDARIES:
             break
     return own or AWAITED_AT.get() or installed

@@ -157,7 +157,7 @@ def _retry(task: Task, key: object, attempt: Callable[[], object], text: str, ti
             task.switch(None)
             return False
         if moves is None:
-            task.note("wait", text)
+            task.note(text, is_wait=True)
         moves = scheduler.moves
         left = None if deadline is None else deadline - scheduler.now
         is_foreign = key not in scheduler.system_locks  # then it is polled in real time

@@ -7,15 +7,15 @@ import mmap
 import os
 import re
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import cache
 from importlib.machinery import EXTENSION_SUFFIXES
 from types import FrameType
 from typing import Any, NamedTuple
 
 from spectrace.drivers.result import STANDARD_FOLDER
-from spectrace.races.events import CALL, OWN_PACKAGE, Place, classify_file
-from spectrace.races.schedules import Event
+from spectrace.races.events import CALL, OWN_PACKAGE, classify_file
+from spectrace.races.schedules import Event, Kind, Place
 from spectrace.races.tasks import Task, local
 
 # Their locks and queues only pass a call from thread to thread, so no switch there shows anything.
@@ -78,8 +78,8 @@ class Findings:
         self.has_server_timeout = False
         self.real_seconds = REAL_SECONDS
 
-    def is_relay(self, place: Place) -> bool:
-        package = place and find_package(place[0])
+    def is_relay(self, place: Place | None) -> bool:
+        package = place and find_package(place.file)
         if not package or package in self._traced:
             return False
         call = CALL.get(None)
@@ -87,7 +87,8 @@ class Findings:
 
     def add_limit(self, reason: str, remedy: str) -> None:
         if call := CALL.get(None):
-            begun = (x for x in reversed(call.events) if x[:2] == (call.thread, "call"))
+            own = (event for event in reversed(call.events) if event.thread == call.thread)
+            begun = (x for x in own if x.kind is Kind.CALL)
             reason += next((f", in `{event.text}`" for event in begun), "")
         self.limits.setdefault(remedy, reason)
 
@@ -170,22 +171,26 @@ def find_package(file: str) -> str | None:
     return None
 
 
-def list_sites(events: Iterable[Event]) -> dict[tuple[str, str], bool]:
-    """What kind of switch was reached in which file or package, and whether that is a framework."""
-    sites = {}
-    distinct = {(x.place, x.text) if x.place else id(x): x for x in events}
-    for event in distinct.values():
-        if event.place:
-            file = event.place[0]
-            kind = "sleeps" if event.text.startswith("sleep(") else "locks"
-            kind = {"": "lines", "store": "lines", "call": "lines", "after": "awaits"}.get(
-                event.text, kind
-            )
-            is_unrelated = kind == "locks" and classify_file(file) == "framework"
-            sites[kind, find_package(file) or os.path.basename(file)] = is_unrelated
-        elif event.kind in ("step", "wait"):
-            sites[
-                "statements and I/O",
-                os.path.basename(event.origin[-1][0]) if event.origin else "libraries",
-            ] = False
+class SwitchSite(NamedTuple):
+    kind: Kind
+    where: str
+    """A package, or the name of a file."""
+    is_unrelated: bool
+    """Is it a lock of a framework, which says nothing about the code under test?"""
+
+
+def list_sites(events: Sequence[Event]) -> set[SwitchSite]:
+    """Where threads could switch."""
+    files = {(x.kind, x.place.file) for x in events if x.place}
+    origins = {x.origin[-1:] for x in events if x.kind is Kind.STATEMENT}
+    sites = {_make_site(kind, file) for kind, file in files}
+    for origin in origins:
+        where = os.path.basename(origin[0].file) if origin else "libraries"
+        sites.add(SwitchSite(Kind.STATEMENT, where, False))
     return sites
+
+
+@cache
+def _make_site(kind: Kind, file: str) -> SwitchSite:
+    is_unrelated = kind is Kind.LOCK and classify_file(file) == "framework"
+    return SwitchSite(kind, find_package(file) or os.path.basename(file), is_unrelated)

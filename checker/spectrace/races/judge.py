@@ -48,6 +48,7 @@ class OrderJudge:
         self._starts = starts
         self._waiting = [call for call in calls if call.end is None]
         self._calls = [call for call in calls if call.end is not None and not call.is_aborted]
+        # A set of calls is an integer, in which bit i stands for `_calls[i]`.
         self._predecessors = [
             sum(1 << i for i, other in enumerate(self._calls) if (other.end or 0) < call.start)
             for call in self._calls
@@ -93,11 +94,12 @@ class OrderJudge:
                 yield link
                 continue
             for i, label, node in self._list_steps(done, link.node):
-                if (done | 1 << i, node) in seen:
+                # What can follow depends only on the calls that are done, and on the state.
+                if (_add_call(done, i), node) in seen:
                     continue
                 if label.signature not in returning or has_result(label, self._calls[i].result):
-                    seen.add((done | 1 << i, node))
-                    todo.append((done | 1 << i, Link(node, label, link)))
+                    seen.add((_add_call(done, i), node))
+                    todo.append((_add_call(done, i), Link(node, label, link)))
 
     def _describe_state(self, differences: Sequence[Mismatch]) -> Mismatch:
         first = differences[0]
@@ -115,7 +117,7 @@ class OrderJudge:
         for done, node, results in queue:
             for i, label, target in self._list_steps(done, node):
                 result = show_result(label) if i in shown else ""
-                following = (done | 1 << i, target, (*results[:i], result, *results[i + 1 :]))
+                following = (_add_call(done, i), target, (*results[:i], result, *results[i + 1 :]))
                 if following not in seen and len(seen) < MAX_CONFIGURATIONS:
                     seen.add(following)
                     queue.append(following)
@@ -132,6 +134,10 @@ class OrderJudge:
         call = self._calls[next(list_next(furthest, self._predecessors))]
         text = "no order of the calls is possible: the spec disables one that has returned"
         return MissingWait(text, f"{call.input.text} waits", "it returns")
+
+
+def _add_call(calls: int, index: int) -> int:
+    return calls | 1 << index
 
 
 def _join_choices(texts: Sequence[str]) -> str:

@@ -12,6 +12,7 @@ from typing import Any
 
 from spectrace.drivers.errors import DriverError
 from spectrace.races.patching import describe_unknown_version
+from spectrace.races.schedules import Kind, Place
 from spectrace.races.tasks import local
 
 STORES = ("STORE_ATTR", "STORE_SUBSCR", "STORE_SLICE", "STORE_GLOBAL", "STORE_DEREF")
@@ -19,6 +20,7 @@ CALLS = ("CALL", "CALL_KW", "CALL_FUNCTION_EX")
 ENTRIES = ("BEFORE_WITH", "BEFORE_ASYNC_WITH", "LOAD_SPECIAL")  # of a `with` statement
 # Python 3.11 has only `settrace`. With that, 3.12 crashes when a thread is stopped at an opcode.
 MONITORING: Any = getattr(sys, "monitoring", None)
+OPCODE_BYTES = 2
 TOOL_IDS = (3, 4, 5, 2)  # not those of debuggers and coverage
 
 
@@ -54,9 +56,9 @@ class LineTracer:
         if points and task and task.scheduler.tracer is self and frame.f_lasti not in points.exits:
             if event == "line" and task.can_switch():
                 self.unused.difference_update(points.modules)
-                task.switch("", (frame.f_code.co_filename, frame.f_lineno))
+                task.switch("", Place(frame.f_code.co_filename, frame.f_lineno), Kind.LINE)
             elif event == "opcode" and (text := points.uses.get(frame.f_lasti)):
-                task.switch(text, (frame.f_code.co_filename, frame.f_lineno))
+                task.switch(text, Place(frame.f_code.co_filename, frame.f_lineno), Kind.LINE)
         return frame.f_trace
 
     def enter_thread(self) -> None:
@@ -159,7 +161,10 @@ def _find_uses(code: CodeType) -> dict[int, str]:
     for step in dis.get_instructions(code):
         line = step.positions and step.positions.lineno
         if line and line in computed and step.opname in (*STORES, *CALLS):
-            uses[step.offset - 2 * is_extended] = "call" if step.opname in CALLS else "store"
+            # A long argument is in a prefix, whose offset is the one that a tracer gets.
+            uses[step.offset - OPCODE_BYTES * is_extended] = (
+                "call" if step.opname in CALLS else "store"
+            )
         if step.opname in ("BINARY_OP", *CALLS):
             computed.add(line)
         is_extended = step.opname == "EXTENDED_ARG"

@@ -22,16 +22,17 @@ from contextvars import ContextVar
 from functools import partial
 from time import monotonic
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.core.system.clocks import perf_counter
 from spectrace.drivers.aio.loop import INCARNATION, without_running_loop
 from spectrace.drivers.aio.patches import SharedContext
 from spectrace.races.adoption import adopt
 from spectrace.races.clocks import SKIPPED
-from spectrace.races.events import CALL, OWN_PACKAGE, Place
+from spectrace.races.events import CALL, OWN_PACKAGE
 from spectrace.races.findings import find_package
 from spectrace.races.patching import require_members, wrapping_all
+from spectrace.races.schedules import Kind, Place
 from spectrace.races.sockets import await_answer, is_readable
 from spectrace.races.tasks import MAIN, MAX_STOPS, Scheduler, Stuck, Task, uncontrolled
 
@@ -39,6 +40,8 @@ TICK = 1e-7  # between two timers, so that equal delays end in the order in whic
 BUSY_TURNS = 50  # after which a loop that never rests looks for answers
 SLEEP_CALLBACK = "_set_result_unless_cancelled"
 TIMEOUT_CALLBACK = re.compile(r"(?i)timed?_?out|cancel|exception|_release_waiter")
+# SQLite begins a transaction by itself, so its end belongs to the statement before.
+IMPLIED_ENDS = ("commit", "rollback")
 ONE_WORKER = (
     "blocking statements cannot overlap on the event loop that the calls share, so races between "
     "workers were not tested; give each call its own loop, as a `TestClient` without `with` does"
@@ -48,6 +51,12 @@ ACTION: ContextVar[str] = ContextVar("action")
 """The name of the action for which the driver's loop works."""
 
 
+class Timing(NamedTuple):
+    due: float
+    """In virtual time."""
+    delay: float
+
+
 class Loops:
     """What the loops do in one schedule."""
 
@@ -55,8 +64,8 @@ class Loops:
         self.epoch = monotonic() + SKIPPED.monotonic
         self.futures: dict[Any, bool] = {}
         """Tasks and the jobs of executors, and whether a call has started them."""
-        self.timers: dict[int, tuple[float, float]] = {}
-        """By the id of a timer: the virtual time at which it is due, and its delay."""
+        self.timers: dict[int, Timing] = {}
+        """By the id of a timer."""
         self.asides: dict[Any, Aside] = {}
         self.cleanups: dict[Hashable, Callable[[], object]] = {}
         """For the end of the calls, before `teardown`."""
@@ -67,8 +76,8 @@ class Loops:
         """For each thread that runs a loop, those of its current callback."""
         self.blocking: set[str] = set()
 
-    def note_blocking_step(self, task: Task, text: str) -> None:
-        if task not in self.blocking_steps or text in ("commit", "rollback"):  # of SQLite
+    def note_blocking_step(self, task: Task, statement: str) -> None:
+        if task not in self.blocking_steps or statement in IMPLIED_ENDS:
             return
         self.blocking_steps[task] += 1
         if self.blocking_steps[task] == 1 or not CALL.get(None):
@@ -261,7 +270,7 @@ def _get_owner(handle: Any) -> Any:
     return owner if isinstance(owner, asyncio.Task) else None
 
 
-def find_await(owner: Any) -> Place:
+def find_await(owner: Any) -> Place | None:
     """The innermost line outside asyncio at which a task waits."""
     awaited, place = owner.get_coro(), None
     while inspect.iscoroutine(awaited) and awaited.cr_suspended and (frame := awaited.cr_frame):
@@ -269,7 +278,7 @@ def find_await(owner: Any) -> Place:
         if file.startswith(OWN_PACKAGE):  # a statement says more than a line of its library
             place = None
         elif find_package(file) not in ("asyncio", "anyio", "contextlib"):
-            place = (file, frame.f_lineno)
+            place = Place(file, frame.f_lineno)
         awaited = awaited.cr_await
     return place
 
@@ -279,7 +288,7 @@ def _run_callback(task: Task, original: Callable[..., Any], handle: Any) -> None
     if (incarnation := handle._context.get(INCARNATION)) and incarnation.killed:
         return
     if (owner := _get_owner(handle)) and (place := find_await(owner)):
-        handle._context.run(task.note, "step", "after", place)
+        handle._context.run(task.note, "after", place, Kind.AWAIT)
     original(handle)
 
 
@@ -290,7 +299,7 @@ def _read_time(task: Task, original: Callable[..., Any], loop: Any) -> float:
 def _call_at(task: Task, original: Any, loop: Any, when: float, *args: Any, **kwargs: Any) -> Any:
     timer = original(loop, when, *args, **kwargs)
     loops, delay = task.scheduler.loops, round(when - loop.time(), 5)
-    loops.timers[id(timer)] = (task.scheduler.now + delay, delay)
+    loops.timers[id(timer)] = Timing(task.scheduler.now + delay, delay)
     loops.epoch += TICK
     return timer
 

@@ -16,6 +16,10 @@ from spectrace.drivers.errors import DriverError
 from spectrace.races.adoption import INVITED, accept_invitation
 from spectrace.races.tasks import Released, local
 
+# For a function that a wrapper calls: it, the wrapper and `call` below are the innermost frames,
+# and the frame at this depth has called the patched function.
+WRAPPER_DEPTH = 3
+
 
 def describe_unknown_version(change: str) -> DriverError:
     python = f"{platform.python_implementation()} {platform.python_version()}"

@@ -21,7 +21,7 @@ from spectrace.races.events import CALL, CallContext
 from spectrace.races.findings import Limit
 from spectrace.races.judge import Call, OrderJudge
 from spectrace.races.scenarios import Scenario
-from spectrace.races.schedules import Event, Schedule
+from spectrace.races.schedules import Event, Kind, Schedule
 from spectrace.races.transactions import TRANSACTIONS, OpenTransactions
 
 
@@ -132,7 +132,7 @@ class Run(ABC):
 
     @property
     def has_requests(self) -> bool:
-        return any(event.kind == "request" for event in self.schedule.events)
+        return any(event.kind is Kind.REQUEST for event in self.schedule.events)
 
     def describe_waiting(self) -> str:
         return " and ".join({f"`{call.input.text}`": 0 for call in self.waiting}) or "the driver"
@@ -154,7 +154,7 @@ class Run(ABC):
         self.has_overlap |= len(self.calls) > self._ended
         self._clock += 1
         self.calls[position] = Call(thread, input, self._clock)
-        self.schedule.events.append(Event(thread, "call", input.text))
+        self.schedule.events.append(Event(thread, Kind.CALL, input.text))
         assert input.label
         return make_input(self.graph.methods, self.driver._session, input, input.label)
 
@@ -178,7 +178,7 @@ class Run(ABC):
                 f"what `{call.input.name}` returns is not compared; give the action a parameter "
                 "`result`, or return nothing"
             )
-        self.schedule.events.append(Event(call.thread, "end", text))
+        self.schedule.events.append(Event(call.thread, Kind.END, text))
         return error is None or call.is_aborted
 
 

@@ -17,16 +17,17 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from types import FrameType
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.drivers.aio.patches import SharedContext, wrapping
 from spectrace.races.adoption import adopt_waiter, list_other_threads
-from spectrace.races.events import Place
 from spectrace.races.patching import (
+    WRAPPER_DEPTH,
     describe_unknown_version,
     require_members,
     wrapping_builtin,
 )
+from spectrace.races.schedules import Place
 from spectrace.races.tasks import Released, Stop, Task, local, uncontrolled
 
 RLock: Any = type(threading.RLock())
@@ -47,7 +48,12 @@ _count_items = queue.SimpleQueue.qsize
 _locked = _thread.LockType.locked
 
 
-def find_site(operation: str) -> tuple[str, Place]:
+class Site(NamedTuple):
+    operation: str
+    place: Place
+
+
+def find_site(operation: str) -> Site:
     """What the code has called, and where."""
     frame: FrameType = sys._getframe(2)
     module = frame.f_globals.get("__name__")
@@ -58,16 +64,21 @@ def find_site(operation: str) -> tuple[str, Place]:
         if module == f"{__package__}.scheduler":  # a pool's own thread
             break
         frame = outer
-    return operation, (frame.f_code.co_filename, frame.f_lineno)
+    return Site(operation, Place(frame.f_code.co_filename, frame.f_lineno))
 
 
 def _may_switch() -> bool:
     """May other threads run at the method of a lock whose wrapper asks this?"""
-    frame = sys._getframe(3)
+    frame = sys._getframe(WRAPPER_DEPTH)
     module = frame.f_globals.get("__name__")
     if module in LIBRARY:
         return frame.f_code.co_name not in QUIET_FUNCTIONS
     return module not in QUIET_MODULES
+
+
+def _is_used_directly() -> bool:
+    """Has the code called the method whose wrapper asks this, and not a queue or the like?"""
+    return sys._getframe(WRAPPER_DEPTH).f_globals.get("__name__") not in LIBRARY
 
 
 # locks
@@ -92,7 +103,7 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
             if task.wait_until(partial(_is_free, lock), text, limit, place):
                 continue
         if _may_switch():  # the holder may be gone by the time the code relies on it
-            task.switch(None, find_site("acquire")[1])
+            task.switch(None, find_site("acquire").place)
         return False
     task.scheduler.held[lock] = task
     task.acquired_at = task.points
@@ -103,14 +114,14 @@ def _release(task: Task, original: Callable[..., Any], lock: Any, *exception: ob
     text, place = find_site("release") if _may_switch() else ("", None)
     try:
         # Others must get to see it held, since they may only try it. Nobody tries that of a queue.
-        if text == "release" and task.acquired_at == task.points:
+        if place and task.acquired_at == task.points and _is_used_directly():
             task.switch(None, place)
     finally:
         adopt_waiter(task, lock, partial(original, lock, *exception))
         if not (isinstance(lock, RLock) and lock._is_owned()):
             task.scheduler.held.pop(lock, None)
-    if text:
-        task.note("step", text, place)
+    if place:
+        task.note(text, place)
         task.switch(None, place)
 
 
@@ -202,7 +213,7 @@ def _start(original: Callable[..., Any], thread: threading.Thread) -> None:
     started.is_relaying = task.scheduler.findings.is_relay(place)
     starter = sys._getframe(2).f_globals.get("__name__")
     started.is_lasting = starter in LASTING_WORKERS
-    task.note("step", text, place)
+    task.note(text, place)
     task.switch(None, place)
 
 

@@ -6,6 +6,7 @@ import linecache
 import os
 import re
 import textwrap
+import threading
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict, dataclass, field
 from itertools import groupby
@@ -15,7 +16,7 @@ from spectrace.core.report.text import STOPS
 from spectrace.core.report.units import format_count, format_seconds
 from spectrace.drivers.result import DriveResult
 from spectrace.races.events import HIDDEN, classify_file
-from spectrace.races.schedules import Event, Origin
+from spectrace.races.schedules import Event, Kind, Origin, Place
 from spectrace.races.tasks import FIRST_BACKGROUND
 
 TEXT_WIDTH = 100
@@ -24,6 +25,7 @@ MAX_STRETCH = 16  # lines of one thread in a row; of more, the middle is left ou
 MAX_LINES = 400
 COLUMNS = re.compile(r'(?<=SELECT )(?:[\w".]+(?: AS [\w"]+)?, )+[\w".]+(?: AS [\w"]+)?(?= FROM )')
 MAX_COLUMNS_WIDTH = 40
+LANE_KINDS = {Kind.CALL: "call", Kind.END: "end"}
 TABLE_PREFIX = re.compile(r'"\w+"\.(?=")')
 
 
@@ -39,7 +41,7 @@ class LaneEntry:
 
 def describe_events(events: Sequence[Event]) -> list[LaneEntry]:
     entries = []
-    events = [event for event in events if event.thread != HIDDEN]
+    events = [event for event in events if event.thread != HIDDEN and not _is_chore(event)]
     for number, stretch in groupby(_fold_libraries(events), key=lambda event: event.thread):
         is_caller = number < FIRST_BACKGROUND
         thread = f"thread {number}" if is_caller else f"background {number - FIRST_BACKGROUND + 1}"
@@ -51,12 +53,17 @@ def describe_events(events: Sequence[Event]) -> list[LaneEntry]:
 
 def choose_frames(events: Sequence[Event]) -> Callable[[str], bool]:
     """Which files does a traceback show? That of a request is mostly the framework's."""
-    has_requests = any(event.kind == "request" for event in events)
+    has_requests = any(event.kind is Kind.REQUEST for event in events)
     return lambda file: not has_requests or classify_file(file) != "framework"
 
 
+def _is_chore(event: Event) -> bool:
+    """Does a worker only fetch or finish a job? Then all its frames are in `threading`."""
+    return event.place is not None and event.place.file == threading.__file__
+
+
 def _is_statement(event: Event) -> bool:
-    return event.kind in ("step", "request") and event.place is None
+    return event.kind in (Kind.STATEMENT, Kind.REQUEST) and not event.is_wait
 
 
 def _fold_libraries(events: Sequence[Event]) -> Iterator[Event]:
@@ -65,16 +72,17 @@ def _fold_libraries(events: Sequence[Event]) -> Iterator[Event]:
     If there is no request and no statement, a library is itself under test, and nothing is folded.
     """
     explained = {event.origin for event in events if _is_statement(event)}
-    traced = {event.place[0] for event in events if event.place and not event.text}
+    traced = {event.place.file for event in events if event.place and event.kind is Kind.LINE}
     latest: dict[int, Origin] = {}
     for event in events:
-        file = event.place[0] if event.place else None
+        file = event.place.file if event.place else None
         if not (explained and file) or file in traced or classify_file(file) == "project":
             yield event
         elif event.origin in ((), latest.get(event.thread)) or event.origin in explained:
             continue
         else:
-            yield Event(event.thread, "step", "", event.origin[-1][:2])
+            caller = event.origin[-1]
+            yield Event(event.thread, Kind.LINE, "", Place(caller.file, caller.line))
         latest[event.thread] = event.origin
 
 
@@ -89,7 +97,7 @@ def _merge(events: list[Event]) -> Iterator[Event]:
     """Leaves out the further steps of a thread on one line."""
     for previous, event in zip([None, *events], events):
         is_same_line = previous and event.place and previous.place == event.place
-        if not (is_same_line and event.kind == "step"):
+        if not (is_same_line and not event.is_wait):
             yield event
 
 
@@ -102,17 +110,18 @@ def _abridge(entries: list[LaneEntry], most: int) -> list[LaneEntry]:
 
 
 def _make_entry(thread: str, event: Event) -> LaneEntry:
-    if event.kind == "request":
+    if event.kind is Kind.REQUEST:
         return LaneEntry(thread, "step", event.text)
-    text = f"waits: {event.text}" if event.kind == "wait" else event.text
+    kind = "wait" if event.is_wait else LANE_KINDS.get(event.kind, "step")
+    text = f"waits: {event.text}" if event.is_wait else event.text
     if event.place is None:
         frames = [f"{_name_file(file)}:{line} in {name}" for file, line, name in event.origin]
         if len(frames) > 4:
             frames[2:-1] = ["…"]
-        return LaneEntry(thread, event.kind, text, " → ".join(frames) or None)
+        return LaneEntry(thread, kind, text, " → ".join(frames) or None)
     file, line = event.place
     source = f"{os.path.basename(file)}:{line}  {linecache.getline(file, line).strip()}"
-    return LaneEntry(thread, event.kind, f"{source}  ({text})" if text else source)
+    return LaneEntry(thread, kind, f"{source}  ({text})" if text else source)
 
 
 def _name_file(file: str) -> str:

@@ -17,6 +17,7 @@ from typing import Any
 
 from spectrace.drivers.aio.patches import wrapping
 from spectrace.races.loops import Aside
+from spectrace.races.schedules import Kind
 from spectrace.races.tasks import local, uncontrolled
 
 POLL_SECONDS = 0.001  # how often a server is asked; no result depends on it
@@ -54,7 +55,7 @@ class RoundTrips(Aside):
         if local.task and local.task.can_switch():
             await self._pause(None)
         if text:
-            _note("step", text)
+            _note(text)
 
     async def exchange(self, request: Callable[[], Awaitable[Any]], text: str) -> Any:
         """Switches before the request arrives, and before its answer does."""
@@ -78,7 +79,7 @@ class RoundTrips(Aside):
 
     async def wait_until(self, ready: Callable[[], object], text: str) -> None:
         if not ready():
-            _note("wait", text)
+            _note(text, is_wait=True)
             await self._pause(ready)
 
     async def _pause(self, ready: Callable[[], object] | None) -> None:
@@ -99,11 +100,11 @@ def _resolve(future: Job) -> None:
         future.set_result(None)
 
 
-def _note(kind: str, text: str) -> None:
+def _note(text: str, is_wait: bool = False) -> None:
     if task := local.task:
         task.scheduler.findings.note_statement(text)
         if task.can_switch() and task.scheduler.is_settling:
-            task.record(kind, text)
+            task.record(Kind.STATEMENT, text, None, is_wait)
 
 
 def find_round_trips() -> RoundTrips | None:

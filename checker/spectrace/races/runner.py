@@ -16,11 +16,12 @@ from spectrace.drivers.player import Player
 from spectrace.drivers.result import DriveResult, describe_failure
 from spectrace.drivers.runner import SHRINK_SECONDS, DriveOptions, Stopwatch, stopping_at_interrupt
 from spectrace.drivers.saved import FailureStore, SavedSchedule
-from spectrace.races.findings import list_sites
+from spectrace.races.findings import SwitchSite, list_sites
 from spectrace.races.harness import confirm_failure
 from spectrace.races.playing import Run
 from spectrace.races.result import ConcurrentResult, choose_frames, describe_events
 from spectrace.races.scenarios import Scenario
+from spectrace.races.schedules import SWITCHES, Kind
 from spectrace.races.searching import Searcher
 from spectrace.races.shrinking import RANDOM_SCHEDULES, ScheduleShrinker
 from spectrace.races.tasks import FIRST_BACKGROUND
@@ -52,7 +53,7 @@ class ConcurrentRunner:
         self.result = ConcurrentResult("accept", spec.title, name, options.seed, spec.coverage)
         self.result.threads = threads
         self.result.lacks_lines = not (self.searcher.is_async or self.searcher.tracer)
-        self._sites: dict[tuple[str, str], bool] = {}
+        self._sites: set[SwitchSite] = set()
         self._schedules = schedules or DEFAULT_SCHEDULES
         self._rng = random.Random(options.seed)
         self._waiting: Counter[str] = Counter()
@@ -219,7 +220,7 @@ class ConcurrentRunner:
         findings = searcher.findings
         result.warnings += findings.warnings
         result.extensions = sorted(findings.extensions)
-        for kind, where in sorted(self._sites):
+        for kind, where in sorted({(SWITCHES[x.kind], x.where) for x in self._sites}):
             result.switched_at.setdefault(kind, []).append(where)
         self._judge_jobs()
         if findings.limits:
@@ -238,7 +239,7 @@ class ConcurrentRunner:
         if not result.overlapping:
             raise self._describe_no_overlap()
         self._judge_comparisons()
-        if all(self._sites.values()):
+        if all(site.is_unrelated for site in self._sites):
             warn(
                 "threads have switched only at the locks of libraries; if those are not what you "
                 "test, name your modules in `switch_in`"
@@ -259,9 +260,7 @@ class ConcurrentRunner:
             warn(f"`switch_in` has `{name}`, but no call has run a line of it")
 
     def _judge_jobs(self) -> None:
-        is_seen = any(
-            kind != "awaits" and not unrelated for (kind, _), unrelated in self._sites.items()
-        )
+        is_seen = any(x.kind is not Kind.AWAIT and not x.is_unrelated for x in self._sites)
         if self._has_parallel_jobs and not is_seen:
             reason = "hands jobs to several threads, but no job has reached a switch"
             self.searcher.findings.add_limit(reason, "name the modules of the jobs in `switch_in`")

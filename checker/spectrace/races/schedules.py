@@ -4,26 +4,84 @@ from __future__ import annotations
 
 import random
 from collections.abc import Mapping, Sequence
+from enum import Enum, auto
 from typing import NamedTuple
 
-Point = tuple[int, int, int]  # a thread, its call, and how often it could be switched in that call
-Origin = tuple[tuple[str, int, str], ...]  # files, lines and functions, the outermost first
+# A thread, its call, and how often it could be switched in that call. It is a plain tuple, since
+# each switch makes one.
+Point = tuple[int, int, int]
 NO_CALL = -1
 MAX_POINTS = 20_000  # without a call beginning or ending; then the calls count as waiting
 MAX_STREAK = 100  # points after which a thread lets the next one run, since it may be spinning
+
+
+class Place(NamedTuple):
+    file: str
+    line: int
+
+
+class Frame(NamedTuple):
+    file: str
+    line: int
+    function: str
+
+
+Origin = tuple[Frame, ...]  # the outermost first
+
+
+class Kind(Enum):
+    """What an event is. Its text is only for the reader."""
+
+    CALL = auto()
+    END = auto()
+    REQUEST = auto()
+    RESPONSE = auto()
+    STATEMENT = auto()
+    """Also any other I/O."""
+    LOCK = auto()
+    """Also a queue, a future and the like."""
+    LINE = auto()
+    SLEEP = auto()
+    AWAIT = auto()
+
+
+# How a result calls them.
+SWITCHES = {
+    Kind.STATEMENT: "statements and I/O",
+    Kind.LOCK: "locks",
+    Kind.LINE: "lines",
+    Kind.SLEEP: "sleeps",
+    Kind.AWAIT: "awaits",
+}
 
 
 class Event(NamedTuple):
     """One line in the lane of a thread."""
 
     thread: int
-    kind: str
-    """"call", "request", "step", "wait" or "end"."""
+    kind: Kind
     text: str
-    place: tuple[str, int] | None = None
-    """The file and line of a lock or the like; None for a statement."""
+    place: Place | None = None
+    """Where a lock or the like is used; None for a statement."""
     origin: Origin = ()
     """The lines of the application that have led there."""
+    is_wait: bool = False
+
+    @property
+    def is_step(self) -> bool:
+        """Could threads switch before it, without this one having to wait?"""
+        return self.kind in SWITCHES and not self.is_wait
+
+
+class Choice(NamedTuple):
+    """A point at which more than one thread could have gone on."""
+
+    point: Point
+    others: Sequence[int]
+    """The threads that were not chosen."""
+    is_preemption: bool
+    """Would choosing one of them interrupt work that can go on?"""
+    events_before: int
 
 
 class Schedule:
@@ -49,9 +107,7 @@ class Schedule:
         self._streak = 0
         self.taken: dict[Point, int] = {}
         """The exceptions that were made, which are enough to repeat the schedule."""
-        self.options: list[tuple[Point, Sequence[int], bool, int]] = []
-        """Each point with a choice: the other threads, whether choosing one would be a preemption,
-        and the number of events before it."""
+        self.options: list[Choice] = []
         self.switches = 0
         """How often another thread has run while one was in the middle of its work."""
         self.preemptions = 0
@@ -95,7 +151,7 @@ class Schedule:
         if chosen != usual:
             self.taken[point] = chosen
         possible.remove(chosen)
-        self.options.append((point, possible, can_go_on and is_inside, len(self.events)))
+        self.options.append(Choice(point, possible, can_go_on and is_inside, len(self.events)))
         self._streak = self._streak + 1 if chosen == current else 0
         self.switches += is_inside and chosen != current
         self.preemptions += can_go_on and is_inside and chosen != current

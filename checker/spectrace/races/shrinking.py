@@ -7,6 +7,7 @@ import random
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import chain, combinations, count
+from typing import NamedTuple
 
 from spectrace.core.system.clocks import perf_counter
 from spectrace.races.playing import Run
@@ -18,6 +19,15 @@ RANDOM_SCHEDULES = 40  # for each smaller scenario
 MAX_PAIRS = 12  # of requests that are tried on their own
 SYSTEMATIC_SCHEDULES = 500
 MAX_LENGTH_FOR_PAIRS = 12
+
+
+class _Candidate(NamedTuple):
+    """A schedule to try. The fields are in the order of their priority."""
+
+    preemptions: int
+    length: int
+    age: int
+    forced: dict[Point, int]
 
 
 class ScheduleShrinker:
@@ -147,28 +157,28 @@ class ScheduleShrinker:
     def _interrupt_first_thread(self, scenario: Scenario) -> Iterator[Run]:
         plain = self._searcher.repeat(scenario, {})
         yield plain
-        latest = {events: (point, others) for point, others, _, events in plain.schedule.options}
+        latest = {choice.events_before: choice for choice in plain.schedule.options}
         for position, event in enumerate(plain.schedule.events):
-            if position in latest and event.kind == "step" and event.origin:
-                point, others = latest[position]
-                for other in others:
-                    yield self._searcher.repeat(plain.scenario, {point: other})
+            if (choice := latest.get(position)) and event.is_step and event.origin:
+                for other in choice.others:
+                    yield self._searcher.repeat(plain.scenario, {choice.point: other})
 
     def _list_by_preemptions(self) -> Iterator[Run]:
         """The schedules with fewer preemptions than the best one, those with the fewest first."""
         numbers = count()
-        queue: list[tuple[int, int, int, dict[Point, int]]] = [(0, 0, 0, {})]
+        queue = [_Candidate(0, 0, 0, {})]
         for _ in range(SYSTEMATIC_SCHEDULES):
-            if not queue or queue[0][0] >= self.best.schedule.preemptions:
+            if not queue or queue[0].preemptions >= self.best.schedule.preemptions:
                 return
-            preemptions, _, _, forced = heapq.heappop(queue)
-            run = self._searcher.repeat(self.best.scenario, forced)
+            candidate = heapq.heappop(queue)
+            run = self._searcher.repeat(self.best.scenario, candidate.forced)
             yield run
-            for point, others, is_preemption, _ in reversed(run.schedule.options):
-                if point in forced:
+            # Only points after the last forced one are varied, so no schedule comes up twice.
+            for choice in reversed(run.schedule.options):
+                if choice.point in candidate.forced:
                     break
-                for other in others:
-                    longer = {**forced, point: other}
-                    heapq.heappush(
-                        queue, (preemptions + is_preemption, len(longer), -next(numbers), longer)
-                    )
+                preemptions = candidate.preemptions + choice.is_preemption
+                for other in choice.others:
+                    forced = {**candidate.forced, choice.point: other}
+                    longer = _Candidate(preemptions, len(forced), -next(numbers), forced)
+                    heapq.heappush(queue, longer)

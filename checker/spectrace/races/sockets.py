@@ -159,7 +159,7 @@ def wait_for_input(
     source = f"an answer from {channel.peer}" if channel else "input"
     task.scheduler.moves += 1
     if is_needed:
-        task.note("wait", source)
+        task.note(source, is_wait=True)
     is_outside = not sockets.inner.keys() >= set(fds)
     if is_outside and not is_needed:
         sockets.readers[task] = channel

@@ -22,6 +22,7 @@ from spectrace.races.transactions import note_statement
 ENDS_TRANSACTION = re.compile(r"\s*(commit|end|release)\b", re.IGNORECASE)
 RETURNS_ROWS = re.compile(r"(?!\s*select).*\breturning\b", re.IGNORECASE | re.DOTALL)
 LEGACY = -1  # sqlite3.LEGACY_TRANSACTION_CONTROL
+PRIMARY_CODE = 0xFF  # the bits of an extended error code that give its kind
 COMMITTING_VALUES = {"isolation_level": None, "autocommit": True}  # to assign them commits
 
 _execute = sqlite3.Cursor.execute
@@ -63,7 +64,7 @@ def _retry(
             _track_transaction(task, connection)
         if is_first:
             scheduler.moves += 1
-            task.note("wait", "the database is locked")
+            task.note("the database is locked", is_wait=True)
             is_first = False
         task.wait(partial(task.has_moved, scheduler.moves), deadline - scheduler.now)
 
@@ -80,7 +81,7 @@ def _run_without_waiting(
 
 def _would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error) -> bool:
     """SQLite fails at once if a reader wants to write, since waiting could be a deadlock."""
-    if getattr(error, "sqlite_errorcode", 0) & 0xFF != sqlite3.SQLITE_BUSY:
+    if getattr(error, "sqlite_errorcode", 0) & PRIMARY_CODE != sqlite3.SQLITE_BUSY:
         return False
     if ENDS_TRANSACTION.match(text):
         return True
@@ -89,7 +90,7 @@ def _would_wait(connection: sqlite3.Connection, text: str, error: sqlite3.Error)
         checkpoint = partial(_ask, connection, "pragma wal_checkpoint(passive)")
         _run_without_waiting(connection, checkpoint, milliseconds)
     except sqlite3.OperationalError as refusal:
-        return refusal.sqlite_errorcode & 0xFF != sqlite3.SQLITE_LOCKED
+        return refusal.sqlite_errorcode & PRIMARY_CODE != sqlite3.SQLITE_LOCKED
     return True
 
 

@@ -6,16 +6,19 @@ import _thread
 import sys
 import threading
 import traceback
-from collections.abc import Callable, Hashable, Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Hashable
+from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import wraps
 from time import sleep
-from typing import Any
+from typing import Any, ParamSpec, TypeVar
 
-from spectrace.races.events import CALL, Place, make_event
-from spectrace.races.schedules import NO_CALL
+from spectrace.races.events import CALL, make_event
+from spectrace.races.schedules import NO_CALL, Kind, Place
 
 Scheduler = Any  # its module imports this one
+P = ParamSpec("P")
+T = TypeVar("T")
 
 MAIN = 0  # the thread that calls `drive`; it runs `setup`, `observe`, `teardown` and async actions
 FIRST_BACKGROUND = 1_000  # the number of the first thread that the code starts
@@ -100,23 +103,26 @@ class Task:
     """Its `points` when it last took a lock."""
     cleanups: dict[Hashable, Callable[[], object]] = field(default_factory=dict)
 
-    def can_switch(self, place: Place = None) -> bool:
+    def can_switch(self, place: Place | None = None) -> bool:
         if self.is_stopped or self.is_released or self.scheduler.findings.is_relay(place):
             return False
         return self.number != MAIN or self.scheduler.is_settling
 
-    def switch(self, text: str | None, place: Place = None) -> None:
+    def switch(self, text: str | None, place: Place | None = None, kind: Kind = Kind.LOCK) -> None:
+        """Lets others run, and then notes the step that follows, if it has a text."""
         self.scheduler.moves += 1
         if self.can_switch(place):
             self.scheduler.hand_over(self)
         if text is not None:
-            self.note("step", text, place)
+            self.note(text, place, kind)
 
-    def switch_around(self, operation: Callable[[], Any], text: str, place: Place = None) -> Any:
+    def switch_around(
+        self, operation: Callable[[], Any], text: str, place: Place | None = None
+    ) -> Any:
         self.switch(text, place)
         return self.switch_after(operation, place)
 
-    def switch_after(self, operation: Callable[[], Any], place: Place = None) -> Any:
+    def switch_after(self, operation: Callable[[], Any], place: Place | None = None) -> Any:
         """An answer or an error may be stale by the time the code uses it, as for a cache."""
         try:
             result = operation()
@@ -126,17 +132,21 @@ class Task:
         self.switch(None, place)
         return result
 
-    def note(self, kind: str, text: str, place: Place = None) -> None:
+    def note(
+        self, text: str, place: Place | None = None, kind: Kind = Kind.LOCK, is_wait: bool = False
+    ) -> None:
+        """kind: what is at `place`. An event without a place is a statement."""
         scheduler = self.scheduler
         if place is None:
+            kind = Kind.STATEMENT
             scheduler.findings.note_statement(text)
-        if self.can_switch(place) and scheduler.is_settling:
+        if scheduler.is_settling and self.can_switch(place):
             if place is None and not self.is_in_client:
                 scheduler.loops.note_blocking_step(self, text)
-            self.record(kind, text, place)
+            self.record(kind, text, place, is_wait)
 
-    def record(self, kind: str, text: str, place: Place = None) -> None:
-        event = make_event(self.number or FIRST_BACKGROUND, kind, text, place)
+    def record(self, kind: Kind, text: str, place: Place | None, is_wait: bool) -> None:
+        event = make_event(self.number or FIRST_BACKGROUND, kind, text, place, is_wait)
         self.scheduler.schedule.events.append(event)
 
     def wait(
@@ -174,10 +184,14 @@ class Task:
             self.is_relaying = False
 
     def wait_until(
-        self, ready: Callable[[], object], text: str, timeout: float | None, place: Place = None
+        self,
+        ready: Callable[[], object],
+        text: str,
+        timeout: float | None,
+        place: Place | None = None,
     ) -> bool:
         self.scheduler.moves += 1
-        self.note("wait", text, place)
+        self.note(text, place, Kind.SLEEP if self.is_sleeping else Kind.LOCK, is_wait=True)
         return self.wait(ready, timeout, is_relaying=self.scheduler.findings.is_relay(place))
 
     def has_moved(self, moves: int) -> bool:
@@ -256,11 +270,22 @@ def on_exit(key: Hashable, cleanup: Callable[[], object]) -> None:
         task.cleanups[key] = cleanup
 
 
-@contextmanager
-def uncontrolled() -> Iterator[None]:
-    """No switch happens in this block, and its locks, clocks and new threads are the real ones."""
-    task, local.task = local.task, None
-    try:
-        yield
-    finally:
-        local.task = task
+class uncontrolled:
+    """No switch happens in this block, and its locks, clocks and new threads are the real ones.
+
+    It is also a decorator. As a generator, it would cost a tenth of a short schedule.
+    """
+
+    def __enter__(self) -> None:
+        self._task, local.task = local.task, None
+
+    def __exit__(self, *exception: object) -> None:
+        local.task = self._task
+
+    def __call__(self, function: Callable[P, T]) -> Callable[P, T]:
+        @wraps(function)
+        def call(*args: P.args, **kwargs: P.kwargs) -> T:
+            with uncontrolled():
+                return function(*args, **kwargs)
+
+        return call

@@ -30,7 +30,7 @@ from spectrace.races.loops import find_await
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Scenario
 from spectrace.races.scheduler import Scheduler
-from spectrace.races.schedules import MAX_POINTS, Event, Schedule
+from spectrace.races.schedules import MAX_POINTS, Event, Kind, Schedule
 from spectrace.races.tasks import (
     FIRST_BACKGROUND,
     MAX_STOPS,
@@ -402,7 +402,7 @@ def _has_cancelled(futures: Mapping[Any, bool]) -> bool:
 def _count_switches(events: list[Event]) -> int:
     """With event loops, a call has several threads, and a thread has several calls."""
     pairs = itertools.pairwise(event for event in events if 0 < event.thread < FIRST_BACKGROUND)
-    return sum(one.thread != other.thread and one.kind != "end" for one, other in pairs)
+    return sum(one.thread != other.thread and one.kind is not Kind.END for one, other in pairs)
 
 
 def _list_allowed() -> tuple[type[BaseException], ...]:

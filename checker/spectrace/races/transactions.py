@@ -77,8 +77,8 @@ def note_statement(connection: Any, text: str) -> None:
         places.pop(connection, None)
     elif transactions.is_setting_up and WRITES.search(text):
         place = ""
-        for file, line, _ in find_origin(sys._getframe())[:1]:
-            place = f" at {shorten_path(file)}:{line}"
+        for frame in find_origin(sys._getframe())[:1]:
+            place = f" at {shorten_path(frame.file)}:{frame.line}"
         places.setdefault(connection, place)
     elif connection in places and CALL.get(None) is not None:
         if hasattr(connection, "in_transaction"):  # programs do share a connection of SQLite

@@ -79,7 +79,7 @@ class Psycopg(Library):
             note_statement(connection, text)
             if not has_switched:
                 task.switch(None)
-            task.note("step", text)
+            task.note(text)
         run = partial(self._run, original, connection)
         if not is_autocommit_write(connection, steps):
             return run(steps, *args, **kwargs)

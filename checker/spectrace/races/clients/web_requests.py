@@ -14,7 +14,7 @@ from typing import Any
 from spectrace.drivers.aio.patches import wrapping
 from spectrace.races.events import AWAITED_AT, CALL, find_origin
 from spectrace.races.patching import require_members
-from spectrace.races.schedules import Event
+from spectrace.races.schedules import Event, Kind
 from spectrace.races.tasks import uncontrolled
 
 
@@ -80,7 +80,9 @@ def _note_request(method: str, path: str, query: object = None) -> None:
     if call := CALL.get(None):
         text = f"{method} {path}?{query}" if query else f"{method} {path}"
         call.has_request = True
-        call.events.append(Event(call.thread, "request", text, None, find_origin(sys._getframe(2))))
+        call.events.append(
+            Event(call.thread, Kind.REQUEST, text, None, find_origin(sys._getframe(2)))
+        )
 
 
 def _send_wsgi(original: Any, client: Any, environ: Any, *args: Any, **kwargs: Any) -> Any:
