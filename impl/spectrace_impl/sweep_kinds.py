@@ -15,6 +15,7 @@ from spectrace.core.spec.typed.model import Model
 from spectrace.core.system.clocks import perf_counter
 from spectrace.experiments.sweeps.costs import message_figures
 from spectrace.experiments.sweeps.kind import (
+    OMISSIONS,
     Figure,
     Row,
     RunKind,
@@ -110,6 +111,7 @@ def _measure_run(model: Model, run: SweepRun) -> Row:
         "property": result.property,
         "message": result.message,
         "exit": int(result.exit),
+        OMISSIONS: result.not_checked_data(),
         # Omit the sizes that the protocol makes unbounded
         "sizes": {
             n: v for n, v in sizes.items() if n in run.sizes or n not in result.plan.protocol.sizes
@@ -191,6 +193,7 @@ def _measure_comparison(model: Model, run: SweepRun) -> Row:
         "property": result.property,
         "message": "no client got a reply" if silent else result.message,
         "exit": int(Exit.UNKNOWN if silent else result.exit),
+        OMISSIONS: result.not_checked_data(),
         "sizes": run.sizes,
         **figures,
     }

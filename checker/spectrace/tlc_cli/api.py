@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -15,6 +15,7 @@ from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.errors import Error, UsageError
 from spectrace.core.base.exits import Exit, describe_error
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.version import __version__
 from spectrace.tlc_cli.flags import Settings, parse_arguments
 from spectrace.tlc_cli.messages import Code, MessageWriter, format_duration, format_now
@@ -36,6 +37,11 @@ class TlcResult(CommandResult):
     """As for `check` or `simulate`, "ok" after a translation, or "error"."""
     result: Result | None = None
     """That of the search or of the walks."""
+    omissions: list[NotChecked] = field(default_factory=list, repr=False)
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return self.omissions
 
     @property
     def verdict_exit(self) -> int:
@@ -45,7 +51,12 @@ class TlcResult(CommandResult):
         return [line for text in self.output for line in text.split("\n")]
 
     def data(self) -> dict[str, Any]:
-        return {"verdict": str(self.verdict), "exit": self.exit, "lines": self.lines()}
+        return {
+            "verdict": str(self.verdict),
+            "exit": self.exit,
+            "lines": self.lines(),
+            "not_checked": self.not_checked_data(),
+        }
 
 
 @validate_arguments
@@ -163,3 +174,5 @@ def _run(
     session.flush_output()
     run.verdict = session.verdict
     run.result = session.result
+    run.omissions = session.list_omissions()
+    session.write_omissions(run.omissions, run.fails_strictly)

@@ -13,12 +13,14 @@ from typing import Any
 from spectrace.core.base.arguments import choose_seed
 from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.limits import Limits
+from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked, mark_intended
 from spectrace.core.checking.options import find_end
 from spectrace.core.checking.tla.loader import TlaLoader
 from spectrace.core.checking.tla.search import check_postconditions
 from spectrace.core.engines.results import Result
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.report.account import NOT_IN_WALKS, USE_CHECK
 from spectrace.core.report.text.verdicts import STOPS
 from spectrace.core.tla.algorithms.loading import CHOICES
 from spectrace.core.tla.replay import Failure, rehearse
@@ -61,6 +63,8 @@ class Session(TlaLoader):
         """What `TLCGet("config")` says of the command line."""
         self.held: list[str] | None = None
         """The output of the spec that waits for the message on the initial states."""
+        self._omissions: list[NotChecked] = []  # beside those of the result
+        self._has_checked_postconditions = False
         self._print_line = print_line
         self._printed = 0  # lines
         self._batch: list[str] = []
@@ -112,9 +116,11 @@ class Session(TlaLoader):
         self._write_warnings(opened.model)
         if self.settings.mode != "bfs" and opened.model.initial_properties:
             # Smoke tests rely on this: they begin in random states, and check a refinement.
-            names = ", ".join(dict.fromkeys(each.name for each in opened.model.initial_properties))
-            text = f"As in TLC, a simulation does not check what {names} says of the first state."
-            writer.write_warning(text, is_urgent=True)
+            reason = "a simulation does not check what it says of the first state"
+            self._omissions += [
+                NotChecked(Unchecked.PROPERTY, each.name, reason, USE_CHECK, each.location.place)
+                for each in opened.model.initial_properties
+            ]
             opened.model = opened.evaluator.model = replace(opened.model, initial_properties=())
         return opened
 
@@ -225,11 +231,31 @@ class Session(TlaLoader):
             self.verdict = "unknown"
         text = f"The run was cut short by {STOPS.get(cause, cause)}, and is not exhaustive."
         text += f"\n{remark}" if remark else ""
+        if self.verdict == "unknown" and cause in PLANNED_STOPS:
+            reason = f"beyond {STOPS.get(cause, cause)}"
+            entry = NotChecked(Unchecked.STATES, "states", reason, "let it finish")
+            self._omissions.append(entry)
         if cause in (*PLANNED_STOPS, "interrupt"):
             self.writer.write(Code.GENERAL, text)
             return INTERRUPTED if cause == "interrupt" else Status.SUCCESS
         self.writer.write_error(Code.GENERAL, text)
         return Status.ERROR
+
+    def list_omissions(self) -> list[NotChecked]:
+        model = self.opened.model if self.opened else None
+        entries = self.result.not_checked if self.result else []
+        if model and self._has_checked_postconditions:
+            names = {each.name for each in model.postconditions}
+            entries = [x for x in entries if x.subject not in names or x.reason != NOT_IN_WALKS]
+        return mark_intended([*entries, *self._omissions], model.intended if model else ())
+
+    def write_omissions(self, entries: list[NotChecked], fails: bool) -> None:
+        """Warns of those that are not intended, unless that has been done after loading."""
+        written = self.opened.model.warnings if self.opened and not fails else ()
+        new = [entry for entry in entries if not (entry.intended or entry.warning in written)]
+        is_urgent = fails or any(entry.kind is Unchecked.PROPERTY for entry in new)
+        for line in format_not_checked(new, fails):
+            self.writer.write_warning(line, is_urgent)
 
     def check_postconditions(self, found: Failure | None) -> int:
         """Evaluates them where `check` does not: after a violation, a limit or a simulation."""
@@ -240,6 +266,7 @@ class Session(TlaLoader):
                 graph = Counterexample(found.behaviour, printer).graph
             self.evaluator.context.counterexample = graph
         failure = check_postconditions(self.evaluator)
+        self._has_checked_postconditions = True
         return self.write_failure(failure) if failure else Status.SUCCESS
 
 

@@ -21,6 +21,7 @@ class Unchecked(StrEnum):
     """The kinds of what can remain unchecked. Their values are stable."""
 
     ACTION = "action"
+    ALGORITHM = "algorithm"
     ARGUMENT = "argument"
     ASSUMPTION = "assumption"
     CLOCK = "clock"

@@ -146,6 +146,13 @@ class Source:
         local = Span(span.line - offset, span.column, span.end_line - offset, span.end_column)
         return self.imported[module - 1], local
 
+    def locate(self, span: Span | None) -> str | None:
+        """`file:line`"""
+        if span is None:
+            return None
+        source, span = self.place(span)
+        return f"{source.name}:{span.line}"
+
     def snippet(self, span: Span) -> str:
         """The text at a span. If the span has several lines, only the first, followed by " …"."""
         if span.line == span.end_line:

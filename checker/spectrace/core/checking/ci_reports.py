@@ -9,13 +9,14 @@ from __future__ import annotations
 
 import os
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from spectrace.core.base.errors import CODES
 from spectrace.core.base.escaping import printable
+from spectrace.core.base.not_checked import Unchecked, format_not_checked
 from spectrace.core.base.source import Span
 
 if TYPE_CHECKING:
@@ -28,7 +29,10 @@ OUTCOMES = {  # status of a case → the id, level and description of its rule
     "FAIL": ("unexpected", "error", "An instance is not as the spec expects"),
     "unknown": ("no-verdict", "warning", "A limit was reached before a verdict"),
 }
-CAVEAT = {"caveat": "The result is not for all that the spec says"}
+OMISSIONS = {
+    "caveat": "The result is not for the PlusCal algorithm",
+    "not-checked": "The result does not cover all that the spec says",
+}
 
 
 @dataclass(frozen=True)
@@ -47,8 +51,8 @@ class CiFinding:
     steps: Sequence[tuple[str, int | None]] = ()
 
 
-def collect_findings(cases: Iterable[Case]) -> Iterator[CiFinding]:
-    """The errors in the specs, and the instances with an unexpected or unknown result."""
+def collect_findings(cases: Iterable[Case], strict: bool = False) -> Iterator[CiFinding]:
+    """The errors in the specs, the unexpected or unknown results, and what was not checked."""
     for case in cases:
         for diagnostic in case.diagnostics:
             lines = [diagnostic.message]
@@ -68,14 +72,13 @@ def collect_findings(cases: Iterable[Case]) -> Iterator[CiFinding]:
             rule, level, _ = OUTCOMES[case.status]
             span = Span(case.line, 1, case.line, 1) if case.line else None
             yield CiFinding(rule, level, case.title, case.text, case.file, span, case.steps)
-        if case.caveat:
-            yield CiFinding(
-                "caveat", "warning", case.title, _describe_caveat(case), case.file, None
-            )
-
-
-def _describe_caveat(case: Case) -> str:
-    return f"{case.found}: {case.caveat}"
+        for entry in case.unintended:
+            file, _, line = (entry.place or "").rpartition(":")
+            span = Span(int(line), 1, int(line), 1) if line.isdecimal() else None
+            rule = "caveat" if entry.kind is Unchecked.ALGORITHM else "not-checked"
+            level = "error" if strict else "warning"
+            (text,) = format_not_checked([entry])
+            yield CiFinding(rule, level, case.title, text, file if span else case.file, span)
 
 
 def relative(file: str) -> str:
@@ -90,11 +93,12 @@ def relative(file: str) -> str:
 # JUnit
 
 
-def junit(cases: Sequence[Case]) -> str:
+def junit(cases: Sequence[Case], strict: bool = False) -> str:
     """A JUnit report: a suite for each spec, a test for each instance."""
     from xml.etree import ElementTree as xml
 
     root = xml.Element("testsuites", name="spectrace")
+    cases = [_apply_strictness(case) for case in cases] if strict else cases
     for file, spec in dict.fromkeys((c.file, c.spec) for c in cases):
         suite_cases = [c for c in cases if (c.file, c.spec) == (file, spec)]
         name = printable(spec)
@@ -125,27 +129,34 @@ def junit(cases: Sequence[Case]) -> str:
                 message = printable(c.problems[0]) if c.problems else "failed"
                 xml.SubElement(case, kind, message=message).text = printable(c.text)
             if c.status == "skipped":
-                xml.SubElement(case, "skipped", message="slow")
-            if c.caveat:
-                xml.SubElement(case, "system-out").text = printable(_describe_caveat(c))
+                xml.SubElement(case, "skipped", message="slow" if c.instance else "not tested")
+            if lines := format_not_checked(c.not_checked):
+                xml.SubElement(case, "system-out").text = printable("\n".join(lines))
     xml.indent(root)
     return (
         '<?xml version="1.0" encoding="UTF-8"?>\n' + xml.tostring(root, encoding="unicode") + "\n"
     )
 
 
+def _apply_strictness(case: Case) -> Case:
+    """A pass with an entry that is not intended counts as an error."""
+    if case.status in OUTCOMES or not case.unintended:
+        return case
+    return replace(case, status="unknown", problems=format_not_checked(case.unintended))
+
+
 # SARIF
 
 
-def sarif(cases: Sequence[Case]) -> str:
+def sarif(cases: Sequence[Case], strict: bool = False) -> str:
     """A SARIF 2.1.0 log.
 
     The steps of a counterexample are a code flow, which viewers show beside the spec.
     """
     import json
 
-    all_findings = list(collect_findings(cases))
-    texts = {rule: text for rule, _, text in OUTCOMES.values()} | CAVEAT | CODES
+    all_findings = list(collect_findings(cases, strict))
+    texts = {rule: text for rule, _, text in OUTCOMES.values()} | OMISSIONS | CODES
     rules = [
         {"id": rule, "shortDescription": _sarif_message(texts[rule])}
         for rule in dict.fromkeys(finding.rule for finding in all_findings)
@@ -208,9 +219,9 @@ def _sarif_location(file: str, span: Span | None) -> dict[str, Any]:
 # GitHub
 
 
-def github(cases: Iterable[Case]) -> str:
+def github(cases: Iterable[Case], strict: bool = False) -> str:
     """Workflow commands, one per line, that make GitHub show errors in a pull request."""
-    return "".join(_annotation(finding) + "\n" for finding in collect_findings(cases))
+    return "".join(_annotation(finding) + "\n" for finding in collect_findings(cases, strict))
 
 
 def _annotation(finding: CiFinding) -> str:

@@ -13,12 +13,14 @@ from spectrace.core.base import arguments
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.loading import PlusCalChoice, choose_loader
 from spectrace.core.checking.options import find_end, loading_within, shorten_limits
 from spectrace.core.engines.results import Limits, Trace
 from spectrace.core.models.outcomes import ScenarioOutcome
 from spectrace.core.models.presenter import Presenter
 from spectrace.core.report import text as report
+from spectrace.core.report.account import intend
 from spectrace.core.system.clocks import perf_counter
 
 if TYPE_CHECKING:
@@ -45,6 +47,7 @@ class Scenarios(CommandResult):
         self.presenters = [presenter for presenter, _ in results]
         self.found = [outcome for _, outcome in results]
         self.total = seconds
+        self.dropped: list[str] = []
 
     @property
     def trace(self) -> Trace | None:
@@ -69,6 +72,15 @@ class Scenarios(CommandResult):
             Exit.UNKNOWN if any(outcome.status == "unknown" for outcome in self.found) else Exit.OK
         )
 
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        reason = "it has no number, as the steps of a printed trace do"
+        entries = [NotChecked(Unchecked.EVENT, x, reason, "give it one") for x in self.dropped]
+        entries += [entry for presenter in self.presenters for entry in presenter.omissions]
+        if any(outcome.cut for outcome in self.found):
+            entries.append(intend(Unchecked.STATES, "states", "beyond the bound", "raise it"))
+        return list(dict.fromkeys(entries))
+
     def lines(self) -> list[str]:
         return self._format(verbose=False)
 
@@ -82,8 +94,8 @@ class Scenarios(CommandResult):
             lines += [Text("")] if lines else []
             lines.append(report.make_title(*presenter.names, presenter.format_sizes(verbose)))
             lines += _format_verdict(outcome, presenter.file, verbose)
-            if presenter.caveat:
-                lines.append(Text(f"  {presenter.caveat}"))
+            if outcome is self.found[-1]:
+                lines += [Text(f"  {line}") for line in self.format_not_checked()]
             if is_single or not outcome.expected:
                 lines += _format_trace(presenter, outcome)
         if not is_single:
@@ -98,6 +110,7 @@ class Scenarios(CommandResult):
             "verdict": self.verdict,
             "ok": not self.exit,
             "scenarios": [_to_json(presenter, outcome) for presenter, outcome in pairs],
+            "not_checked": self.not_checked_data(),
             "seconds": self.total,
         }
 
@@ -139,8 +152,6 @@ def _format_verdict(outcome: ScenarioOutcome, file: str, verbose: bool) -> repor
             lines.append(Text(f"  --> {file}:{span.line}"))
     for violation in outcome.violations:
         lines.append(Text.assemble(("  violated:", report.BAD), f" {violation.message}"))
-    if outcome.cut:
-        lines.append(Text("  the bound has cut some steps"))
     if verbose:
         lines.append(Text(f"  {report.format_count(outcome.states, 'state')} explored", report.DIM))
     return lines
@@ -228,7 +239,17 @@ def scenario(
         with loading_within(limits, end):
             presenter = loader.open_presenter()
         results = [(presenter, presenter.follow(text, shorten_limits(limits, end)))]
-    return Scenarios(results, perf_counter() - started)
+    result = Scenarios(results, perf_counter() - started)
+    result.dropped = _list_dropped(steps, text)
+    return result
+
+
+def _list_dropped(steps: str | Sequence[str], kept: str) -> list[str]:
+    """The lines beside numbered steps that a trace would not have: it indents all but its steps."""
+    paragraphs = re.split(r"\n\s*\n", steps if isinstance(steps, str) else "\n".join(steps))
+    blocks = [paragraph.split("\n") for paragraph in paragraphs]
+    lines = [line for block in blocks if any(map(NUMBERED.fullmatch, block)) for line in block]
+    return [line for line in lines if line[:1].isalpha() and line not in kept.split("\n")]
 
 
 def join_steps(steps: str | Sequence[str]) -> str:

@@ -133,7 +133,9 @@ def walk_model(model: CheckedModel[C], options: WalkOptions, end: float | None) 
         result.stopped_by = None  # without a number of walks, the time limit is their planned end
     if result.swarm and result.trace is not None:
         traces = [result.trace]
-    simulation = partial(Simulation, options.seed, traces=traces, report=make_report(result))
+    report = make_report(result)
+    report.walked = True
+    simulation = partial(Simulation, options.seed, traces=traces, report=report)
     return simulation(result.with_(reporter=simulation))
 
 

@@ -149,7 +149,7 @@ class Simulation(CommandResult):
         else:
             headline = Text.assemble(("nothing wrong seen", report.DOUBT), f" on {summary}")
             details = [
-                "other behaviours were not checked",
+                "other behaviours may fail",
                 *coverage,
                 *self.report.describe_walks(),
             ]
@@ -158,12 +158,8 @@ class Simulation(CommandResult):
                 details.insert(1, f"stopped by {cause} before all walks were done")
             if result.message:
                 details.append(result.message)
-        if self.report.caveat and not self.wrong:
-            details.insert(0, self.report.caveat)
         if result.advice:
             details.append(result.advice)
-        if not self.report.checks_deadlock:
-            details.append("deadlocks were not checked")
         if verbose:
             details.append(f"{report.format_seconds(self.total)}, {result.engine} engine")
         why = self.report.why()

@@ -12,10 +12,12 @@ from spectrace.core.base import arguments, spec_files
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.escaping import one_line
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked
 from spectrace.core.checking import ci_reports
 from spectrace.core.checking.loading import PlusCalChoice
 from spectrace.core.checking.testing import Case, run_cases
 from spectrace.core.engines.results import Limits, Progress
+from spectrace.core.report.account import intend
 from spectrace.core.report.text import BAD, DIM, DOUBT, GOOD, format_count
 from spectrace.core.system.clocks import perf_counter
 
@@ -64,6 +66,20 @@ class Tests(CommandResult):
         codes = {"interrupted": Exit.INTERRUPTED, "unexpected": Exit.USAGE, "unknown": Exit.UNKNOWN}
         return codes.get(self.verdict, Exit.OK)
 
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        slow = [
+            intend(Unchecked.CONFIGURATION, case.title, "it is marked slow", "add --slow")
+            for case in self.cases
+            if case.status == "skipped"
+        ]
+        entries = [entry for case in self.cases for entry in case.not_checked]
+        return [*entries, *slow, *self._list_unmatched()]
+
+    def _list_unmatched(self) -> list[NotChecked]:
+        reason, remedy = "not tested", "its name must begin with that of its module"
+        return [NotChecked(Unchecked.CONFIGURATION, x, reason, remedy, x) for x in self.unmatched]
+
     def lines(self) -> list[str]:
         return self._format(verbose=False)
 
@@ -88,8 +104,7 @@ class Tests(CommandResult):
             lines.append(
                 Text(f"left out: {files} that {verb} not begin with `protocol`, such as {example}")
             )
-        for config in map(one_line, self.unmatched):
-            lines.append(Text(f"not tested: {config}; its name must begin with that of its module"))
+        lines += map(Text, format_not_checked(self._list_unmatched(), self.fails_strictly))
         return [*lines, Text(", ").join([*counts, Text(f"{self.total:.1f} s")])]
 
     def data(self) -> dict[str, Any]:
@@ -97,22 +112,31 @@ class Tests(CommandResult):
             "verdict": self.verdict,
             "ok": not self.exit,
             "instances": [case.data() for case in self.cases],
+            "not_checked": self.not_checked_data(),
             "left_out": self.others,
             "unmatched": self.unmatched,
             "seconds": self.total,
         }
 
+    def _list_reported(self) -> list[Case]:
+        """The cases, and one for each configuration that has no module."""
+        unmatched = [
+            Case(entry.subject, "", "skipped", file=entry.subject, not_checked=[entry])
+            for entry in self._list_unmatched()
+        ]
+        return [*self.cases, *unmatched]
+
     def junit(self) -> str:
         """The text of a JUnit report."""
-        return ci_reports.junit(self.cases)
+        return ci_reports.junit(self._list_reported(), self.strict)
 
     def sarif(self) -> str:
         """The text of a SARIF log."""
-        return ci_reports.sarif(self.cases)
+        return ci_reports.sarif(self._list_reported(), self.strict)
 
     def github(self) -> str:
         """The annotations for GitHub, which a workflow prints."""
-        return ci_reports.github(self.cases)
+        return ci_reports.github(self._list_reported(), self.strict)
 
 
 @arguments.validate_arguments
@@ -193,8 +217,7 @@ def format_case(case: Case, verbose: bool = False) -> list[Text]:
     details = [one_line(problem) for problem in case.problems]
     if case.found == "holds" and (scope := _format_scope(case)):
         details.insert(0, scope)
-    if case.caveat:
-        details.insert(0, case.caveat)
+    details += format_not_checked(case.not_checked)
     if case.status == "FAIL" and case.file and case.line and not case.diagnostics:
         details.append(f"--> {one_line(case.file)}:{case.line}")
     if case.counterexample:
@@ -218,8 +241,6 @@ def _format_scope(case: Case) -> str:
         parts.append(f"under {', '.join(case.faults)}")
     if case.bound:
         parts.append(f"within the bound {case.bound}")
-        if case.cut:
-            parts.append(f"which cut {case.cut:,}")
     if case.view:
         parts.append(f"with the view {case.view}")
     return ", ".join(parts)

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, seconds_left
 from spectrace.core.base.errors import AuditError, Diagnostic, SpecErrors, UsageError
 from spectrace.core.base.hooks import load_hook
+from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
 from spectrace.core.base.spec_files import is_tla
 from spectrace.core.base.stops import STOPS, format_bugs
 from spectrace.core.base.thread_stack import with_deep_stack
@@ -25,7 +26,7 @@ from spectrace.core.checking.options import SearchOptions, find_end, loading_wit
 from spectrace.core.checking.search import check_model
 from spectrace.core.engines.results import Limits, Progress, Result, Verdict
 from spectrace.core.report import text as report
-from spectrace.core.report.expectations import find_mismatches, verdict_of
+from spectrace.core.report.expectations import find_mismatches, get_count, verdict_of
 from spectrace.core.report.failures import failure_from
 from spectrace.core.report.search import SearchReport
 from spectrace.core.system.clocks import perf_counter
@@ -81,6 +82,12 @@ class Case:
     """What the result is for, if that is not what the user may take it for."""
     has_crashed: bool = False
     """Has spectrace had an internal error?"""
+    not_checked: list[NotChecked] = field(default_factory=list)
+    """What the result does not cover."""
+
+    @property
+    def unintended(self) -> list[NotChecked]:
+        return [entry for entry in self.not_checked if not entry.intended]
 
     @property
     def title(self) -> str:
@@ -95,7 +102,8 @@ class Case:
         return "\n".join(lines)
 
     def data(self) -> dict[str, Any]:
-        return {n: getattr(self, n) for n in self.__dataclass_fields__ if n not in NOT_IN_JSON}
+        data = {n: getattr(self, n) for n in self.__dataclass_fields__ if n not in NOT_IN_JSON}
+        return {**data, "not_checked": [entry.data() for entry in self.not_checked]}
 
 
 def run_cases(
@@ -171,17 +179,29 @@ def run_case(
         with loading_within(options.limits, end):
             model = test.loader.load_for_search(options)
         case.faults = list(model.faults)
+        counts = set(expect.counts)  # those that have yet to be compared
         for symmetry in symmetry_settings(expect, model.has_view):
             seconds_left(end)
             result = _search_for_test(model, expect, replace(options, symmetry=symmetry), end)
-            _record_result(case, expect, make_report(result))
+            checked = make_report(result)
+            _record_result(case, expect, checked)
+            counts = {name for name in counts if get_count(name, result) is None}
             if case.interrupted or case.status == "unknown":
                 break
+        if case.status == "ok":
+            entries = [_describe_count(name, case) for name in sorted(counts)]
+            case.not_checked += mark_intended(entries, checked.intended)
     except (Exception, KeyboardInterrupt) as error:  # the other instances are still tested
         if not (case.problems and isinstance(error, LIMIT_ERRORS)):
             _record_error(case, error)
     case.seconds = perf_counter() - started
     return case
+
+
+def _describe_count(name: str, case: Case) -> NotChecked:
+    reason = "expected, but this result has no such count"
+    place = f"{case.file}:{case.line}"
+    return NotChecked(Unchecked.CONFIGURATION, name, reason, "remove it", place)
 
 
 def _search_for_test(
@@ -222,6 +242,7 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     case.bound = checked.bound
     case.view = checked.view
     case.caveat = checked.caveat
+    case.not_checked = list(checked.not_checked)
     if result.reduced:
         case.orbits = None
     elif result.symmetry:

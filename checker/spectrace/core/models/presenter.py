@@ -7,10 +7,11 @@ an ITF file: in TLA+ the values are plain, and in `.spec` those that exceed a bo
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Protocol
 
 from spectrace.core.base.limits import Limits
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.engines import results
 from spectrace.core.engines.results import Trace
 from spectrace.core.models.machine import Action, Property, State, StateMachine, Step, Type, Value
@@ -56,6 +57,8 @@ class Presenter(ABC):
     file: str
     caveat: str | None = None
     """As `SearchReport.caveat`."""
+    omissions: Sequence[NotChecked] = ()
+    """What the files supply, and no step depends on."""
 
     # ── traces ──
 

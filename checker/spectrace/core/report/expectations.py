@@ -28,7 +28,7 @@ def find_mismatches(expect: Expect, result: Result) -> list[str]:
     if result.verdict is Verdict.UNKNOWN:
         return mismatches
     for name, count in expect.counts.items():
-        actual = _get_count(name, result)
+        actual = get_count(name, result)
         if actual is not None and actual != count.number:
             witness = f" (by {count.witness})" if count.witness else ""
             mismatches.append(f"expected {name} {count.number:,}{witness}, got {actual:,}")
@@ -49,7 +49,7 @@ def expectation_data(expect: Expect | None) -> dict[str, Any] | None:
     return {"verdict": expect.verdict, "property": expect.property, **counts}
 
 
-def _get_count(name: str, result: Result) -> int | None:
+def get_count(name: str, result: Result) -> int | None:
     """The value of a count that `expect` names, or None if this run does not have it."""
     if name == "length":
         return None if result.trace is None or result.swarm else len(result.trace)

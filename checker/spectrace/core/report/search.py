@@ -10,16 +10,18 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
 from spectrace.core.base.command_result import CommandResult, to_lines
-from spectrace.core.base.not_checked import NotChecked, mark_intended
+from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
 from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import format_bugs, recording_bugs
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.report import text
+from spectrace.core.report.account import NO_DEADLOCK
 from spectrace.core.report.audit import format_audit
 from spectrace.core.report.explanations.explain import Reason
 from spectrace.core.report.explanations.stuck import BlockedAction
@@ -37,6 +39,8 @@ class SearchReport(CommandResult, ABC):
     result: Result
     threads: int
     limits: Limits
+    walked = False
+    """Is the result that of random walks?"""
 
     # ── what a language supplies ──
 
@@ -89,6 +93,10 @@ class SearchReport(CommandResult, ABC):
         """What else the verdict depends on, or leaves out."""
 
     @abstractmethod
+    def list_omissions(self) -> Iterator[NotChecked]:
+        """What the model supplies, minus what a result without a failure has used."""
+
+    @abstractmethod
     def list_counts(self) -> list[str]:
         """The size of the search."""
 
@@ -134,9 +142,15 @@ class SearchReport(CommandResult, ABC):
     def list_warnings(self) -> list[str]:
         return self.result.warnings
 
-    @property
+    @cached_property
     def not_checked(self) -> list[NotChecked]:
-        return mark_intended(self.result.omissions, self.intended)
+        entries = list(self.result.omissions)
+        if not self.has_failed:  # a counterexample stands, whatever else was left out
+            known = {(each.kind, each.subject) for each in entries if each.kind != Unchecked.STATES}
+            entries += [x for x in self.list_omissions() if (x.kind, x.subject) not in known]
+        if not self.checks_deadlock and self.result.verdict is not Verdict.DEADLOCK:
+            entries.append(NO_DEADLOCK)
+        return mark_intended(dict.fromkeys(entries), self.intended)
 
     def format_warnings(self) -> text.Lines:
         """Those that do not repeat an entry of `not_checked`."""
@@ -260,8 +274,6 @@ class SearchReport(CommandResult, ABC):
         yield from self.list_conditions(verbose)
         if result.advice:
             yield result.advice
-        if not self.checks_deadlock and result.verdict is not Verdict.DEADLOCK:
-            yield "deadlocks were not checked"
 
     # ── diagram ──
 
@@ -273,6 +285,7 @@ class SearchReport(CommandResult, ABC):
     def make_captions(self) -> dict[str, Any]:
         """The texts above a diagram."""
         facts = [self.format_sizes(), *self._list_scope(True), ", ".join(self.list_counts())]
+        facts += self.format_not_checked()
         return {
             "title": " · ".join(self.names),
             "claim": self.headline().plain,

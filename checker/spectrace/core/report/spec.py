@@ -12,10 +12,12 @@ from rich.text import Text
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.report import text
+from spectrace.core.report.account import list_spec_omissions
 from spectrace.core.report.advice import suggest_next_step
 from spectrace.core.report.crosscheck import CrossCheck
 from spectrace.core.report.display import Display
@@ -201,8 +203,9 @@ class SpecReport(SearchReport):
             yield from (line.plain.strip() for line in text.format_witnesses(result))
         if result.verdict is not Verdict.UNKNOWN and (verbose or self.has_failed or self.problems):
             yield from verdicts.describe_expectation(instance.expect, self.problems, result)
-        if verbose or not self.has_failed:
-            yield from verdicts.describe_disabled_actions(instance, result, verbose)
+
+    def list_omissions(self) -> Iterator[NotChecked]:
+        return list_spec_omissions(self.instance, self.result, self.walked)
 
     def list_counts(self) -> list[str]:
         result = self.result

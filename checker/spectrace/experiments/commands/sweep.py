@@ -9,9 +9,10 @@ from typer import Argument, Option
 
 from spectrace.core.commands import options
 from spectrace.core.report.output import is_stdout
-from spectrace.experiments.sweeps.api import choose_store, run_plan
+from spectrace.experiments.sweeps.api import ProgressCallback, choose_store, run_plan
 from spectrace.experiments.sweeps.interactive import run_and_save
 from spectrace.experiments.sweeps.plan import read_plan
+from spectrace.experiments.sweeps.result import Sweep
 
 
 def command(
@@ -44,12 +45,17 @@ def command(
     plan = read_plan(file)
     aside = any(is_stdout(path, json) for path in output or ())
     store_path = choose_store(file, store)
+
+    def run(bar: ProgressCallback) -> Sweep:
+        result = run_plan(plan, jobs, store_path, retry, bar, ray)
+        result.strict = strict
+        return result
+
     result, lines = run_and_save(
         plan,
-        lambda bar: run_plan(plan, jobs, store_path, retry, bar, ray),
+        run,
         output or (),
         resume_hint="run the same command to resume",
         title=Path(file).stem,
     )
-    result.strict = strict
     return options.print_result(result, json, aside, lines=lines)

@@ -119,6 +119,7 @@ def weaken(
     positions = {id(mutant): i for i, mutant in enumerate(mutants)}
     outcomes.sort(key=lambda outcome: positions[id(outcome.change)])
     result = Weakening(bound, outcomes, len(mutants), stopped, perf_counter() - started)
+    result.checks_deadlock = deadlock
     if trials:
         result.skipped = trials.skipped
         result.instances = [name for name in model.instances if name not in trials.skipped]

@@ -10,7 +10,9 @@ from rich.text import Text
 
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
 from spectrace.core.report import text as report
+from spectrace.core.report.account import NO_DEADLOCK, list_omitted_properties
 from spectrace.core.spec.typed.instance import Instance
 
 if TYPE_CHECKING:
@@ -50,6 +52,23 @@ class Weakening(CommandResult):
         self.verdict = "unknown" if stopped_by else "done"
         self.instances: list[str] = []
         self.skipped: list[str] = []
+        self.checks_deadlock = True
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        entries = [] if self.instances else list_omitted_properties(self.instance)
+        for name in self.skipped:
+            reason, remedy = "too many states", "raise --max-states"
+            if is_slow := self.instance.model.instances[name].slow:
+                reason, remedy = "it is marked slow", "choose it with -i"
+            entries.append(NotChecked(Unchecked.CONFIGURATION, name, reason, remedy, None, is_slow))
+        if undecided := self._counts()["undecided"]:
+            changes = report.format_count(undecided, "undecided change")
+            reason = f"{changes} with too many states, or too large ones"
+            entries.append(NotChecked(Unchecked.STATES, "states", reason, "raise --max-states"))
+        if not self.checks_deadlock:
+            entries.append(NO_DEADLOCK)
+        return mark_intended(entries, self.instance.intended)
 
     @property
     def verdict_exit(self) -> int:
@@ -92,6 +111,7 @@ class Weakening(CommandResult):
             "skipped": self.skipped,
             "verdict": self.verdict,
             "stopped_by": self.stopped_by,
+            "not_checked": self.not_checked_data(),
             "seconds": round(self.total, 3),
             "changes": self.changes,
             "tried": len(self.trials),
@@ -151,15 +171,9 @@ class Weakening(CommandResult):
         yield f"  {', '.join(parts)}, {counts['same']:,} without any effect, {self.total:.1f} s"
         if not self.instances and (conditions := report.format_conditions(self.instance)):
             yield f"  {conditions}"
-        if self.skipped:
-            yield f"  skipped, as slow or beyond --max-states: {', '.join(self.skipped)}"
         if self.stopped_by:
             yield f"  stopped by {report.STOPS[self.stopped_by]}"
-        if counts["undecided"]:
-            yield (
-                f"  {counts['undecided']:,} undecided, as there are too many states "
-                "(--max-states) or too large ones"
-            )
+        yield from (f"  {line}" for line in self.format_not_checked())
 
     def _format_section(
         self, title: str, trials: list[MutantOutcome], most: int | None

@@ -9,10 +9,12 @@ from dataclasses import replace
 from pathlib import Path
 
 from spectrace.core.base import arguments
+from spectrace.core.base.exits import Exit
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.models.loading.released import RELEASES
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.cores import count_cores
-from spectrace.experiments.sweeps.kind import Row, SweepRun, format_value
+from spectrace.experiments.sweeps.kind import OMISSIONS, Row, SweepRun, format_value
 from spectrace.experiments.sweeps.plan import SweepPlan, hash_spec, key_of, read_plan
 from spectrace.experiments.sweeps.registry import kind_of
 from spectrace.experiments.sweeps.result import Sweep
@@ -97,8 +99,16 @@ def run_plan(
         stored = store.rows(row_keys)
     result = Sweep([flatten_row(stored[key]) for key in row_keys], plan, len(missing))
     result.released = sum(key not in plan.runs for key in row_keys)
+    result.omissions = {key: _read_omissions(stored[key]) for key in row_keys}
     result.total = perf_counter() - started
     return result
+
+
+def _read_omissions(row: Row) -> list[NotChecked]:
+    if row[OMISSIONS] is None and row["exit"] == Exit.OK:
+        reason = "an earlier release has stored it without what it left out"
+        return [NotChecked(Unchecked.RESULT, row["spec"], reason, "name a new --store")]
+    return [NotChecked(**{**x, "kind": Unchecked(x["kind"])}) for x in row[OMISSIONS] or ()]
 
 
 def _find_released_keys(plan: SweepPlan, release: str) -> dict[str, str]:

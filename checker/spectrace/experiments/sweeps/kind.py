@@ -12,6 +12,7 @@ from spectrace.core.spec.language.settings import parse_duration, parse_memory
 from spectrace.core.spec.typed.model import Model
 
 DATA = "data_hashes"  # among the stored figures: the files and variables that a run has read
+OMISSIONS = "not_checked"  # likewise: the entries of a run as JSON; earlier releases have none
 FAILED = ("error", "crashed")  # verdicts of runs that have no result
 Row = dict[str, Any]
 # The columns that every run has: what was run and its verdict come first, its provenance last.

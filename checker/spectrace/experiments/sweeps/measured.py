@@ -17,6 +17,7 @@ from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Model
 from spectrace.experiments.sweeps.costs import measure_costs, measure_walk_costs
 from spectrace.experiments.sweeps.kind import (
+    OMISSIONS,
     Figure,
     Row,
     RunKind,
@@ -85,6 +86,7 @@ def _measure_check(model: Model | Path, run: SweepRun) -> Row:
         "message": result.message or None,
         "stopped_by": _limit_hit(result),
         "exit": int(result.exit),
+        OMISSIONS: result.not_checked_data(),
         "sizes": _list_sizes(report, run) if isinstance(report, SearchReport) else {},
         count_figure: result.distinct_states,
         "transitions": result.transitions,
@@ -163,6 +165,7 @@ def _measure_prove(model: Model, run: SweepRun) -> Row:
     common = {
         "verdict": str(outcome.verdict),
         "exit": int(outcome.exit),
+        OMISSIONS: outcome.not_checked_data(),
         "prove_seconds": outcome.total,
         "length": len(outcome.trace) if outcome.trace else None,
     }
@@ -253,6 +256,7 @@ def _measure_simulate(model: Model | Path, run: SweepRun) -> Row:
         "message": result.message or None,
         "stopped_by": _limit_hit(result),
         "exit": int(outcome.exit),
+        OMISSIONS: outcome.not_checked_data(),
         "sizes": _list_sizes(outcome.report, run),
         "walks": len(outcome.traces),
         "steps": outcome.steps,

@@ -13,6 +13,7 @@ from spectrace.core.base.command_result import CommandResult
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.files import is_dir
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.spec_files import write
 from spectrace.core.report.text import format_count
 from spectrace.experiments.sweeps import table
@@ -38,7 +39,14 @@ class Sweep(CommandResult):
     released: int = 0
     """The number of stored runs that were made with an earlier text of a shipped spec."""
 
+    omissions: dict[str, list[NotChecked]] = field(default_factory=dict, repr=False)
+    """What each run has not checked, by its `key`."""
+
     verdict = "done"
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return list(dict.fromkeys(entry for run in self.omissions.values() for entry in run))
 
     def __len__(self) -> int:
         return len(self.rows)
@@ -72,7 +80,7 @@ class Sweep(CommandResult):
             if row["verdict"] not in FAILED and row.get("exit") == Exit.BUG:
                 problem = "a bug in spectrace has left this result without its audit or a hint"
                 lines += ["", f"{row['verdict']}: {problem}", f"  {row['repeated_by']}"]
-        return [*lines, "", self._format_totals()]
+        return [*lines, "", *self.format_not_checked(), self._format_totals()]
 
     def _format_totals(self) -> str:
         totals = format_count(len(self.rows), "run")
@@ -90,8 +98,11 @@ class Sweep(CommandResult):
             dict(zip(columns, values, strict=True))
             for values in zip(*columns.values(), strict=True)
         ]
+        for row in rows:
+            row["not_checked"] = [entry.data() for entry in self.omissions.get(row["key"], ())]
         return {
             "verdict": self.verdict,
+            "not_checked": self.not_checked_data(),
             "title": self.plan.title,
             "ran": self.ran,
             "seconds": self.total,

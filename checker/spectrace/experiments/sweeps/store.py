@@ -19,7 +19,7 @@ from spectrace.core.base.exits import Exit
 from spectrace.core.base.version import __version__
 from spectrace.core.system.cores import name_processor
 from spectrace.core.system.files import lock_file
-from spectrace.experiments.sweeps.kind import DATA, FAILED, Row, SweepRun
+from spectrace.experiments.sweeps.kind import DATA, FAILED, OMISSIONS, Row, SweepRun
 
 FORMAT = 1
 COLUMNS = {
@@ -131,6 +131,7 @@ class RunStore:
             if row["key"] in wanted:
                 row |= {name: json.loads(row[name]) for name in ("sizes", "settings", "figures")}
                 row[DATA] = row["figures"].pop(DATA, {})
+                row[OMISSIONS] = row["figures"].pop(OMISSIONS, None)
                 rows[row["key"]] = row
         return rows
 

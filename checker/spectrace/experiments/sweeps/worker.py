@@ -23,7 +23,7 @@ from spectrace.core.spec.typed.model import Model
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.memory import volunteer_for_oom_kill
 from spectrace.core.system.signals import ignore_interrupts
-from spectrace.experiments.sweeps.kind import DATA, Row, SweepRun
+from spectrace.experiments.sweeps.kind import DATA, OMISSIONS, Row, SweepRun
 from spectrace.experiments.sweeps.registry import kind_of
 
 
@@ -64,7 +64,7 @@ def measure_run(model: Model | Path, run: SweepRun) -> Row:
             figures = _row_for_error(error)
     if hashes:
         figures[DATA] = hashes
-    return {**figures, "seconds": perf_counter() - started, "started": when}
+    return {OMISSIONS: [], **figures, "seconds": perf_counter() - started, "started": when}
 
 
 def _row_for_error(error: Exception) -> Row:

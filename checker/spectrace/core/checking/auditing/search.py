@@ -32,6 +32,7 @@ from spectrace.core.base.deadline import (
     memory_limit,
 )
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.auditing.budget import FINISHING_FACTOR, Budget, deadline
 from spectrace.core.checking.auditing.disagreement import report_refutation
 from spectrace.core.checking.auditing.interface import AuditedModel, Engine, Refuted
@@ -102,7 +103,11 @@ class SearchAudit(ReferenceSearch):
             spliced=self._spliced,
             rechecked=self._rechecked,
         )
-        return result.with_(audit=summary, warnings=[*result.warnings, *self.warnings])
+        result = result.with_(audit=summary)
+        for reason in self.warnings:
+            remedy = "check without it"
+            result.omit(NotChecked(Unchecked.STATES, "states", reason, remedy, warning=reason))
+        return result
 
     def _check_within(self, end: float | None, max_memory: int | None) -> None:
         try:

@@ -5,13 +5,14 @@ What a plain check does not need is imported on demand, to keep start-up fast.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.interface import ModelLoader, ModelTest
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.spec.model import SpecModel
@@ -67,8 +68,10 @@ class SpecLoader(ModelLoader):
             from spectrace.core.report.watch import parse_watched
 
             model.watched = parse_watched(instance, options.watch)
-        if self.sizes:
-            model.warnings += _warn_about_removed_sizes(instance.model, self.sizes)
+        model.omissions += _list_removed_sizes(instance.model, self.sizes)
+        if options.reduce and (instance.temporal or instance.refinements):
+            reason = "liveness and refinement need all states"
+            model.omissions += [NotChecked(Unchecked.CONFIGURATION, "--reduce", reason, "omit it")]
         if released:
             model.warnings.append(
                 f"{options.resume} was saved with an earlier release's text of {released.name}, "
@@ -77,7 +80,9 @@ class SpecLoader(ModelLoader):
         return model
 
     def load_for_walks(self, options: WalkOptions) -> SpecModel:
-        return SpecModel(self._bind())
+        model = SpecModel(self._bind())
+        model.omissions += _list_removed_sizes(model.instance.model, self.sizes)
+        return model
 
     def open_presenter(self, compiled: bool = False) -> Presenter:
         from spectrace.core.models.spec.presenter import present_instance
@@ -139,14 +144,13 @@ def _check_witness(instance: Instance, name: str) -> None:
         raise UsageError(f"{instance.model.name} has no `reachable {name}`", hint)
 
 
-def _warn_about_removed_sizes(model: Model, sizes: Mapping[str, object]) -> list[str]:
-    from spectrace.core.spec.typed.removed_params import removed_sizes
+def _list_removed_sizes(model: Model, sizes: Mapping[str, object] | None) -> Iterator[NotChecked]:
+    for name in sizes or ():
+        from spectrace.core.spec.typed.removed_params import removed_sizes
 
-    return [
-        f"{model.name} has no `{name}` any more: capacities grow as needed"
-        for name in sizes
-        if name in removed_sizes(model)
-    ]
+        if name in removed_sizes(model):
+            reason = f"{model.name} has no `{name}` any more: capacities grow as needed"
+            yield NotChecked(Unchecked.CONFIGURATION, name, reason, "omit it", warning=reason)
 
 
 def _with_ghosts_of(scenario: Scenario, model: Model, instance: str | None) -> Model:

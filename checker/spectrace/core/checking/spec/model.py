@@ -17,6 +17,7 @@ from spectrace.core.base.deadline import (
 )
 from spectrace.core.base.errors import AuditError
 from spectrace.core.base.hooks import load_hook
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.stops import STOPS, name_stop
 from spectrace.core.checking.interface import CheckedModel, Discovery, SwarmFailure
 from spectrace.core.checking.options import SearchOptions, shorten_limits
@@ -55,6 +56,8 @@ class SpecModel(CheckedModel[SpecConclusion]):
         self._for_lassos: Instance | None = None  # with the capacities that `find_lasso` has needed
         self.watched: WatchedExpressions | None = None
         self.warnings: list[str] = []
+        self.omissions: list[NotChecked] = []
+        """The flags that have no effect."""
         self._removes_messages = False
 
     def flags(self) -> list[str]:
@@ -115,6 +118,8 @@ class SpecModel(CheckedModel[SpecConclusion]):
             self.watched,
         )
         namer = TraceNamer(instance)
+        result = result.with_()
+        result.omit(*self.omissions)
         return result.with_(
             trace=namer.trace(result.trace),
             witness_traces={name: namer.trace(t) for name, t in result.witness_traces.items()},

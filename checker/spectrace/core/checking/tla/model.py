@@ -108,6 +108,7 @@ class TlaModel(CheckedModel[TlaConclusion]):
         result = conclusion.result.with_(
             reporter=reporter, warnings=warnings, printed=self.opened.printed
         )
+        result.omissions = [*model.omissions, *result.omissions]
         failure = conclusion.failure
         if failure is None:
             return result

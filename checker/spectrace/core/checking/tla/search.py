@@ -17,6 +17,7 @@ from spectrace.core.base.deadline import enforce_limits, memory_limit
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.paging import repeat_with_paging
 from spectrace.core.checking.saving import join_settings, open_folders
@@ -273,9 +274,13 @@ def complete_search(
     draw = Inspector(model, evaluator).name_draw()
     result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed or draw)
     if is_whole and draw:
-        result.warnings.append(f"{draw}: only the values that were drawn are checked")
-    if is_whole:
-        result.warnings += _warn(result)
+        reason = f"{draw}: only the values that were drawn are checked"
+        _omit_states(result, reason, "choose among all values with \\E")
+    if is_whole and not result.distinct_states:
+        reason = "there is no initial state within the constraints, so nothing was explored"
+        _omit_states(result, reason, "weaken them, or correct the initial predicate")
+    elif is_whole and (unused := [name for name, times in result.fired.items() if not times]):
+        result.warnings.append(f"never enabled: {', '.join(unused)}")
     has_passed = conclusion.failure is None and result.stopped_by in (None, "exit")
     if has_passed and model.postconditions:
         with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
@@ -292,8 +297,5 @@ def check_postconditions(evaluator: Evaluator) -> Failure | None:
     return None
 
 
-def _warn(result: Result) -> Iterator[str]:
-    if not result.distinct_states:
-        yield "there is no initial state within the constraints, so nothing was explored"
-    elif unused := [name for name, times in result.fired.items() if not times]:
-        yield f"never enabled: {', '.join(unused)}"
+def _omit_states(result: Result, reason: str, remedy: str) -> None:
+    result.omit(NotChecked(Unchecked.STATES, "states", reason, remedy, warning=reason))

@@ -17,6 +17,7 @@ from typing import Any
 import numpy as np
 
 from spectrace.core.base.deadline import enforce_deadline
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.engines.liveness import remaining_limits
 from spectrace.core.engines.native.kernels.event_fields import EVENT_WORDS
 from spectrace.core.engines.native.kernels.fields import NO_PARENT
@@ -80,9 +81,11 @@ def _check_all(exploration: Exploration, result: Result) -> Result:
         if trace is not None and comes_first(trace, result):
             return report_refinement_violation(exploration.instance, result, refinement, trace)
         if not checker.steps and result.exhaustive:
-            result.warnings.append(
-                f"refinement {refinement.name} holds vacuously: no step changes the abstract state"
-            )
+            name = refinement.name
+            reason = "holds vacuously: no step changes the abstract state"
+            warning = f"refinement {name} {reason}"
+            remedy = "correct its mapping"
+            result.omit(NotChecked(Unchecked.PROPERTY, name, reason, remedy, warning=warning))
     return result
 
 

@@ -290,12 +290,11 @@ class Exploration(NativeInstance):
 
             result.switched_off = find_disabled_actions(self.instance, unused)
         dead = [name for name in unused if name not in result.switched_off]
-        warnings = vacuous.warn_about_actions(result, self.instance, dead, self.true_somewhere)
+        result.omit(*vacuous.describe_dead(result, self.instance, dead, self.true_somewhere))
         if self.antecedents:
             mask = self.true_antecedents()
             names = [name for i, (name, _) in enumerate(self.antecedents) if not mask >> i & 1]
-            warnings += vacuous.warn_about_invariants(result, names)
-        result.warnings = warnings
+            result.omit(*vacuous.describe_vacuous(result, self.instance, names))
 
     # traces
 

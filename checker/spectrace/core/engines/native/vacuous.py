@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.source import line_name
 from spectrace.core.engines.native.codegen.property_bits import split_into_words
 from spectrace.core.engines.native.programs import strip_program
@@ -24,6 +25,7 @@ from spectrace.core.spec.typed.operators.table import TRUE, apply
 from spectrace.core.spec.typed.traversal import free_names
 from spectrace.core.spec.typed.types import BOOL
 
+ENABLE = "correct its guard, or choose sizes that enable it"
 # Returns those of up to MAX_PREDICATES conditions that are true in some stored state.
 Sweep = Callable[[list[Expr]], set[Expr]]
 
@@ -66,35 +68,40 @@ def _extract_antecedent(e: Expr) -> Expr | None:
     return None
 
 
-def warn_about_invariants(result: Result, names: Sequence[str]) -> list[str]:
-    """The warnings for these invariants, whose antecedents were true in no stored state."""
+def describe_vacuous(result: Result, instance: Instance, names: Sequence[str]) -> list[NotChecked]:
+    """The entries for these invariants, whose antecedents were true in no stored state."""
     scope = _describe_scope(result)
     truth = f"not true in any state {scope}" if scope else "never true"
+    reason = f"holds vacuously: the left side of its `implies` is {truth}"
     return [
-        f"invariant {name} holds vacuously: the left side of its `implies` is {truth}"
-        for name in names
+        NotChecked(
+            Unchecked.PROPERTY,
+            prop.name,
+            reason,
+            "correct it, or choose sizes that make it true",
+            instance.model.source.locate(prop.span),
+            warning=f"invariant {prop.name} {reason}",
+        )
+        for prop in instance.model.properties
+        if prop.name in names
     ]
 
 
-def warn_about_actions(
+def describe_dead(
     result: Result, instance: Instance, names: Sequence[str], sweep: Sweep
-) -> list[str]:
-    """The warnings for these actions, which never happened."""
+) -> Iterator[NotChecked]:
+    """The entries for these actions, which never happened."""
     scope = _describe_scope(result)
     false_guards = _find_false_guards(instance, names, sweep)
-    warnings = []
+    places = {each.name: instance.model.source.locate(each.span) for each in instance.actions}
+    truth = "not true in any state there" if scope else "never true"
     for name in names:
-        if scope:
-            warning = f"action {name} cannot happen {scope}"
-            truth = "not true in any state there"
-        else:
-            warning = f"action {name} never happens"
-            truth = "never true"
+        reason = f"cannot happen {scope}" if scope else "never happens"
         if guard := false_guards.get(name):
             line = f" (line {line_name(guard.line)})" if guard.line else ""
-            warning += f": its guard{line} is {truth}"
-        warnings.append(warning)
-    return warnings
+            reason += f": its guard{line} is {truth}"
+        warning = f"action {name} {reason}"
+        yield NotChecked(Unchecked.ACTION, name, reason, ENABLE, places[name], warning=warning)
 
 
 def _describe_scope(result: Result) -> str:

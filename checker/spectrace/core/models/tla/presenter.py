@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.not_checked import mark_intended
 from spectrace.core.engines import results
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.models.labelled_scenarios import follow_labels
@@ -78,6 +79,7 @@ class TlaPresenter(Presenter):
         self.display = self.report.display
         self.names = self.report.names
         self.caveat = self.report.caveat
+        self.omissions = mark_intended(model.omissions, model.intended)
         self.file = model.sources[0].name
 
     # ── traces ──

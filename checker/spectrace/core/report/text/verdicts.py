@@ -11,10 +11,8 @@ from collections.abc import Iterable, Iterator
 from rich.text import Text
 
 from spectrace.core.engines.results import Result, Verdict
-from spectrace.core.report.display import Display
 from spectrace.core.report.explanations.liveness import (
     describe_lasso,
-    skipped_lines,
     temporal_property_names,
 )
 from spectrace.core.report.needed_sizes import describe_needed_sizes
@@ -23,7 +21,7 @@ from spectrace.core.report.text.instances import (
     format_view,
     symmetric_sorts,
 )
-from spectrace.core.report.text.styles import BAD, COLOURS, COLUMNS, DOUBT, Lines
+from spectrace.core.report.text.styles import BAD, COLOURS, DOUBT, Lines
 from spectrace.core.report.text.swarm import describe_origin, name_counterexample
 from spectrace.core.report.units import (
     format_bytes,
@@ -33,7 +31,6 @@ from spectrace.core.report.units import (
 )
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Expect
-from spectrace.core.spec.typed.view import ignored_variables
 
 SAMPLED_FROM = 1 << 22  # with more states, the engine measures sizes on a sample of them
 DEADLOCK = "no action is enabled"
@@ -169,7 +166,7 @@ def _format_coverage(instance: Instance, result: Result) -> str:
     return f"all {format_states(instance, result, 'reachable state')}, exhaustive"
 
 
-def _format_cut(result: Result) -> str:
+def format_cut(result: Result) -> str:
     """What the bound excluded."""
     parts = []
     if result.excluded:
@@ -183,17 +180,13 @@ def _format_cut(result: Result) -> str:
 
 
 def list_conditions(instance: Instance, result: Result) -> Iterator[str]:
-    """The faults, bound and view under which a verdict was reached, and what they left out."""
+    """The faults, bound and view under which a verdict was reached."""
     if result.verdict is Verdict.VIOLATED and result.trace is None:
         yield f"explored: {_format_coverage(instance, result)}"
     if conditions := format_conditions(instance):
         yield conditions
-    if result.cut or result.excluded:
-        yield f"the bound cut {_format_cut(result)}"
-        if result.verdict is Verdict.HOLDS:
-            yield "no state beyond the bound was checked (TLC checks one step further)"
     if result.viewed:
-        yield from _format_view_caveats(instance, result)
+        yield f"with the view {format_view(instance)}"
     for obstacle in result.obstacles:
         yield f"not reduced further: {obstacle}"
     if result.verdict is Verdict.UNKNOWN and (unreached := unreached_properties(instance, result)):
@@ -213,22 +206,6 @@ def format_origin(result: Result) -> Iterator[str]:
     """Why the counterexample of a check comes from random walks, if it does."""
     cause = result.swarm and result.swarm.search_stopped_by
     return describe_origin(result, STOPS.get(cause or "", ""))
-
-
-def _format_view_caveats(instance: Instance, result: Result) -> Iterator[str]:
-    view = f"with the view {format_view(instance)}"
-    if omitted := ignored_variables(instance):
-        view += f" (without {', '.join(omitted)})"
-    if result.trace is not None:
-        yield view
-        return
-    yield f"{view}: only one state was explored for each value of it, so behaviours may be missing"
-    model = instance.model
-    # These are checked only in the instances that ask for them.
-    on_request = {name for declaration in model.instances.values() for name in declaration.asks}
-    names = [t.name for t in model.temporal] + [r.name for r in model.refinements]
-    if skipped := [name for name in names if name not in on_request]:
-        yield f"not checked: {', '.join(skipped)} (that needs an instance without a view)"
 
 
 def format_cost(result: Result, total: float) -> str:
@@ -282,23 +259,6 @@ def format_warnings(warnings: Iterable[str]) -> Lines:
     return [Text.assemble(("warning: ", DOUBT), warning) for warning in warnings]
 
 
-def describe_disabled_actions(instance: Instance, result: Result, verbose: bool) -> Iterator[str]:
-    """`not in this instance: Heartbeat (resend = false)`"""
-    display = Display(instance)
-    by_settings: dict[str, list[str]] = {}
-    for action, params in result.switched_off.items():
-        settings = ", ".join(f"{name} = {display.value(instance.sizes[name])}" for name in params)
-        by_settings.setdefault(settings, []).append(action)
-    groups = [f"{', '.join(actions)} ({settings})" for settings, actions in by_settings.items()]
-    if not groups:
-        return
-    line = f"not in this instance: {'; '.join(groups)}"
-    if verbose or len(line) + 2 <= COLUMNS:
-        yield line
-    else:
-        yield f"not in this instance: {format_count(len(result.switched_off), 'action')} (see -v)"
-
-
 # ── random walks ──
 
 
@@ -318,8 +278,4 @@ def describe_walks(instance: Instance, result: Result) -> list[str]:
         details.append(conditions)
     for name, depth in result.witnesses.items():
         details.append(f"{name} reached after {format_count(depth, 'step')} at best")
-    if unused := [action for action, times in result.fired.items() if not times]:
-        details.append(f"never taken: {', '.join(unused)}")
-    if unreached := unreached_properties(instance, result):
-        details.append(f"not reached: {', '.join(unreached)}")
-    return [*details, *skipped_lines(instance)]
+    return details

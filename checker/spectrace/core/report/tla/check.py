@@ -14,6 +14,7 @@ from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.report import text
@@ -27,6 +28,7 @@ from spectrace.core.report.text.verdicts import (
     join_properties,
     name_failure,
 )
+from spectrace.core.report.tla import account
 from spectrace.core.report.tla.display import TlaDisplay
 from spectrace.core.report.tla.explain import Scope, TlaExplainer
 from spectrace.core.report.tla.trace_specs import DeadEnd, Deepest, find_entries, reads_file
@@ -215,14 +217,7 @@ class TlaReport(SearchReport):
         model = self.model
         if model.init is None:
             return text.format_count(len(model.assumptions), "assumption")
-        formulas = (
-            *model.invariants,
-            *model.initial_properties,
-            *model.action_properties,
-            *model.temporal_properties,
-            *model.postconditions,
-        )
-        names = list(dict.fromkeys(formula.name for formula in formulas))
+        names = list(dict.fromkeys(formula.name for formula in model.properties))
         parts = [join_properties(names, by_name), "no deadlock" if model.check_deadlock else ""]
         return "; ".join(filter(None, parts)) or "no property"
 
@@ -256,6 +251,24 @@ class TlaReport(SearchReport):
         if result.depth_first:
             yield "searched depth first"
         yield from self.caveats
+
+    def list_omissions(self) -> Iterator[NotChecked]:
+        model = self.model
+        result = self.result
+        yield from account.list_omitted_formulas(model, self._list_used_formulas())
+        yield from account.list_cut_states(model, result)
+        if self.walked or (result.stopped_by is None and result.distinct_states):
+            yield from account.list_untaken(model, self.evaluator, result, self.walked)
+
+    def _list_used_formulas(self) -> list[Formula | None]:
+        model = self.model
+        if model.init is None:
+            return []
+        used = [*model.invariants, *model.initial_properties, *model.action_properties]
+        if self.caveats or not self.walked:  # they say how far walks have checked these
+            used += model.temporal_properties
+        of_search = () if self.walked else (*model.postconditions, model.view, model.symmetry)
+        return [*used, *of_search, *model.bounds, model.alias]
 
     def list_counts(self) -> list[str]:
         result = self.result
@@ -349,16 +362,8 @@ class TlaReport(SearchReport):
     # ── for random walks ──
 
     def describe_walks(self) -> list[str]:
-        details = []
-        if self.bound:
-            details.append(f"within the constraint {self.bound}")
-        if unused := [action for action, times in self.result.fired.items() if not times]:
-            details.append(f"never taken: {', '.join(unused)}")
-        details += self.caveats  # they say how far temporal properties were checked
-        temporal = () if self.caveats else self.model.temporal_properties
-        if skipped := _join_names(*temporal, *self.model.postconditions):
-            details.append(f"not checked: {skipped} (that needs `spectrace check`)")
-        return details
+        bound = [f"within the constraint {self.bound}"] if self.bound else []
+        return [*bound, *self.caveats]
 
     def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
         assert isinstance(trace.drawer, ShownBehaviour)

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 from spectrace.core.base.errors import SpecErrors, UsageError
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.source import Source
 from spectrace.core.tla.language.load import LoadedSpec
 from spectrace.core.tla.language.modules import read_module
 from spectrace.core.tla.language.syntax import Module
-from spectrace.core.tla.semantics.model import Algorithm
+from spectrace.core.tla.semantics.model import Algorithm, Model
 
 CHOICES = "choose with `--pluscal algorithm` or `--pluscal translation`"
 
@@ -57,15 +58,32 @@ class _Reader:
             raise SpecErrors([replace(first, hint=hint), *others]) from None
         warnings = [_describe(each) for each in self.algorithms if each.problem and each.text]
         warnings += [warning for each in self.algorithms for warning in each.warnings]
-        if not is_chosen:
-            unchecked = [_describe(each) for each in self.algorithms if not each.is_checked]
-            warnings += [f"{description}; {CHOICES}" for description in unchecked]
+        omissions = list(self._list_omissions(loaded.model, is_chosen))
+        warnings += [entry.warning for entry in omissions if entry.warning]
         loaded.model = replace(
             loaded.model,
             algorithms=tuple(self.algorithms),
             warnings=(*warnings, *loaded.model.warnings),
+            omissions=(*omissions, *loaded.model.omissions),
         )
         return loaded
+
+    def _list_omissions(self, model: Model, is_chosen: bool) -> Iterator[NotChecked]:
+        for each in self.algorithms:
+            warning = ""
+            if not each.is_checked:
+                reason = f"the translation is stale ({each.problem})"
+                if each.translation == "missing":
+                    reason = "the file has no translation"
+                warning = "" if is_chosen else f"{_describe(each)}; {CHOICES}"
+            elif each.added_fairness and model.temporal_properties:
+                reason = f"{each.added_fairness} has added fairness to its translation"
+            else:
+                continue
+            place = each.location.place
+            yield NotChecked(
+                Unchecked.ALGORITHM, "PlusCal", reason, CHOICES, place, is_chosen, warning
+            )
 
     def read(self, source: Source, start: int) -> Module:
         if "--algorithm" not in source.text and "--fair" not in source.text:

@@ -13,6 +13,7 @@ from dataclasses import field
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.tla.language import errors, syntax
+from spectrace.core.tla.language.config import Assignment
 from spectrace.core.tla.language.constants import is_draw, is_random
 from spectrace.core.tla.language.frames import Closure, Context, Frame, Value
 from spectrace.core.tla.language.primitives import apply_primitive, bind_values, make_fairness
@@ -45,6 +46,8 @@ class Overrides:
     by_name: dict[Symbol, Symbol | Table] = field(default_factory=dict)
     """These reach neither `I!Op` nor what a LOCAL INSTANCE brings into another module."""
     by_module: dict[Symbol, Symbol | Table] = field(default_factory=dict)
+    entries: list[tuple[Assignment, Symbol, bool]] = field(default_factory=list)
+    """Each entry in the order of application, its symbol, and whether it is in `by_module`."""
 
 
 class _ExpandAgainError(Exception):
@@ -62,6 +65,10 @@ class Expander:
     ) -> None:
         self.fold_constant = fold_constant
         self.overrides = overrides
+        self.used: set[Symbol] = set()
+        """The symbols whose own meaning, or whose entry in `by_module`, a term has needed."""
+        self.replaced: set[Symbol] = set()
+        """Those whose entry in `by_name` it has needed."""
         self.root = Context()
         self.root.values.update(variables)
         self._by_name: dict[Symbol, Level] = {}
@@ -236,6 +243,7 @@ class Expander:
         # A constant of the root module may be one of an instantiated module, too.
         if replacement is None or frame.context.substitutes(symbol):
             return self.apply_original(symbol, arguments, frame, location)
+        self.replaced.add(symbol)
         return self.apply_replacement(replacement, arguments, frame, location)
 
     def apply_replacement(
@@ -260,6 +268,7 @@ class Expander:
     def apply_original(
         self, symbol: Symbol, arguments: tuple[Value, ...], frame: Frame, location: Location
     ) -> Term:
+        self.used.add(symbol)
         if symbol in self.overrides.by_module:
             replacement = self.overrides.by_module[symbol]
             return self.apply_replacement(replacement, arguments, frame, location)

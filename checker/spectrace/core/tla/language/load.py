@@ -14,6 +14,7 @@ from pathlib import Path
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.files import exists, is_dir
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import find_configs, note_inputs, probe_input
 from spectrace.core.base.thread_stack import with_deep_stack
@@ -32,6 +33,7 @@ from spectrace.core.tla.language.expand import Expander
 from spectrace.core.tla.language.functions import FunctionCloser
 from spectrace.core.tla.language.levels import DESCRIPTIONS
 from spectrace.core.tla.language.modules import ModuleLoader, ModuleReader, read_module
+from spectrace.core.tla.language.omissions import list_skipped_assumptions, list_unused_entries
 from spectrace.core.tla.language.overrides import collect_overrides, find_replaced, find_symbol
 from spectrace.core.tla.language.parse import parse_expression
 from spectrace.core.tla.language.primes import StateView
@@ -399,7 +401,10 @@ class LoadedSpec:
             if declaration.is_variable or declaration.arities:
                 continue
             assert declaration.location is not None
+            was_read = declaration in self._expander.replaced
             (constant,) = self._finish_all([self._expand_symbol(declaration, declaration.location)])
+            if not was_read:  # the title of a report is no use
+                self._expander.replaced.discard(declaration)
             if _level_without_effects(constant.term) > Level.CONSTANT or _reads_search(constant):
                 message = f"the configuration replaces `{constant.name}` by a non-constant"
                 hint = "the replacement of a constant must not depend on variables or the search"
@@ -421,10 +426,14 @@ class LoadedSpec:
             reads = self._finish(spec.subscript.term).free
             omitted = [v.name for v in self._variables if make(Kind.VARIABLE, data=v) not in reads]
             if omitted:
-                self._loader.warnings.append(
-                    f"{spec.subscript.location}: the subscript omits {', '.join(omitted)}; "
+                reason = (
+                    f"the subscript omits {', '.join(omitted)}; "
                     "as in TLC, only steps of the action are explored"
                 )
+                location = spec.subscript.location
+                remedy = "name all variables there"
+                entry = NotChecked(Unchecked.STATES, "states", reason, remedy, location.place)
+                self._loader.omit(replace(entry, warning=f"{location}: {reason}"))
         return spec
 
     def _check_specification(self, spec: formulas.Specification) -> None:
@@ -449,10 +458,12 @@ class LoadedSpec:
         for formula in self._expand_section("PROPERTY", Level.TEMPORAL):
             formulas.split_property(formula, properties)
             if formula.term.level is Level.STATE:
-                self._loader.warnings.append(
-                    f"{formula.location}: the PROPERTY {formula.name} has no temporal operator, "
-                    "so it is checked in the initial states only; did you mean INVARIANT?"
-                )
+                reason = "has no temporal operator, so it is checked in the initial states only"
+                remedy = "did you mean INVARIANT?"
+                warning = f"{formula.location}: the PROPERTY {formula.name} {reason}; {remedy}"
+                place = formula.location.place
+                entry = NotChecked(Unchecked.PROPERTY, formula.name, f"it {reason}", remedy, place)
+                self._loader.omit(replace(entry, warning=warning))
         return properties
 
     def _read_conditions(self) -> tuple[tuple[Formula, ...], ...]:
@@ -473,6 +484,7 @@ class LoadedSpec:
         config = self._config
         constants = self._read_constants()
         assumptions = [self._expand_symbol(a, a.body.location) for a in self._root.assumptions]
+        skipped = list(list_skipped_assumptions(self._loader.modules.values(), self._expander.used))
         invariants = self._section("INVARIANT", Level.STATE)
         spec = self._read_specification()
         self._relation: Formula | None = spec.next
@@ -493,7 +505,7 @@ class LoadedSpec:
         positions = {variable.name: variable.index for variable in self._variables}
         order = order_variables(self._root, self._loader.modules)
         model_values = [atom.data for atom in config.atoms if atom.kind is Kind.MODEL_VALUE]
-        return Model(
+        model = Model(
             name=self._root.name,
             sources=tuple(dict.fromkeys([modules[0], config.source, *modules])),
             variables=self._variables,
@@ -525,6 +537,8 @@ class LoadedSpec:
             intended=tuple(config.intended),
             data_hashes=self._data_hashes,
         )
+        unused = list_unused_entries(self._expander)
+        return replace(model, omissions=(*self._loader.omissions, *unused, *skipped))
 
 
 _LEVEL_HINTS = {

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.files import is_file
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import note_inputs
 from spectrace.core.tla.language import errors, syntax, text
@@ -48,9 +49,14 @@ class ModuleLoader:
         """The loaded modules, each after those that it imports."""
         self.sources: list[Source] = []
         self.warnings: list[str] = []
+        self.omissions: list[NotChecked] = []
         self.levels = LevelChecker()
         self._open: list[str] = []
         self._natives: dict[str, Symbol] = {}
+
+    def omit(self, entry: NotChecked) -> None:
+        self.omissions.append(entry)
+        self.warnings.append(entry.warning)
 
     def load_root(self) -> Module:
         """Raises SpecErrors or UsageError."""

@@ -11,6 +11,7 @@ from spectrace.core.tla.language.config import Assignment, Config, Word
 from spectrace.core.tla.language.errors import count_arguments
 from spectrace.core.tla.language.expand import Overrides
 from spectrace.core.tla.language.modules import ModuleLoader
+from spectrace.core.tla.language.omissions import describe_entry
 from spectrace.core.tla.language.operators import SYNONYMS
 from spectrace.core.tla.language.selection import select
 from spectrace.core.tla.language.syntax import Module, Symbol
@@ -56,15 +57,17 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
         module = _find_module(assignment.module, loader) if assignment.module else root
         if isinstance(value, Term) and name.text.split("!")[0] not in module.symbols:
             if value.kind is not Kind.MODEL_VALUE or value.data != name.text:
-                loader.warnings.append(f"{name.location}: the spec has no `{name.text}`")
+                remedy = suggest_name(name.text, module.symbols) or "remove it"
+                warning = f"{name.location}: the spec has no `{name.text}`"
+                loader.omit(describe_entry(name, "the spec has no such name", remedy, warning))
             continue
         symbol = find_symbol(module, name)
         is_variable = isinstance(symbol, syntax.Declaration) and symbol.is_variable
         if is_variable and isinstance(value, Term):
-            loader.warnings.append(
-                f"{name.location}: `{name.text}` is a VARIABLE, so this value is ignored, as in "
-                "TLC; did you mean to declare it as a CONSTANT?"
-            )
+            reason = "is a VARIABLE, so this value is ignored, as in TLC"
+            remedy = "did you mean to declare it as a CONSTANT?"
+            warning = f"{name.location}: `{name.text}` {reason}; {remedy}"
+            loader.omit(describe_entry(name, f"it {reason}", remedy, warning))
             continue
         if is_variable or isinstance(symbol, syntax.Primitive):
             kind = "a VARIABLE" if is_variable else "a part of TLA+"
@@ -76,6 +79,7 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
             replacements = overrides.by_module
             while isinstance(symbol, syntax.LocalCopy):
                 symbol = symbol.original
+        overrides.entries.append((assignment, symbol, replacements is overrides.by_module))
         if isinstance(value, Word) and value.text in ("TRUE", "FALSE"):
             replacements[symbol] = {(): TRUE if value.text == "TRUE" else FALSE}
         elif isinstance(value, Word):

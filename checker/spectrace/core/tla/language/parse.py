@@ -185,7 +185,7 @@ class _Reader:
         keyword = node.children[0].type
         is_checked = keyword in ("ASSUME", "ASSUMPTION")
         definition = syntax.Definition(name, location, (), [], body)
-        return syntax.Statement(definition, is_checked)
+        return syntax.Statement(definition, is_checked, node.type == "theorem")
 
     def read(self, node: Node) -> Expression:
         reader = _READERS.get(node.type)

@@ -241,6 +241,7 @@ class Statement:
     """Its name is empty if the statement has none."""
     is_checked: bool
     """Only an ASSUME is."""
+    is_theorem: bool = False
 
 
 @dataclass(eq=False)

@@ -7,6 +7,7 @@ from dataclasses import field
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.source import Source
 from spectrace.core.tla.semantics.terms import FALSE, Location, Term, Variable
 
@@ -131,6 +132,8 @@ class Model:
     check_deadlock: bool = True
     warnings: tuple[str, ...] = ()
     """What the user should know about the files, each with its location."""
+    omissions: tuple[NotChecked, ...] = ()
+    """What the files supply, and no check of this model uses."""
     intended: tuple[str, ...] = ()
     """What the configuration declares as `not_checked`."""
     periodic: Formula | None = None
@@ -166,6 +169,12 @@ class Model:
         """Does it mention an operator that reads a file or the environment?"""
         words = ("Deserialize", "CSVRead", "CSVRecords", "IOEnv")
         return any(word in source.text for source in self.sources for word in words)
+
+    @property
+    def properties(self) -> tuple[Formula, ...]:
+        """Everything that a search checks."""
+        safety = (*self.invariants, *self.initial_properties, *self.action_properties)
+        return (*safety, *self.temporal_properties, *self.postconditions)
 
     @property
     def bounds(self) -> tuple[Formula, ...]:

@@ -1,0 +1,117 @@
+"""What a search or random walks have not checked: the entries that both languages share, and the
+subtraction for an instance of a `.spec`. tla/account.py has that for TLA+.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
+from spectrace.core.base.source import Span
+from spectrace.core.engines.results import Result
+from spectrace.core.report import text
+from spectrace.core.report.display import Display
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import InstanceDecl, Model
+from spectrace.core.spec.typed.view import ignored_variables
+
+USE_CHECK = "use `spectrace check`"
+NOT_IN_WALKS = "not evaluated by random walks"
+WALK_MORE = "walk more, or use `spectrace check`"
+
+
+def intend(kind: Unchecked, subject: str, reason: str, remedy: str) -> NotChecked:
+    """An entry that the user has asked for, by a flag or a setting."""
+    return NotChecked(kind, subject, reason, remedy, intended=True)
+
+
+NO_DEADLOCK = intend(Unchecked.DEADLOCK, "deadlock", "switched off", "switch the check on")
+
+
+def describe_untaken(name: str, place: str | None, result: Result, walked: bool) -> NotChecked:
+    reason, remedy = "never happens", "correct its guard, or choose sizes that enable it"
+    if walked:
+        reason, remedy = "never taken", WALK_MORE
+    elif result.reduced:
+        reason, remedy = "never taken in the reduced search", "leave out --reduce"
+    return NotChecked(Unchecked.ACTION, name, reason, remedy, place)
+
+
+def describe_switched_off(name: str, settings: str) -> NotChecked:
+    return intend(Unchecked.ACTION, name, f"switched off by {settings}", "give it another value")
+
+
+def list_spec_omissions(instance: Instance, result: Result, walked: bool) -> Iterator[NotChecked]:
+    """For a result without a failure."""
+    yield from list_omitted_properties(instance, result if walked else None)
+    if walked or result.stopped_by is None:
+        yield from _list_untaken(instance, result, walked)
+    if result.cut or result.excluded:
+        reason = f"beyond the bound, which cut {text.format_cut(result)}"
+        yield intend(Unchecked.STATES, "states", reason, "raise the bound")
+    if result.viewed:
+        reason = "all but one for each value of the view, so behaviours may be missing"
+        if omitted := ignored_variables(instance):
+            reason += f" (it omits {', '.join(omitted)})"
+        yield intend(Unchecked.STATES, "states", reason, "remove the view")
+
+
+def list_omitted_properties(instance: Instance, walks: Result | None = None) -> list[NotChecked]:
+    """Those of the spec, minus those that a search or these walks evaluate."""
+    model = instance.unhidden or instance.model
+    elsewhere = {
+        s.name for s in model.scenarios if s.instances and instance.name not in s.instances
+    }
+    checked = set(_find_properties(instance))
+    account = Account()
+    for name, span in _find_properties(model).items():
+        reason, remedy, is_intended = NOT_IN_WALKS, USE_CHECK, False
+        if name not in checked:
+            reason, remedy, is_intended = _explain_omission(model, name, instance)
+        elif walks and name in text.unreached_properties(instance, walks):
+            reason, remedy = "not reached", WALK_MORE
+        place = model.source.locate(span)
+        account.supply(NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, is_intended))
+    if walks:
+        checked = {each.name for each in instance.properties if each.kind != "reachable"}
+        checked.update(walks.witnesses)
+    account.use(Unchecked.PROPERTY, *checked, *elsewhere)
+    return account.list_unused()
+
+
+def _find_properties(owner: Model | Instance) -> dict[str, Span | None]:
+    groups: tuple[Sequence[Any], ...]
+    groups = (owner.properties, owner.temporal, owner.refinements, owner.scenarios)
+    return {each.name: getattr(each, "span", None) for group in groups for each in group}
+
+
+def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str, str, bool]:
+    """Why an instance lacks a property, the remedy, and whether the spec says so."""
+    declared = model.instances.get(instance.name, InstanceDecl(instance.name))
+    others = [other for other in model.instances.values() if other is not declared]
+    if any(name in other.asks for other in others):
+        return "left to the instances that ask for it", "choose one of them with -i", True
+    if name not in _find_properties(instance.model):
+        is_covered = any(not set(declared.hidden) & set(other.hidden) for other in others)
+        return "it reads a hidden ghost", "check an instance without `hide`", is_covered
+    if any(scenario.name == name for scenario in model.scenarios):
+        return "the instance has been changed", "use `spectrace scenario`", True
+    is_covered = bool(declared.view) and any(not other.view for other in others)
+    return "this instance leaves it out", "check one without a view", is_covered
+
+
+def _list_untaken(instance: Instance, result: Result, walked: bool) -> Iterator[NotChecked]:
+    untaken = {each.name: each for each in instance.actions if not result.fired.get(each.name)}
+    if not untaken:
+        return
+    from spectrace.core.spec.instantiate.switches import find_disabled_actions  # slow to import
+
+    disabled = result.switched_off or find_disabled_actions(instance, untaken)
+    display = Display(instance)
+    for name, action in untaken.items():
+        if params := disabled.get(name):
+            settings = (f"{param} = {display.value(instance.sizes[param])}" for param in params)
+            yield describe_switched_off(name, ", ".join(settings))
+        else:
+            yield describe_untaken(name, instance.model.source.locate(action.span), result, walked)
