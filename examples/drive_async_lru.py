@@ -8,6 +8,8 @@ TTL = 60
 
 
 class SingleFlight(Driver, spec="single_flight.spec"):
+    not_checked = ("entry",)  # the cache does not show it, but the outcomes depend on it
+
     def setup(self):
         self.fetch = alru_cache(ttl=TTL)(self.gated("load").load)
         self.outcome = dict.fromkeys(self.sort("Caller"), "nothing")

@@ -6,6 +6,8 @@ from spectrace.testing import Driver, action
 
 
 class Cache(Driver, spec="ttl_cache.spec"):
+    not_checked = ("order", "left")  # the cache does not show them, but its keys depend on them
+
     def setup(self):
         self.cache = TTLCache(self.param("size"), self.param("ttl"), timer=self.now)
 

@@ -49,6 +49,8 @@ def entry(command, index, term):
 
 class Cluster(Driver, spec="pysyncobj", instance="election", faults="crash(Server) <= 1"):
     outputs = ("Work",)
+    # The messages show the other variables, and `spectrace check` decides the properties.
+    not_checked = ("variable", "property")
     # The spec's parameters switch these off: clients, snapshots, and servers killed in a tick.
     skip = (
         *("Start", "Stop", "Serve", "HandOn", "Refuse", "TakeCall", "Answer"),

@@ -1,4 +1,5 @@
-"""The pytest fixture `spectrace`: functions of the library that fail the test.
+"""The pytest fixture `spectrace`: functions of the library that fail the test. Also the summary of
+what the results of a session have not checked, and `--spectrace-strict`.
 
 pytest loads this module in every project of an environment, so it imports almost nothing.
 """
@@ -7,15 +8,17 @@ from __future__ import annotations
 
 import sys
 import warnings
-from collections.abc import Iterator, Sequence
+from collections.abc import Generator, Iterator, Sequence
 from contextlib import AbstractContextManager
 from importlib.machinery import ModuleSpec, PathFinder
+from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pytest
 
 from spectrace import compat
+from spectrace.core.base import RESULT_OBSERVERS
 
 if TYPE_CHECKING:
     from spectrace.core.base.command_result import CommandResult
@@ -26,6 +29,7 @@ if TYPE_CHECKING:
     from spectrace.testing import Driver
 
 WATCHED: list[Watcher] = []  # watchers that forget their keys after the current test
+MAX_NAMED_TESTS = 3  # for each line of the summary
 
 
 class _PlainFinder:
@@ -73,7 +77,8 @@ class Checker:
         }
         declared = None if sizes else choose_loader(spec, instance, **files).read_expectation()
         expect = declared or Expect("holds")
-        if (wrong := find_mismatches(expect, result)) or result.internal_errors:
+        wrong = find_mismatches(expect, result)
+        if wrong or result.internal_errors or result.fails_strictly:
             pytest.fail("\n".join([*wrong, *result.lines()]))
         if (caveat := make_report(result).caveat) and not options.get("pluscal"):
             warnings.warn(f"{spec}: {result.verdict}: {caveat}", stacklevel=2)
@@ -172,7 +177,111 @@ class Checker:
         return beside if is_file(beside) else file
 
 
+class _Results:
+    """What the library has returned to one test, through the fixture or the module."""
+
+    def __init__(self, is_strict: bool) -> None:
+        self.is_strict = is_strict
+        self.all: list[tuple[CommandResult, bool]] = []  # each with whether it has to be complete
+        self.unread: dict[int, CommandResult] = {}  # failures, by their ids
+
+    def add(self, returned: Any, strict: bool | None, caller: str) -> None:
+        from spectrace.core.base.command_result import CommandResult
+
+        is_inner = caller.startswith(("spectrace.", "spectrace_impl.")) and caller != __name__
+        result = (
+            returned if isinstance(returned, CommandResult) else getattr(returned, "seen", None)
+        )
+        if is_inner or not isinstance(result, CommandResult):
+            return
+        self.all.append((result, self.is_strict and strict is None))
+        if result.exit:
+            self._await_reading(result)
+
+    def _await_reading(self, result: CommandResult) -> None:
+        """Lends the result a subclass, until any of its attributes is read."""
+        own = type(result)
+
+        def read(_: object, name: str) -> Any:
+            object.__setattr__(result, "__class__", own)
+            self.unread.pop(id(result), None)
+            return getattr(result, name)
+
+        self.unread[id(result)] = result
+        members = {"__getattribute__": read, "__slots__": ()}
+        object.__setattr__(result, "__class__", type(own.__name__, (own,), members))
+
+    def judge(self) -> None:
+        """Fails a test that has passed so far, or warns."""
+        for result in list(self.unread.values()):
+            text = "this result is no pass, and the test has not read it"
+            text += f"; assert its `exit`, or call the fixture `spectrace`\n{result}"
+            if self.is_strict or result.strict:
+                pytest.fail(text, pytrace=False)
+            warnings.warn(text, stacklevel=1)
+        for result, is_strict in self.all:
+            result.strict |= is_strict
+            if is_strict and result.fails_strictly:
+                pytest.fail(str(result), pytrace=False)
+
+
+_RUNNING: dict[pytest.Item, _Results] = {}
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    text = "Fail a test if a result has not checked something, unless that is declared as intended."
+    group = parser.getgroup("spectrace", "specs of spectrace")
+    group.addoption("--spectrace-strict", action="store_true", help=text)
+    parser.addini("spectrace_strict", text, type="bool", default=False)
+    parser.addini("spectrace_summary", "List what results have not checked.", "bool", True)
+
+
 @pytest.hookimpl(hookwrapper=True)  # older versions of pytest do not know `wrapper`
+def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
+    config = item.config
+    is_strict = config.getoption("spectrace_strict") or config.getini("spectrace_strict")
+    _RUNNING[item] = results = _Results(is_strict)
+    is_wanted = is_strict or config.getini("spectrace_summary")
+    RESULT_OBSERVERS.append(results.add if is_wanted else lambda *_: None)
+    yield
+    RESULT_OBSERVERS.pop()
+    del _RUNNING[item]
+
+
+@pytest.hookimpl(trylast=True)  # after the test itself, and only if that has passed
+def pytest_runtest_call(item: pytest.Item) -> None:
+    if results := _RUNNING.get(item):
+        results.judge()
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item: pytest.Item, call: Any) -> Generator[None, Any, None]:
+    """The lines travel in the report, which xdist sends to the process that prints."""
+    outcome = yield
+    results = _RUNNING.get(item)
+    if results and call.when == "setup":
+        results.unread.clear()  # a fixture may be for other tests, too
+    if results and results.all and call.when == "teardown":
+        from spectrace.core.base.not_checked import format_not_checked
+
+        lines = [x for result, _ in results.all for x in format_not_checked(result.not_checked)]
+        outcome.get_result().spectrace_not_checked = list(dict.fromkeys(lines))
+
+
+def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
+    tests: dict[str, list[str]] = {}
+    for report in chain.from_iterable(terminalreporter.stats.values()):
+        for line in getattr(report, "spectrace_not_checked", ()):
+            tests.setdefault(line, []).append(report.nodeid)
+    if tests and config.getini("spectrace_summary"):
+        terminalreporter.section("what spectrace has not checked")
+        for line, names in sorted(tests.items(), reverse=True):  # the intended ones last
+            more = len(names) - MAX_NAMED_TESTS
+            listed = ", ".join(sorted(names)[:MAX_NAMED_TESTS])
+            terminalreporter.line(f"{line}\n    in {listed}" + f" and {more} more" * (more > 0))
+
+
+@pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_teardown() -> Iterator[None]:
     """Resets watchers after all fixtures of a test, which may still report steps as they end."""
     yield

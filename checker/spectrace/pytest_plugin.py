@@ -15,12 +15,13 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from spectrace.pytest_fixture import Checker as Checker
-from spectrace.pytest_fixture import pytest_runtest_teardown as pytest_runtest_teardown
 from spectrace.pytest_fixture import spectrace as spectrace
 
 if TYPE_CHECKING:
     from spectrace.core.checking.testing import Case
     from spectrace.core.engines.results import Limits
+
+pytest_plugins = ["spectrace.tools.pytest_fixture"]  # the name of its entry point
 
 WHOLE = "(the spec)"  # name of the single test for a spec with errors
 

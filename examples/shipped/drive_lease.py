@@ -11,6 +11,7 @@ from spectrace_impl.runtime.store.locks import acquire
 
 class Lease(Driver, spec="lease.spec"):
     outputs = ("Granted", "Expired")
+    not_checked = ("phase",)  # the outputs show it
     bug = None
 
     def setup(self):

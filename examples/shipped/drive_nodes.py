@@ -55,6 +55,7 @@ def manual_simulator(bug):
 
 
 class Nodes(Driver):
+    not_checked = ("property",)  # `spectrace check` decides them
     bug = None  # a name that `spectrace run --bug` takes
 
     def setup(self):

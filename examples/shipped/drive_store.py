@@ -38,6 +38,7 @@ def start_cluster(bug):
 
 
 class Store(Driver, spec="store.spec"):
+    not_checked = ("log", "stage")  # the answers show them
     bug = None
 
     def setup(self):

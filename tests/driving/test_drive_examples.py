@@ -47,8 +47,8 @@ def test_aiorwlock_is_correct_without_cancellation() -> None:
 
 @pytest.mark.parametrize("file", ["drive_async_lru.py", "drive_cachetools.py"])
 def test_the_caches_take_every_transition(file: str) -> None:
-    result = drive(file, steps=500)
-    assert result.verdict == "accept" and result.transitions_taken == result.transitions
+    result = drive(file, steps=500, strict=True)
+    assert result.exit == 0 and result.transitions_taken == result.transitions
 
 
 @pytest.mark.slow
@@ -112,5 +112,5 @@ def test_a_planted_bug_is_found(bug: str) -> None:
     ("target", "steps"), [(RAFT, 2000), (ZAB, 2000), (STORE, 500), (LEASE, 300)]
 )
 def test_without_a_bug_the_runtime_is_accepted(target: str, steps: int) -> None:
-    result = drive(target, tour=False, steps=steps)
-    assert result.verdict == "accept", result
+    result = drive(target, tour=False, steps=steps, strict=True)
+    assert result.exit == 0, result

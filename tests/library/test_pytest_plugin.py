@@ -161,3 +161,84 @@ def test_a_stale_translation_is_a_warning(project: pytest.Pytester) -> None:
     outcome.assert_outcomes(passed=2)
     assert outcome.stdout.str().count("holds: only for a stale translation") == 2
     project.runpytest("Flip.tla", "--spectrace-pluscal=algorithm").assert_outcomes(failed=1)
+
+
+GAPS = """
+import spectrace as module
+from spectrace.testing import Driver, action
+
+class Partial(Driver, spec="specs/gaps.spec"):
+    step = 1
+
+    def setup(self):
+        self.x = 0
+
+    @action
+    def Flip(self):
+        self.x ^= self.step
+
+    def observe(self):
+        return {"x": self.x}
+
+class Declared(Partial):
+    not_checked = ["y"]
+
+class Wrong(Partial):
+    step = 0
+
+OPTIONS = {"steps": 10, "saved": False}
+
+def test_fixture(spectrace):
+    spectrace.drive(Partial, **OPTIONS)
+
+def test_module():
+    assert module.drive(Partial, **OPTIONS).verdict == "accept"
+
+def test_lenient(spectrace):
+    spectrace.drive(Partial, strict=False, **OPTIONS)
+
+def test_strict(spectrace):
+    spectrace.drive(Partial, strict=True, **OPTIONS)
+
+def test_declared(spectrace):
+    spectrace.drive(Declared, strict=True, **OPTIONS)
+
+def test_read():
+    result = module.drive(Wrong, **OPTIONS)
+    assert result.verdict == "reject" and type(result).__module__.startswith("spectrace.drivers")
+
+def test_unread():
+    result = module.drive(Wrong, **OPTIONS)
+"""
+
+
+@pytest.fixture
+def gaps(project: pytest.Pytester) -> pytest.Pytester:
+    spec = "protocol gaps\nvar x: 0..1 = 0\nvar y: 0..1 = 0\naction Flip\n    x := 1 - x\n"
+    (project.path / "specs" / "gaps.spec").write_text(spec)
+    project.makepyfile(test_gaps=GAPS)
+    return project
+
+
+@pytest.mark.parametrize("flags", [[], pytest.param(["-n1"], marks=pytest.mark.slow)])
+def test_the_summary_lists_what_was_not_checked(gaps: pytest.Pytester, flags: list[str]) -> None:
+    outcome = gaps.runpytest("test_gaps.py", *flags)
+    outcome.assert_outcomes(passed=6, failed=1, warnings=1)
+    outcome.stdout.fnmatch_lines(["test_gaps.py::test_unread", "*the test has not read it*"])
+    summary = [
+        "*= what spectrace has not checked =*",
+        "not checked: variable y: never compared; *",
+        "    in test_gaps.py::test_fixture, *::test_lenient, *::test_module and 1 more",
+        "not checked, as intended: variable y: never compared",
+        "    in test_gaps.py::test_declared",
+    ]
+    outcome.stdout.fnmatch_lines(summary, consecutive=True)
+    assert "has not checked" not in gaps.runpytest("test_gaps.py::test_read").stdout.str()
+
+
+@pytest.mark.mostly_slow(every=2)
+@pytest.mark.parametrize("flags", [["--spectrace-strict"], ["-o", "spectrace_strict=true"]])
+def test_a_strict_session_fails_what_is_not_intended(gaps: pytest.Pytester, flags) -> None:
+    passed, _, failed = gaps.inline_run("test_gaps.py", *flags).listoutcomes()
+    assert {report.head_line for report in passed} == {"test_lenient", "test_declared", "test_read"}
+    assert len(failed) == 4

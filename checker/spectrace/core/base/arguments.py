@@ -30,6 +30,7 @@ from typing import (
     get_origin,
 )
 
+from spectrace.core.base import RESULT_OBSERVERS
 from spectrace.core.base.exits import UsageError, system_error
 from spectrace.core.base.thread_stack import with_deep_stack
 
@@ -102,6 +103,9 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
             raise system_error(error) from error
         if bound.arguments.get("strict"):
             cast(Any, result).strict = True
+        for observe in RESULT_OBSERVERS[-1:]:
+            caller = sys._getframe(2).f_globals.get("__name__", "")  # beyond `with_deep_stack`
+            observe(result, bound.arguments.get("strict"), caller)
         return result
 
     return call
