@@ -3,10 +3,10 @@
 import importlib
 
 import pytest
-from spectrace.spec.typed import cache_keys
 
 import spectrace
 from spectrace import compat
+from spectrace.spec.typed import cache_keys
 
 INSIDE_SPECTRACE = [old for old in compat.MOVED if old.startswith("spectrace.")]
 
@@ -39,6 +39,7 @@ def test_the_imports_of_released_examples():
     from spectrace.checker.core.typed.values import Id as FirstId
     from spectrace.core.typed.values import Id
     from spectrace.loading.api import load
+
     from spectrace.report import export as exporter
     from spectrace.report.tla import export
     from spectrace.spec.typed import values

@@ -120,7 +120,7 @@ VectorClocks_IsCausalOrder(log, Clock(_)) ==
 
 ---- \* Bags and BagsExt
 Bags_IsABag(B) == \A e \in DOMAIN B : B[e] > 0
-Bags_BagCardinality(B) == SumFunction(B)
+Bags_BagCardinality(B) == CASE IsABag(B) -> SumFunction(B)
 Bags_BagUnion(S) == FoldSet((+), <<>>, S)
 Bags_sqsubseteq(A, B) == A (-) B = <<>>
 Bags_SubBag(B) ==
@@ -206,8 +206,8 @@ Graphs_SimplePath(G) == UNION {Extensions(Forwards(G), <<a>>) : a \in Nodes(G)}
 Graphs_AreConnectedIn(a, b, G) == a \in Nodes(G) /\ b \in Reach(Forwards(G), {a})
 Graphs_IsStronglyConnected(G) == IsConnecting(Forwards(G), Nodes(G))
 Graphs_ConnectionsIn(G) == Connections(Forwards(G), Nodes(G))
-Graphs_Descendants(G, a) == Reach(Forwards(G), {b \in Nodes(G) : <<a, b>> \in G.edge})
-Graphs_Ancestors(G, a) == Reach(Backwards(G), {b \in Nodes(G) : <<b, a>> \in G.edge})
+Graphs_Descendants(G, a) == Reach(Forwards(G), Forwards(G)[a])
+Graphs_Ancestors(G, a) == Reach(Backwards(G), Backwards(G)[a])
 Graphs_HasCycle(G) == \E a \in Nodes(G) : a \in Descendants(G, a)
 Graphs_IsDag(G) == IsDirectedGraph(G) /\ ~HasCycle(G)
 Graphs_IsTreeWithRoot(G, root) ==

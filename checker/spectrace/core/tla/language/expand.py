@@ -48,6 +48,8 @@ class Overrides:
     by_module: dict[Symbol, Symbol | Table] = field(default_factory=dict)
     entries: list[tuple[Assignment, Symbol, bool]] = field(default_factory=list)
     """Each entry in the order of application, its symbol, and whether it is in `by_module`."""
+    find_definition: Callable[[syntax.Native, Location], Symbol | None] = lambda *_: None
+    """What to expand for a built-in operator if a replacement reaches into its definition."""
 
 
 class _ExpandAgainError(Exception):
@@ -291,6 +293,8 @@ class Expander:
             case Definition():
                 return self.apply_definition(symbol, arguments, frame.home_of(symbol), location)
             case syntax.Native():
+                if definition := self.overrides.find_definition(symbol, location):
+                    return self.apply_original(definition, arguments, self.root.top, location)
                 kind = Kind.EFFECT if symbol.builtin.impure else Kind.BUILTIN
                 operands = self.as_terms(arguments, location)
                 call = make(kind, *operands, data=symbol.builtin.key, location=location)

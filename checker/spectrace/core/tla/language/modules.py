@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from spectrace.core.base.arguments import suggest_name
@@ -21,7 +22,7 @@ from spectrace.core.tla.semantics import builtins
 # Their files define numbers in terms that no model checker evaluates.
 NUMBER_MODULES = ("Naturals", "Integers", "Reals")
 # The built-in modules that are written in TLA+
-WRITTEN_MODULES = ("Apalache", "Option", "RealTime", "Variants")
+WRITTEN_MODULES = ("Apalache", "Option", "Quorum", "QuorumTheorems", "RealTime", "Variants")
 WRITTEN_FOLDER = Path(__file__).parent.parent / "modules"
 
 
@@ -34,6 +35,11 @@ def read_module(source: Source, start: int, *, any_numbers: bool = False) -> Mod
     module = parse_module(code, any_numbers=any_numbers)
     module.code = code.text
     return module
+
+
+def _read_written(name: str) -> Source:
+    written = (WRITTEN_FOLDER / f"{name}.tla").read_text(encoding="utf-8")
+    return text.make_source(f"<{name}>", written)
 
 
 class ModuleLoader:
@@ -53,6 +59,7 @@ class ModuleLoader:
         self.levels = LevelChecker()
         self._open: list[str] = []
         self._natives: dict[str, Symbol] = {}
+        self._definitions: dict[str, dict[str, Symbol]] = {}
 
     def omit(self, entry: NotChecked) -> None:
         self.omissions.append(entry)
@@ -81,14 +88,25 @@ class ModuleLoader:
         if name in builtins.MODULES:
             return self._load_builtin(reference)
         if name in WRITTEN_MODULES:
-            written = (WRITTEN_FOLDER / f"{name}.tla").read_text(encoding="utf-8")
-            return self._load(text.make_source(f"<{name}>", written), 0, reference)
+            return self._load(_read_written(name), 0, reference)
         known = [path.stem for folder in self.folders for path in folder.glob("*.tla")]
         hint = f"put {name}.tla beside the spec, or name its folder with --library"
         if suggestion := suggest_name(name, [*known, *sorted(builtins.MODULES), *WRITTEN_MODULES]):
             hint = f"{suggestion} Otherwise, {hint}"
         message = f"cannot find the module {name}"
         raise errors.error(errors.UNKNOWN_MODULE, message, reference.location, hint)
+
+    def find_definition(self, builtin: builtins.Builtin) -> Symbol | None:
+        """The definition in Definitions.tla of a built-in operator, if it has one."""
+        if builtin.module not in self._definitions:
+            source = _read_written("Definitions")
+            start = text.find_module(source, f"{builtin.module}_")
+            if start is None:
+                return None
+            module = read_module(source, start)
+            self.resolve(module)
+            self._definitions[builtin.module] = module.exports
+        return self._definitions[builtin.module].get(f"{builtin.name}_")
 
     def _read(self, name: str) -> Source | None:
         paths = [folder / f"{name}.tla" for folder in self.folders]
@@ -121,12 +139,12 @@ class ModuleLoader:
         if name not in builtins.MODULES:
             return {}
         return {
-            builtin.name: self._native(builtin)
+            builtin.name: self.get_native(builtin)
             for builtin in builtins.defined_in(name).values()
             if name in builtins.STANDARD_MODULES or builtin.key in builtins.OVERRIDDEN
         }
 
-    def _native(self, builtin: builtins.Builtin) -> Symbol:
+    def get_native(self, builtin: builtins.Builtin) -> Symbol:
         if builtin.key not in self._natives:
             native = syntax.Native(builtin.name, None, builtin.parameters, builtin)
             self._natives[builtin.key] = native
@@ -135,8 +153,18 @@ class ModuleLoader:
     def _load_builtin(self, reference: Reference) -> Module:
         name = reference.name
         module = Module(name, None, [], [])
-        for builtin in builtins.exported_by(name).values():
-            module.exports[builtin.name] = self._native(builtin)
+        exported = builtins.exported_by(name).values()
+        # As in TLC, a built-in module extends the user's copies of other ones.
+        others = {builtin.module for builtin in exported} - {name, *self._open}
+        copies = {
+            other: self.find(replace(reference, name=other)).exports
+            for other in sorted(others - builtins.STANDARD_MODULES)
+            if self._read(other)
+        }
+        for builtin in exported:
+            copy = copies.get(builtin.module, {}).get(builtin.name)
+            module.exports[builtin.name] = copy or self.get_native(builtin)
+            module.parameter_free.add(module.exports[builtin.name])
         module.symbols = module.exports
         if name in ("TLC", "Bags"):
             module.fixed_modules = {"TLC", name}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
+from dataclasses import replace
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import SpecErrors
@@ -13,6 +14,7 @@ from spectrace.core.tla.language.expand import Overrides
 from spectrace.core.tla.language.modules import ModuleLoader
 from spectrace.core.tla.language.omissions import describe_entry
 from spectrace.core.tla.language.operators import SYNONYMS
+from spectrace.core.tla.language.replaced_builtins import ReplacedBuiltins, list_used_in
 from spectrace.core.tla.language.selection import select
 from spectrace.core.tla.language.syntax import Module, Symbol
 from spectrace.core.tla.semantics import builtins
@@ -89,6 +91,7 @@ def collect_overrides(config: Config, root: Module, loader: ModuleLoader) -> Ove
             table = replacements.setdefault(symbol, {})
             assert isinstance(table, dict)
             table[assignment.arguments] = value
+    overrides.find_definition = ReplacedBuiltins(overrides, loader).find_definition
     _check_chains(config)
     _check_constants(root, overrides, config)
     return overrides
@@ -99,7 +102,11 @@ def _find_module(word: Word, loader: ModuleLoader) -> Module:
         message = f"the spec uses no module {word.text}"
         hint = suggest_name(word.text, loader.modules)
         raise errors.error(errors.CONFIGURATION, message, word.location, hint)
-    return loader.find(syntax.Reference(word.location, word.text, []))
+    module = loader.find(syntax.Reference(word.location, word.text, []))
+    if module.location:
+        return module
+    used = {builtin.name: loader.get_native(builtin) for builtin in list_used_in(module.name)}
+    return replace(module, symbols=used | module.symbols)
 
 
 def _find_replacement(symbol: Symbol, word: Word, root: Module) -> Symbol:

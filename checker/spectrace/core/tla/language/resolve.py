@@ -31,10 +31,13 @@ FIXED_MODULES = frozenset({"Naturals", "Integers", "Reals", "Sequences", "Finite
 
 
 def _may_be_shadowed(symbol: Symbol, fixed: Container[str] = ()) -> bool:
-    original = original_of(symbol)
-    if not isinstance(original, syntax.Native):
-        return False
-    return original.builtin.module not in FIXED_MODULES and original.builtin.module not in fixed
+    builtin = syntax.builtin_of(original_of(symbol))
+    return bool(builtin and builtin.module not in FIXED_MODULES and builtin.module not in fixed)
+
+
+def _have_same_form(first: Symbol, second: Symbol, any_arity: bool = False) -> bool:
+    is_same_sort = isinstance(first, Declaration) == isinstance(second, Declaration)
+    return is_same_sort and (any_arity or first.arities == second.arities)
 
 
 def _describe_origin(symbol: Symbol) -> str:
@@ -67,6 +70,7 @@ class Resolver:
         module = self.module
         for name in module.extends:
             extended = self.lookup_module(name)
+            module.shadowed |= extended.shadowed
             for symbol in extended.exports.values():
                 self.add_import(symbol, name.location, is_local=False, any_arity=True)
             module.assumptions += [a for a in extended.assumptions if a not in module.assumptions]
@@ -122,10 +126,13 @@ class Resolver:
 
     def add(self, symbol: Symbol, is_local: bool = True) -> None:
         known = self.scope.get(symbol.name)
-        if known and known is not symbol and not _may_be_shadowed(known, self.module.fixed_modules):
-            assert symbol.location is not None
-            message = f"`{symbol.name}` is already defined {_describe_origin(known)}"
-            raise errors.error(errors.DECLARED_TWICE, message, symbol.location, "rename one")
+        if known and known is not symbol:
+            if not _may_be_shadowed(known, self.module.fixed_modules):
+                assert symbol.location is not None
+                message = f"`{symbol.name}` is already defined {_describe_origin(known)}"
+                raise errors.error(errors.DECLARED_TWICE, message, symbol.location, "rename one")
+            if not isinstance(symbol, syntax.Parameter):
+                self.module.shadowed[symbol] = original_of(known)
         self.scope[symbol.name] = symbol
         if not is_local:
             self.module.exports[symbol.name] = symbol
@@ -135,21 +142,32 @@ class Resolver:
     ) -> None:
         """Of two symbols with the same name and form, the first stays, as in SANY.
 
-        For EXTENDS, SANY does not compare their parameters.
+        For EXTENDS, SANY does not compare their parameters. An operator of a community module
+        gives way where SANY would refuse the spec, which is then meant for a release without it.
         """
         assert location is not None
         known = self.scope.get(symbol.name)
-        if known is None or (_may_be_shadowed(known) and not _may_be_shadowed(symbol)):
+        if known is None:
             known = self.scope[symbol.name] = symbol
-        elif original_of(known) is not original_of(symbol) and not _may_be_shadowed(symbol):
+        elif original_of(known) is original_of(symbol) or self.gives_way(symbol, known):
+            pass
+        elif self.gives_way(known, symbol):
+            self.module.shadowed[original_of(symbol)] = original_of(known)
+            known = self.scope[symbol.name] = symbol
+        else:
             origins = f"{_describe_origin(known)} and {_describe_origin(symbol)}"
             message = f"`{symbol.name}` is defined both {origins}"
-            is_same_sort = isinstance(known, Declaration) == isinstance(symbol, Declaration)
-            if not (is_same_sort and (any_arity or known.arities == symbol.arities)):
+            if not _have_same_form(known, symbol, any_arity):
                 raise errors.error(errors.DECLARED_TWICE, message, location, "rename one")
             self.warnings.append(f"{location}: {message}; the first is used")
         if not is_local:
             self.module.exports[symbol.name] = known
+
+    def gives_way(self, operator: Symbol, other: Symbol) -> bool:
+        """Is this an operator of a community module that the other symbol cannot stand beside?"""
+        if self.module.shadowed.get(original_of(other)) is original_of(operator):
+            return True
+        return _may_be_shadowed(operator) and not _have_same_form(operator, other)
 
     def announce(self, operator: syntax.Parameter, siblings: list[syntax.Unit]) -> None:
         assert operator.location is not None
@@ -180,6 +198,8 @@ class Resolver:
             self.open_functions.add(definition)
         self.resolve_within(definition.parameters, definition.body)
         self.open_functions.discard(definition)
+        if self.module.name in builtins.MODULES and not is_local:
+            definition.stands_for = builtins.defined_in(self.module.name).get(definition.name)
         self.add(definition, is_local)
 
     def resolve_instance(self, instance: Instance, is_local: bool) -> None:
@@ -187,6 +207,7 @@ class Resolver:
         module = instance.module = self.lookup_module(instance.target)
         if not module.is_nested:
             self.module.instantiated.append(module.name)
+        self.module.shadowed |= module.shadowed
         declarations = {declaration.name: declaration for declaration in module.declarations}
         outer = self.enter(instance.parameters)
         for name, replacement in instance.written:
@@ -308,6 +329,10 @@ class Resolver:
                 raise unknown
             reference.arguments = []
             return
+        if not reference.selectors and (hidden := self.module.shadowed.get(original_of(symbol))):
+            count = arity or len(reference.arguments)
+            if len(symbol.arities) != count == len(hidden.arities):
+                symbol = hidden
         if symbol in self.open_functions and isinstance(symbol, Definition):
             symbol.is_recursive = True
         if reference.selectors:

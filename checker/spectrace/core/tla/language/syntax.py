@@ -74,6 +74,8 @@ class Definition(Symbol):
     """Was it written as `f[x \\in S] == ...`?"""
     is_recursive: bool = False
     is_local: bool = False
+    stands_for: Builtin | None = None
+    """If it is in the user's copy of a built-in module: the operator of that name."""
 
 
 @dataclass(eq=False)
@@ -274,6 +276,8 @@ class Module:
     """Its definitions for which built-in operators stand. They are not resolved."""
     fixed_modules: set[str] = field(default_factory=set)
     """The built-in modules that it extends and whose names it must not define again."""
+    shadowed: dict[Symbol, Symbol] = field(default_factory=dict)
+    """For a symbol in scope: the operator of a community module that has given way to it."""
     is_nested: bool = False
     unknown: list[Unknown] | None = None
     """If it is a list, the resolver adds unknown names to it instead of stopping at the first."""
@@ -286,6 +290,13 @@ class Module:
 
 
 Unit = Declaration | Definition | Instance | Recursive | Statement | Module
+
+
+def builtin_of(symbol: Symbol) -> Builtin | None:
+    """The built-in operator that a symbol is, or that it defines in a copy of the module."""
+    if isinstance(symbol, Native):
+        return symbol.builtin
+    return symbol.stands_for if isinstance(symbol, Definition) else None
 
 
 def original_of(symbol: Symbol) -> Symbol:

@@ -41,8 +41,19 @@ def _combine(code: Emitter, kernel: str, left: Operand, right: Operand, key: Ope
     return code.call(kernel, _count(code, left, key), _count(code, right, key))
 
 
+def _read_positive_bag(code: Emitter, term: Term) -> Operand:
+    bag, size = list_values(code, term)
+
+    def check_count(index: str) -> None:
+        with code.when(code.negate(code.check("less", ZERO, code.call("item", bag, index)))):
+            code.call("doubt")
+
+    code.loop(size, check_count)
+    return bag
+
+
 def _add(code: Emitter, term: Term) -> Operand:
-    left, right = (_read_bag(code, operand) for operand in term.operands)
+    left, right = (_read_positive_bag(code, operand) for operand in term.operands)
     keys = code.call("union", code.call("domain", left), code.call("domain", right))
     return build_function(code, keys, partial(_combine, code, "add", left, right))
 

@@ -26,6 +26,14 @@ def _counts(bag: Value) -> dict[Value, int]:
     return counts
 
 
+def _positive_counts(bag: Value) -> dict[Value, int]:
+    """As in TLC, only some operators insist on them."""
+    counts = _counts(bag)
+    if any(count <= 0 for count in counts.values()):
+        raise wrong_operand("a bag", bag)
+    return counts
+
+
 def _count(bag: Value, element: Value) -> int:
     counts = as_mapping(bag)
     if element not in counts:
@@ -50,8 +58,12 @@ define("Bags!BagToSet")(lambda bag: frozenset(as_mapping(bag)))
 define("Bags!SetToBag")(lambda elements: make_function(dict.fromkeys(as_finite_set(elements), 1)))
 define("Bags!BagIn")(lambda element, bag: boolean(_count(bag, element) > 0))
 define("Bags!CopiesIn")(lambda element, bag: _count(bag, element))
-define("Bags!BagCardinality")(lambda bag: within_range(sum(_counts(bag).values())))
-define("Bags!(+)")(lambda left, right: _total([*_counts(left).items(), *_counts(right).items()]))
+define("Bags!BagCardinality")(lambda bag: within_range(sum(_positive_counts(bag).values())))
+
+
+@define("Bags!(+)")
+def add_bags(left: Value, right: Value) -> Value:
+    return _total([*_positive_counts(left).items(), *_positive_counts(right).items()])
 
 
 @define("Bags!IsABag")
@@ -112,10 +124,8 @@ def remove_all(bag: Value, element: Value) -> Value:
 
 
 def _copies(context: Context, bag: Value) -> Iterable[tuple[Value, int]]:
-    counts = _counts(bag)
+    counts = _positive_counts(bag)
     for element in context.elements(frozenset(counts)):
-        if counts[element] <= 0:
-            raise wrong_operand("a bag", bag)
         context.spend(counts[element])
         yield element, counts[element]
 

@@ -12,7 +12,13 @@ from collections.abc import Callable, Iterable
 from spectrace.core.tla.semantics import sets
 from spectrace.core.tla.semantics.context import Context
 from spectrace.core.tla.semantics.library.registry import Operator, define
-from spectrace.core.tla.semantics.operands import as_finite_set, as_mapping, as_sequence, as_truth
+from spectrace.core.tla.semantics.operands import (
+    as_finite_set,
+    as_mapping,
+    as_sequence,
+    as_truth,
+    wrong_operand,
+)
 from spectrace.core.tla.semantics.operators import apply
 from spectrace.core.tla.semantics.values import Function, LazySet, Value, boolean, make_function
 
@@ -82,6 +88,13 @@ def _reach(start: Value, nodes: Nodes, related: Related) -> Nodes:
         reached.update(new)
         pending += new
     return frozenset(reached)
+
+
+def _reach_in(graph: Value, start: Value, related: Related) -> Nodes:
+    nodes = _nodes(graph)
+    if nodes and start not in nodes:
+        raise wrong_operand("a node of the graph", start)
+    return _reach(start, nodes, related)
 
 
 def _closure(nodes: Nodes, related: Related, reflexive: bool) -> Value:
@@ -266,8 +279,8 @@ define("Graphs!DirectedSubgraph")(lambda graph: _subgraphs(graph, as_sequence))
 define("Graphs!IsStronglyConnected")(lambda graph: _is_connected(_nodes(graph), _forwards(graph)))
 define("Graphs!ConnectionsIn")(lambda graph: _closure(_nodes(graph), _forwards(graph), True))
 define("Graphs!GraphUnion")(lambda g, h: _graph(_nodes(g) | _nodes(h), _edges(g) | _edges(h)))
-define("Graphs!Ancestors")(lambda graph, node: _reach(node, _nodes(graph), _backwards(graph)))
-define("Graphs!Descendants")(lambda graph, node: _reach(node, _nodes(graph), _forwards(graph)))
+define("Graphs!Ancestors")(lambda graph, node: _reach_in(graph, node, _backwards(graph)))
+define("Graphs!Descendants")(lambda graph, node: _reach_in(graph, node, _forwards(graph)))
 define("Graphs!Successors")(lambda graph, node: successors(graph, frozenset([node])))
 define("Graphs!Predecessors")(lambda graph, node: predecessors(graph, frozenset([node])))
 define("Graphs!OutDegree")(lambda graph, node: len(successors(graph, frozenset([node]))))

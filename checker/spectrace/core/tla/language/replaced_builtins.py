@@ -1,0 +1,71 @@
+"""Follows the replacements of a configuration into the operators of built-in modules.
+
+TLC evaluates most community operators from their definitions, so `Seq <- Short` changes `Path`.
+Here they are code. An operator that a replacement reaches is expanded from Definitions.tla instead,
+or refused if it is not there.
+"""
+
+from __future__ import annotations
+
+from functools import cache
+
+from spectrace.core.tla.language import errors
+from spectrace.core.tla.language.expand import Overrides
+from spectrace.core.tla.language.modules import WRITTEN_FOLDER, ModuleLoader
+from spectrace.core.tla.language.syntax import Native, Symbol, builtin_of
+from spectrace.core.tla.semantics.builtins import Builtin, defined_in, exported_by
+from spectrace.core.tla.semantics.terms import Location
+
+
+@cache
+def read_uses() -> dict[Builtin, list[Builtin]]:
+    """For each operator, those that its definition in TLC's module names."""
+    uses = {}
+    for line in (WRITTEN_FOLDER / "uses.txt").read_text(encoding="utf-8").splitlines():
+        if not line.startswith("#"):
+            keys = (key.split("!") for key in line.split())
+            user, *used = (defined_in(module)[name] for module, name in keys)
+            uses[user] = used
+    return uses
+
+
+def list_used_in(module: str) -> list[Builtin]:
+    return [used for user, uses in read_uses().items() if user.module == module for used in uses]
+
+
+class ReplacedBuiltins:
+    """The built-in operators that one configuration replaces."""
+
+    def __init__(self, overrides: Overrides, loader: ModuleLoader) -> None:
+        self._loader = loader
+        self._by_name = set(filter(None, map(builtin_of, overrides.by_name)))
+        self._by_module = set(filter(None, map(builtin_of, overrides.by_module)))
+
+    def find_definition(self, native: Native, location: Location) -> Symbol | None:
+        """`Overrides.find_definition`. Raises SpecErrors."""
+        builtin = native.builtin
+        replaced = self._find_replaced(builtin) if self._by_name or self._by_module else None
+        if replaced is None:
+            return None
+        if definition := self._loader.find_definition(builtin):
+            return definition
+        message = (
+            f"the configuration replaces `{replaced.name}`, which in TLC also changes "
+            f"`{builtin.name}`; here that is built in"
+        )
+        hint = (
+            f"replace `{builtin.name}` too, with `{builtin.name} <- [{builtin.module}] Other`, "
+            f"or put {builtin.module}.tla of the Community Modules beside the spec"
+        )
+        raise errors.error(errors.UNSUPPORTED, message, location, hint)
+
+    def _find_replaced(self, builtin: Builtin) -> Builtin | None:
+        """A replaced operator on which its definition depends."""
+        for used in read_uses().get(builtin, ()):
+            # What a module does not export, it has by a LOCAL INSTANCE.
+            is_shared = exported_by(builtin.module).get(used.name) == used
+            if used in self._by_module or (is_shared and used in self._by_name):
+                return used
+            if replaced := self._find_replaced(used):
+                return replaced
+        return None

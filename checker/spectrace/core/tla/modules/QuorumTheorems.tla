@@ -1,0 +1,4 @@
+---- MODULE QuorumTheorems ----
+\* Only proofs use its own names.
+EXTENDS Quorum, Integers, FiniteSets, TLAPS
+====
