@@ -47,6 +47,12 @@ def wide_reports(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("COLUMNS", "1000")
 
 
+@pytest.fixture(autouse=True)
+def audits_ignore_the_clock(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Only its counted work ends an audit, so it covers the same states on a busy machine."""
+    monkeypatch.setattr("spectrace.core.checking.auditing.budget.OVERRUN_SECONDS", 60.0)
+
+
 def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(skips)
     if config.option.collectonly:  # then no snapshot is used
@@ -60,6 +66,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     if "long" not in config.option.markexpr:
         config.hook.pytest_deselected(items=[x for x in items if x.get_closest_marker("long")])
         items[:] = [x for x in items if not x.get_closest_marker("long")]
+    if share := os.environ.get("SPECTRACE_SHARE"):
+        number, count = map(int, share.split("/"))
+        items[:] = items[number - 1 :: count]
 
 
 def mark_most(items: list[pytest.Item], tier: pytest.MarkDecorator) -> None:

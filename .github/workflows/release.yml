@@ -12,6 +12,26 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
+  long:  # the tests that .ci/run leaves out, divided among machines
+    strategy:
+      fail-fast: false
+      matrix:
+        share: [1/6, 2/6, 3/6, 4/6, 5/6, 6/6]
+    runs-on: ubuntu-latest
+    container:
+      image: python:3.11-bookworm
+      options: --init --shm-size 2g
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/long ${{ matrix.share }}
+
   build:
     runs-on: ubuntu-latest
     steps:
@@ -29,7 +49,7 @@ jobs:
           path: dist/
 
   publish:
-    needs: [test, build]
+    needs: [test, long, build]
     runs-on: ubuntu-latest
     environment: pypi
     permissions:
