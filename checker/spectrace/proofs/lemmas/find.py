@@ -9,7 +9,7 @@ the lemma that failed.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import chain, count
@@ -41,6 +41,7 @@ from spectrace.proofs.lemmas.patterns import (
     with_stand_in,
 )
 from spectrace.proofs.lemmas.polarity import keep_encodable
+from spectrace.proofs.lemmas.scaling import replace_numbers, scale_down
 from spectrace.proofs.lemmas.search import ClauseSearch, Violated
 from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.lemmas.vocabulary import Vocabulary
@@ -66,6 +67,7 @@ INTERRUPTED = "interrupted"
 OUT_OF_TIME = "time limit reached"
 VIOLATED = "a property is violated"
 OVERFITTED = "the lemmas that were found suffice only for small sizes and numbers"
+LARGE_NUMBERS = "the numbers in the spec are too large to search, and smaller ones break it"
 INEXPRESSIBLE = "there is a counterexample to induction that no such lemma excludes"
 
 
@@ -95,6 +97,8 @@ class FoundLemmas:
     """The file to which the lemmas were added."""
     are_assumed: bool = True
     """False if no time was left to repeat the failed proof with the lemmas."""
+    are_proved: bool = True
+    """Do they hold as long as the invariants do? Otherwise they may be false."""
 
     @property
     def is_out_of_time(self) -> bool:
@@ -165,6 +169,7 @@ def prove_with_search(
     elif proof.counterexample is not None:
         search.lemmas = []
     else:
+        search.are_proved = search.are_assumed and _are_proved(proof, finder.names)
         search.open = [_describe_obligation(proof, x.query) for x in proof.status("refuted")]
         if proof.cti is not None and proof.cti_report:
             errors = proof.cti_report.result.internal_errors
@@ -174,6 +179,11 @@ def prove_with_search(
         if search.failure in (INEXPRESSIBLE, OVERFITTED) and not search.gaps:
             search.gaps = [GENERAL_GAP]
     return proof, search
+
+
+def _are_proved(proof: Proof, lemmas: Collection[str]) -> bool:
+    proved = {answer.query for answer in proof.status("proved")}
+    return all(x in proved for x in proof.plan.rest(proof.implied) if x.target in lemmas)
 
 
 def _describe_obligation(proof: Proof, query: Query) -> str:
@@ -230,6 +240,7 @@ class Finder:
             self.settings = replace(self.settings, max_states=max_states)
         self.model: Model = self.instance.model
         self.sizes = SizeChooser(self.instance, self.unbounded)
+        self.real_numbers: dict[int, int] = {}  # if a copy with smaller ones is searched
         self.search: ClauseSearch | None = None
         self.names: dict[str, Clause] = {}
 
@@ -255,6 +266,9 @@ class Finder:
 
     def _search(self) -> str | None:
         """Returns the reason why there is no proof, or None if one was found."""
+        if self.unbounded and self.sizes.needs_high_limits:
+            copy, self.real_numbers = scale_down(self.instance)
+            self.sizes = SizeChooser(copy, self.unbounded)
         search = self._start_search()
         self.search = search
         try:
@@ -267,6 +281,8 @@ class Finder:
             search.add_instances(self.sizes.neighbours(main))
             return self._prove_any_size(search, main)
         except Violated as violated:
+            if self.real_numbers:
+                return LARGE_NUMBERS
             self.result.violation = self.result.violation or self._explore(violated.instance)
             sizes = format_sizes(open_sizes(violated.instance))
             return f"{VIOLATED} at {sizes}" if sizes else VIOLATED
@@ -277,12 +293,12 @@ class Finder:
         decl = self.model.instances.get(self.instance.name)
         faults = decl.faults if decl else ()
         byzantine = [fault.target for fault in faults if fault.kind == "byzantine" and fault.target]
-        encoded = prepare(self.instance, self.settings)[1] if self.unbounded else None
+        encoded = prepare(self.sizes.given, self.settings)[1] if self.unbounded else None
 
         def keep_usable(atoms: list[Atom]) -> list[Atom]:
             return keep_encodable(encoded, atoms) if encoded else atoms
 
-        vocabulary = Vocabulary(self.model, byzantine)
+        vocabulary = Vocabulary(self.sizes.model, byzantine)
         return ClauseSearch(vocabulary, keep_usable, self._encode, self.result.statistics, self.end)
 
     def _encode(self, instance: Instance) -> Induction:
@@ -312,7 +328,7 @@ class Finder:
 
     def _explore(self, instance: Instance) -> SpecReport | None:
         """A counterexample to what is to be proved, by the search of `check`."""
-        if not self.unbounded and instance is not self.instance:
+        if self.real_numbers or (not self.unbounded and instance is not self.instance):
             return None
         report = search_counterexample(instance, self.settings)
         if report is None or (
@@ -429,9 +445,10 @@ class Finder:
         ordered = sorted(clauses, key=lambda clause: (clause.cost(atoms), clause))
         self.names = dict(zip(names, ordered, strict=False))
         integers = ANY_INT if self.unbounded else types.show(find_int_range(self.instance))
+        texts = (write_clause(clause, atoms, self.sizes.model, integers) for clause in ordered)
         self.result.lemmas = [
-            f"lemma {name}: {write_clause(clause, atoms, self.model, integers)}"
-            for name, clause in self.names.items()
+            f"lemma {name}: {replace_numbers(text, self.real_numbers)}"
+            for name, text in zip(self.names, texts, strict=True)
         ]
 
     def _salvage(self) -> None:

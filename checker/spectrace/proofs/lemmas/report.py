@@ -16,6 +16,7 @@ MAX_OPEN = 5  # obligations that are named
 MAX_GAPS = 4
 NEXT_STEP = "add a lemma or a `def` that excludes the first state above, and search again"
 MORE_TIME = "the search may succeed with more time, or with some of the lemmas written by hand"
+NOT_PROVED = "they are not proved and may be false, so --write does not store them"
 NOT_WRITTEN = (
     "they cannot be added to the spec, which cannot quantify over `int` or `seq[T]`; "
     "to keep them, give these a size in messages and collections, as in `0..n` or `seq[T, n]`"
@@ -62,6 +63,8 @@ def _format_lemmas(search: FoundLemmas, heading: str) -> Lines:
     advice = f"added to {search.written_to}" if search.written_to else "add to the spec"
     if not search.can_be_written:
         advice = NOT_WRITTEN
+    if not search.are_proved:
+        advice = NOT_PROVED
     return [
         Text.assemble((f"{heading}; {advice}", BOLD), ":"),
         Text(""),

@@ -8,6 +8,8 @@ from dataclasses import replace
 from itertools import chain, combinations_with_replacement, islice
 
 from spectrace.core.base.errors import BindError
+from spectrace.core.base.meter import Meter
+from spectrace.core.sizing.widening import with_unlimited_capacities
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.instantiate.binder import Binder
 from spectrace.core.spec.typed import ir, types
@@ -22,6 +24,7 @@ from spectrace.proofs.lemmas.integers import ANY_LENGTH, INNER_INT
 from spectrace.proofs.lemmas.patterns import ANY_INT, is_unbounded
 from spectrace.proofs.lemmas.quantities import adds_amounts, list_literals
 from spectrace.proofs.lemmas.vocabulary import Vocabulary
+from spectrace.proofs.sampling import sample_traces
 from spectrace.proofs.sizes import Sizes, open_sizes
 
 LEAST_SIZE = 2  # of a sort or the bound of a range, in the main instance
@@ -29,6 +32,7 @@ MOST_SIZE = 3
 QUORUM_SIZE = 5  # of a quorum's sort in one more instance: counting arguments end about there
 MAX_ADJUSTED = 3  # how many sizes may be changed together so that the assumptions hold
 MAX_TRIES = 80  # for one instance
+WALK_UNITS = 50_000  # of work, to see which actions it enables
 
 # For what the spec leaves unbounded. A step that exceeds these is not taken.
 LEAST_NUMBER = -2
@@ -84,12 +88,32 @@ class SizeChooser:
         if self._has_offsets:
             ranges = self._extents.difference(self.model.sorts)
             sizes |= {name: MOST_SIZE for name in sizes if name in ranges}
+        yield from self._above_literals(sizes)
         if self._collections and not self._quorum_sorts:
             fewer = {name: min(size, LEAST_SIZE) for name, size in sizes.items()}
             yield from filter(self._can_list, chain(self._nearest(sizes), self._nearest(fewer)))
         for most in range(MOST_SIZE, 0, -1):
             yield from self._nearest({name: min(size, most) for name, size in sizes.items()})
         yield self.given
+
+    @property
+    def needs_high_limits(self) -> bool:
+        """Do small limits disable an action? A counter that begins at 100 never moves below 2."""
+        small = {name: min(size, MOST_SIZE) for name, size in open_sizes(self.given).items()}
+        return any(self._above_literals(small))
+
+    def _above_literals(self, sizes: Sizes) -> Iterator[Instance]:
+        """Yields an instance with limits just above the spec's numbers, if that enables more."""
+        literals = [number for number in list_literals(self.model) if number >= LEAST_SIZE]
+        raised = {
+            name: max(below) + LEAST_SIZE
+            for name, size in open_sizes(self.given).items()
+            if name not in self.model.sorts and (below := [n for n in literals if n < size])
+        }
+        for instance in self._nearest(sizes | raised) if raised else ():
+            small = next(self._nearest(sizes), None)
+            if small is None or _list_taken(small) < _list_taken(instance):
+                yield instance
 
     def _can_list(self, instance: Instance) -> bool:
         """Can lemmas quantify over the collections inside its messages and sets?"""
@@ -210,6 +234,12 @@ class SizeChooser:
             most = min(most, self._most_inner + 1 if is_nested else self._most_listed)
         for part in types.children(t):
             yield from self._capacities(part, most, elements)
+
+
+def _list_taken(instance: Instance) -> set[str]:
+    """The actions in some random walks."""
+    traces = sample_traces(with_unlimited_capacities(instance), Meter(WALK_UNITS))
+    return {step.action for trace in traces for step in trace.steps}
 
 
 def _has_pairs_of_numbers(model: Model) -> bool:

@@ -30,7 +30,7 @@ from spectrace.proofs.tla import lemma_module
 from spectrace.proofs.tla.assumptions import list_guesses, read_intersection, with_intersections
 from spectrace.proofs.tla.audit import RealFailure, audit_translation
 from spectrace.proofs.tla.constants import Constants, list_atoms, list_claims, list_left_out
-from spectrace.proofs.tla.instances import SEARCH_UNITS, Bridge, confirm, search_sizes
+from spectrace.proofs.tla.instances import SEARCH_UNITS, Bridge, TlaInstance, confirm, search_sizes
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
 from spectrace.proofs.tla.result import TlaProof, make_report
 from spectrace.proofs.tla.theorem import quote, state_theorem
@@ -277,14 +277,30 @@ class Attempt:
                 )
             else:
                 formulas.append(formula)
+        while refuted := self._find_refuted(formulas):
+            formulas.remove(refuted)
+            result.warnings.append(
+                f"a lemma is left out, as the configuration refutes it: {refuted}"
+            )
         result.found_lemmas = lemma_module.name_lemmas(module, formulas)
         for name, formula in result.found_lemmas.items():
             if re.search(r"\\[AE] \w+ \\in (Int\b|Seq\()", formula):
                 result.warnings.append(
                     f"to check or reuse {name}, give its quantifiers finite sets"
                 )
-        if formulas and self.request.options.write:
+        if formulas and search and search.are_proved and self.request.options.write:
             result.written_to = str(lemma_module.write_lemmas(module, result.found_lemmas))
+
+    def _find_refuted(self, formulas: Sequence[str]) -> str | None:
+        """Tests the text of lemmas in the model of `check`, which has all overrides."""
+        if not formulas:
+            return None
+        module = self.request.module
+        module = module.extend(lemma_module.list_imports(module, formulas))
+        lemmas = tuple(map(module.predicate, formulas))
+        model = replace(self.witnesses.load_configured({}), invariants=lemmas, action_properties=())
+        failure = TlaInstance(replace(self.bridge, deadlock=False), {}, lambda _: model).search()
+        return failure.formula.name if failure and failure.formula else None
 
 
 def translate(request: Request) -> Attempt:

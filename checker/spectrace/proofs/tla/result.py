@@ -20,6 +20,7 @@ from spectrace.core.report.text.verdicts import name_failure
 from spectrace.core.report.tla.check import TlaReport
 from spectrace.core.report.tla.traces import ShownBehaviour
 from spectrace.proofs import report as typed_report
+from spectrace.proofs.lemmas.report import NOT_PROVED
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.tla.audit import TranslationAudit
 from spectrace.proofs.tla.instances import Counterexample
@@ -237,6 +238,11 @@ class TlaProof(CommandResult):
         if self.found_lemmas:
             found = f"{text.format_count(len(self.found_lemmas), 'lemma')} found"
             advice = f"added to {self.written_to}" if self.written_to else "--write keeps them"
+            search = (
+                self.translated.lemma_search if isinstance(self.translated, Inductive) else None
+            )
+            if search and not search.are_proved:
+                advice = NOT_PROVED
             lines += paragraph([Text(f"{found}{' so far' * bool(failure)}; {advice}:", text.BOLD)])
             lines += paragraph(list(map(Text, self._list_definitions())))
         return lines
