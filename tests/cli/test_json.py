@@ -68,6 +68,7 @@ class Check(msgspec.Struct, forbid_unknown_fields=True):
     bytes_per_state: float
     fired: dict[str, int]
     warnings: list[str]
+    not_checked: list[dict[str, Any]]
     switched_off: dict[str, list[str]]
     others: list[dict[str, object]]
     witnesses: dict[str, int]

@@ -396,7 +396,8 @@ def test_walks_stay_within_the_constraint() -> None:
     walks = spectrace.simulate("Lock.tla", traces=5, seed=1)
     assert walks.verdict == "nothing_found"
     assert [len(trace) for trace in walks.traces] == [4] * 5
-    assert "never taken: Release" in str(spectrace.simulate("Lock.tla", weights={"Release": 0}))
+    walks = spectrace.simulate("Lock.tla", weights={"Release": 0})
+    assert [(x.subject, x.reason) for x in walks.not_checked] == [("Release", "never taken")]
 
 
 def test_the_explorer() -> None:
@@ -572,4 +573,4 @@ def test_a_configuration_of_no_module_is_named(tmp_path):
         (folder / name).write_text("")
     tests = spectrace.test(folder)
     assert tests.data()["unmatched"] == [str(folder / "Small.cfg")]
-    assert "not tested: " in str(tests)
+    assert "not tested; " in str(tests)

@@ -200,8 +200,9 @@ def test_other_commands_do_not_hide_it(stale: Path) -> None:
     tests = spectrace.test(stale)
     scenario = spectrace.scenario(stale, "start(1)")
     for result in (walks, tests, scenario):
-        assert STALE in str(result) and STALE in json.dumps(result.data())
-    assert all(STALE in report for report in (tests.junit(), tests.sarif(), tests.github()))
+        assert "the translation is stale" in str(result) and STALE in json.dumps(result.data())
+    reports = (tests.junit(), tests.sarif(), tests.github())
+    assert all("the translation is stale" in report for report in reports)
     assert "Warning: Count.tla:3: the translation is stale" in str(spectrace.tlc([stale]))
     assert spectrace.tlc(["--pluscal", "algorithm", stale]).exit == 12
     assert spectrace.test(stale, pluscal="algorithm").verdict == "unexpected"

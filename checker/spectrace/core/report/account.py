@@ -35,6 +35,8 @@ def describe_untaken(name: str, place: str | None, result: Result, walked: bool)
         reason, remedy = "never taken", WALK_MORE
     elif result.reduced:
         reason, remedy = "never taken in the reduced search", "leave out --reduce"
+    elif not result.exhaustive:
+        reason = "not taken in any explored state"
     return NotChecked(Unchecked.ACTION, name, reason, remedy, place)
 
 
@@ -48,7 +50,7 @@ def list_spec_omissions(instance: Instance, result: Result, walked: bool) -> Ite
     if walked or result.stopped_by is None:
         yield from _list_untaken(instance, result, walked)
     if result.cut or result.excluded:
-        reason = f"beyond the bound, which cut {text.format_cut(result)}"
+        reason = f"the bound cut {text.format_cut(result)} (TLC checks one step further)"
         yield intend(Unchecked.STATES, "states", reason, "raise the bound")
     if result.viewed:
         reason = "all but one for each value of the view, so behaviours may be missing"
