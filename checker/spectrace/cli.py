@@ -1,8 +1,8 @@
 """The command line: runs a command, and reports errors in one line and by the exit code.
 
-Each command is a file, `commands/NAME.py`, whose function `command` has the flags. Only the file
-of the given command is imported. With `--json` there is exactly one object on stdout, also after
-an error.
+Each command is a file, `commands/NAME.py`, whose function `command` is decorated with its flags.
+Only the file of the given command is imported. With `--json` there is exactly one object on stdout,
+also after an error.
 """
 
 from __future__ import annotations
@@ -22,7 +22,6 @@ from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit, require_posix
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.base.version import __version__
-from spectrace.core.commands.help import GroupedCommand
 from spectrace.core.report.output import (
     StdoutError,
     prepare_streams,
@@ -73,6 +72,7 @@ GROUPS = {  # what a user wants: the commands for it, each with a summary
     },
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
+FIRST_COMMANDS = ("new", "check", "explore", "prove", "drive", "validate", "run", "docs")
 PART_COMMANDS = {  # the packages that have the files of the commands that are not the core's
     "spectrace.drivers": ("drive",),
     "spectrace.editors": ("lsp", "mcp"),
@@ -97,17 +97,20 @@ class Commands(TyperGroup):
 
     def format_commands(self, ctx: Any, formatter: Any) -> None:
         width = max(map(len, COMMANDS))
+        sections = {"Main commands": list(FIRST_COMMANDS)}
         for title, group in GROUPS.items():
+            sections[title] = [name for name in group if name not in FIRST_COMMANDS]
+        for title, names in sections.items():
             with formatter.section(title):
-                formatter.write_dl([(name.ljust(width), text) for name, text in group.items()])
+                formatter.write_dl([(name.ljust(width), COMMANDS[name]) for name in names])
 
 
 @cache
 def _command(name: str) -> Any:
+    from spectrace.core.commands.help import GroupedCommand  # too slow for `spectrace --help`
+
     package = PACKAGES.get(name, "spectrace.core")
     module = import_module(f"{package}.commands.{name}")
-    # Evaluated once here, and not again each time that typer asks.
-    module.command.__annotations__ = get_type_hints(module.command, include_extras=True)
     single = typer.Typer(add_completion=False, rich_markup_mode=None, context_settings=HELP)
     single.command(name, cls=getattr(module, "Command", GroupedCommand))(module.command)
     return _with_fast_conversion(typer.main.get_command(single), module.command)

@@ -10,9 +10,8 @@ from other_solver import cvc5_confirms
 
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.errors import UnsupportedError, UsageError
-from spectrace.core.commands.export import command
 from spectrace.proofs.api import prove
-from spectrace.proofs.export_api import export_smt2
+from spectrace.proofs.export_api import export, export_smt2
 
 
 def z3_answer(text: str) -> str:
@@ -85,7 +84,7 @@ def test_no_time_to_draw_the_quantifier_graph() -> None:
 
 def test_witness_is_refused_for_smt2() -> None:
     with pytest.raises(UsageError, match="--witness is for --to itf"):
-        command("two_phase_commit", "smt2", witness="Committed")
+        export("two_phase_commit", "smt2", witness="Committed")
 
 
 SHIPPED = ["two_phase_commit", "lock_server", "raft_election"]  # protocols/ has the others

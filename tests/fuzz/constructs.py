@@ -7,7 +7,6 @@ test in test_random_specs.py fails until it is really drawn.
 from __future__ import annotations
 
 import dataclasses
-import typing
 from collections.abc import Callable, Iterable
 from functools import cache
 
@@ -164,9 +163,4 @@ def _children(node: object) -> Iterable[object]:
 
 def flags_of(command: Callable) -> set[str]:
     """The flags of a function of the command line, each in its first spelling."""
-    flags = set()
-    for annotation in typing.get_type_hints(command, include_extras=True).values():
-        for option in getattr(annotation, "__metadata__", ()):
-            if isinstance(option.default, str):  # in an annotation, typer keeps the flag there
-                flags.add(option.default)
-    return flags
+    return {flag.spellings[0] for flag in command.flags.values() if flag.spellings}

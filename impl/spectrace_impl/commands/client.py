@@ -3,28 +3,24 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Annotated
+from typing import Any
 
-from typer import Argument, Option
-
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import Flag
+from spectrace.core.commands.printing import Printer
 from spectrace.core.spec.language.settings import parse_duration
 from spectrace_impl.runtime.store.api import client
 
+FLAGS = [
+    Flag("get|put|cas|txn|lock|renew|unlock …", "The request.", "request", list[str]),
+    Flag("--data DIR", "The folder of the running cluster.", kind=Path),
+    Flag("--ttl TIME", "Lease time of a lock.", parse=parse_duration, default="10s"),
+    Flag("--wait TIME", "How long to wait for a lock.", parse=parse_duration, default="30s"),
+]
 
-def command(
-    request: Annotated[
-        list[str], Argument(metavar="get|put|cas|txn|lock|renew|unlock …", help="The request.")
-    ],
-    data: Annotated[
-        Path, Option("--data", metavar="DIR", help="The folder of the running cluster.")
-    ],
-    ttl: Annotated[str, Option("--ttl", metavar="TIME", help="Lease time of a lock.")] = "10s",
-    wait: Annotated[
-        str, Option("--wait", metavar="TIME", help="How long to wait for a lock.")
-    ] = "30s",
-    json: options.Json = False,
-) -> int:
+
+@derive_flags(client, FLAGS)
+def command(printer: Printer, **keywords: Any) -> int:
     """Use the replicated store of a running cluster.
 
     get KEY; put KEY VALUE; cas KEY OLD NEW; txn [if KEY VALUE | held NAME TOKEN]… [get KEY | put
@@ -36,6 +32,4 @@ def command(
     holds the lock, a node refuses); 20 if no node answers, in which case the request may have been
     executed.
     """
-    return options.print_result(
-        client(request, data=data, ttl=parse_duration(ttl), wait=parse_duration(wait)), json
-    )
+    return printer.print(client(**keywords))

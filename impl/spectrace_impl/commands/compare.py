@@ -3,51 +3,53 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Annotated
 
-from typer import Argument, Option
-
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import Flag, split_commas
+from spectrace.core.commands.printing import Printer
 from spectrace.core.report.output import is_stdout
-from spectrace.core.spec.language.settings import parse_definitions
+from spectrace.core.spec.language.settings import Size
+from spectrace.experiments.commands.sweep import TABLES
 from spectrace.experiments.sweeps.interactive import run_and_save
-from spectrace_impl.compare.api import SEEDS, plan_comparison, run_comparison
+from spectrace_impl.compare.api import SEEDS, compare, plan_comparison, run_comparison
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.figures import SPEC
 
 
+def _parse_seeds(text: str) -> int | str:
+    return int(text) if text.strip().isdecimal() and len(text) < 100 else text
+
+
+FLAGS = [
+    Flag(
+        "PROTOCOL…", "Names or paths of specs; raft:small is an instance.", "protocols", list[str]
+    ),
+    Flag("--nodes N", "Nodes per kind of process (default: 3).", least=1),
+    Flag("--seed RANGE", "Seeds, one run each: 7, or 1..20.", parse=_parse_seeds, default=SEEDS),
+    Flag(
+        "--condition LIST",
+        f"Measure only these conditions: {', '.join([*CONDITIONS, SPEC])}.",
+        parse=split_commas,
+        default="",
+    ),
+    TABLES,
+    Flag("--store FILE", "Keep the runs in this file, and run only new ones.", kind=Path),
+]
+
+
+@derive_flags(compare, FLAGS)
 def command(
-    protocols: Annotated[
-        list[str],
-        Argument(metavar="PROTOCOL…", help="Names or paths of specs; raft:small is an instance."),
-    ],
-    instance: options.Instance = None,
-    nodes: Annotated[
-        int | None,
-        Option("--nodes", metavar="N", help="Nodes per kind of process (default: 3).", min=1),
-    ] = None,
-    seed: Annotated[
-        str, Option("--seed", metavar="RANGE", help="Seeds, one run each: 7, or 1..20.")
-    ] = SEEDS,
-    condition: Annotated[
-        str,
-        Option(
-            "--condition",
-            metavar="LIST",
-            help=f"Measure only these conditions: {', '.join([*CONDITIONS, SPEC])}.",
-        ),
-    ] = "",
-    define: options.Defines = None,
-    output: options.Tables = None,
-    jobs: options.Jobs = None,
-    store: Annotated[
-        Path | None,
-        Option(
-            "--store", metavar="FILE", help="Keep the runs in this file, and run only new ones."
-        ),
-    ] = None,
-    strict: options.Strict = False,
-    json: options.Json = False,
+    printer: Printer,
+    protocols: list[str],
+    instance: str | None,
+    nodes: int | None,
+    seed: int | str,
+    condition: list[str],
+    sizes: dict[str, Size] | None,
+    jobs: int | None,
+    store: Path | None,
+    strict: bool,
+    output: list[Path] | None = None,
 ) -> int:
     """Compare protocols under the same load, on the same simulated machines, network and disks.
 
@@ -55,17 +57,12 @@ def command(
 
     Exit codes: 0 every run has a row, whatever its verdict; 1 usage; 130 interrupted.
     """
-    conditions = [name for name in map(str.strip, condition.split(",")) if name]
-    seeds = int(seed) if seed.strip().isdecimal() and len(seed) < 100 else seed
-    plan = plan_comparison(
-        protocols, instance, nodes, seeds, conditions, parse_definitions(define or ())
-    )
+    plan = plan_comparison(protocols, instance, nodes, seed, condition, sizes or {})
     resume_hint = (
         "run the same command to resume" if store else "use --store FILE to make it resumable"
     )
-    aside = any(is_stdout(path, json) for path in output or ())
+    aside = any(is_stdout(path, printer.json) for path in output or ())
     result, lines = run_and_save(
-        plan, lambda bar: run_comparison(plan, jobs, store, bar), output or (), resume_hint
+        plan, lambda bar: run_comparison(plan, jobs, store, bar), output or (), strict, resume_hint
     )
-    result.strict = strict
-    return options.print_result(result, json, aside, lines=lines)
+    return printer.print(result, aside, lines)

@@ -4,111 +4,66 @@ from __future__ import annotations
 
 from dataclasses import asdict
 from pathlib import Path
-from typing import Annotated
-
-from typer import Option
+from typing import Any
 
 from spectrace.core.base.errors import UsageError
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import SHARED, Flag, reword
+from spectrace.core.commands.printing import Printer
 from spectrace.core.models.loading.api import model_of
 from spectrace.core.report.output import print_json, print_lines
 from spectrace.core.spec.language.settings import parse_definitions, parse_duration, parse_memory
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 
+ONLY_SIMULATED = ("clients", "bug", "faults", "timers", "strict")
+FLAGS = [
+    reword("spec", "A path, `-`, or the name of a shipped protocol."),
+    SHARED["sizes"]._replace(parse=None),  # the folder of a cluster keeps them as they were written
+    Flag("--nodes N", "Nodes per kind of process (default: the instance's).", least=1),
+    Flag("--simulate", "Simulate time, network and disks in one thread."),
+    Flag(
+        "--faults LIST",
+        "Faults to inject: crash, leader, partition, loss, duplicate, torn, delay, drift; "
+        "set a rate as in loss=0.1.",
+        default="",
+    ),
+    Flag(
+        "--timers LIST",
+        "Override timers: Timeout=150ms..300ms,Heartbeat=50ms (simulated).",
+        default="",
+    ),
+    Flag(
+        "--duration TIME",
+        "Length of the run: 30s, 2m (simulated: 60s; real: until Ctrl-C).",
+        parse=parse_duration,
+    ),
+    Flag(
+        "--record FILE",
+        "Record the run as NDJSON, or its states if FILE ends in .itf.json.",
+        kind=Path,
+    ),
+    Flag("--no-record", "With --data: the nodes keep no records.", "keeps_records"),
+    Flag(
+        "--record-size SIZE", "Size limit of each real node's record; the oldest part is dropped."
+    ),
+    Flag("--whole-state", "Record every variable of a node after each step."),
+    Flag("--no-check", "Do not check the spec's properties along the run."),
+    Flag("--data DIR", "Where real nodes keep their variables.", kind=Path),
+    Flag("--clients N", "N clients use the key-value store (simulated).", least=0),
+    Flag("--workload NAME", "Client workload: store or lock."),
+    Flag("--bug NAME", "Inject a known bug into the runtime, to test its detection (simulated)."),
+]
 
+
+@derive_flags(run, FLAGS)
 def command(
-    spec: options.Spec,
-    instance: options.Instance = None,
-    define: options.Defines = None,
-    nodes: Annotated[
-        int | None,
-        Option(
-            "--nodes",
-            metavar="N",
-            help="Nodes per kind of process (default: the instance's).",
-            min=1,
-        ),
-    ] = None,
-    simulate: Annotated[
-        bool, Option("--simulate", help="Simulate time, network and disks in one thread.")
-    ] = False,
-    seed: Annotated[
-        int, Option("--seed", metavar="S", help="Random seed, to reproduce a run.", min=0)
-    ] = 0,
-    faults: Annotated[
-        str,
-        Option(
-            "--faults",
-            metavar="LIST",
-            help=(
-                "Faults to inject: crash, leader, partition, loss, duplicate, torn, delay, drift; "
-                "set a rate as in loss=0.1."
-            ),
-        ),
-    ] = "",
-    timers: Annotated[
-        str,
-        Option(
-            "--timers",
-            metavar="LIST",
-            help="Override timers: Timeout=150ms..300ms,Heartbeat=50ms (simulated).",
-        ),
-    ] = "",
-    duration: Annotated[
-        str | None,
-        Option(
-            "--duration",
-            metavar="TIME",
-            help="Length of the run: 30s, 2m (simulated: 60s; real: until Ctrl-C).",
-        ),
-    ] = None,
-    record: Annotated[
-        Path | None,
-        Option(
-            "--record",
-            metavar="FILE",
-            help="Record the run as NDJSON, or its states if FILE ends in .itf.json.",
-        ),
-    ] = None,
-    no_record: Annotated[
-        bool, Option("--no-record", help="With --data: the nodes keep no records.")
-    ] = False,
-    record_size: Annotated[
-        str,
-        Option(
-            "--record-size",
-            metavar="SIZE",
-            help="Size limit of each real node's record; the oldest part is dropped.",
-        ),
-    ] = "100M",
-    whole_state: Annotated[
-        bool, Option("--whole-state", help="Record every variable of a node after each step.")
-    ] = False,
-    no_check: Annotated[
-        bool, Option("--no-check", help="Do not check the spec's properties along the run.")
-    ] = False,
-    data: Annotated[
-        Path | None, Option("--data", metavar="DIR", help="Where real nodes keep their variables.")
-    ] = None,
-    clients: Annotated[
-        int,
-        Option(
-            "--clients", metavar="N", help="N clients use the key-value store (simulated).", min=0
-        ),
-    ] = 0,
-    workload: Annotated[
-        str, Option("--workload", metavar="NAME", help="Client workload: store or lock.")
-    ] = "store",
-    bug: Annotated[
-        str | None,
-        Option(
-            "--bug",
-            metavar="NAME",
-            help="Inject a known bug into the runtime, to test its detection (simulated).",
-        ),
-    ] = None,
-    strict: options.Strict = False,
-    json: options.Json = False,
+    printer: Printer,
+    simulate: bool,
+    sizes: list[str] | None,
+    keeps_records: bool,
+    record_size: str = "100M",
+    data: Path | None = None,
+    **keywords: Any,
 ) -> int:
     """Run a spec as a cluster, over TCP or simulated.
 
@@ -118,59 +73,42 @@ def command(
     from spectrace_impl.runtime.simulation.faults import parse_rates
     from spectrace_impl.runtime.timers import parse_timers
 
-    sizes = parse_definitions(define or ())
+    definitions = parse_definitions(sizes or ())
+    record = keywords.get("record")
     aside = str(record) == "-"
-    if no_record and record:
+    if record and not keeps_records:
         raise UsageError("--no-record and --record cannot both be given")
-    if json and aside:
+    if printer.json and aside:
         raise UsageError(
             "--json and --record - both write to standard output", "give a file with --record"
         )
-    if clients and not simulate:
-        raise UsageError("--clients needs --simulate")
-    if bug and not simulate:
-        raise UsageError("--bug needs --simulate")
     if simulate:
         if data:
             raise UsageError("--data is for real nodes", "leave out --simulate, or --data")
-        result = run(
-            spec,
-            instance,
-            sizes,
-            nodes=nodes,
-            seed=seed,
-            faults=parse_rates(faults),
-            timers=parse_timers(timers),
-            duration=parse_duration(duration or "60s"),
-            record=record,
-            whole_state=whole_state,
-            check=not no_check,
-            clients=clients,
-            workload=workload,
-            strict=strict,
-            bug=bug,
-        )
-        return options.print_result(result, json, aside)
-    if faults or timers:
-        raise UsageError(f"{'--faults' if faults else '--timers'} needs --simulate")
+        keywords["faults"] = parse_rates(keywords["faults"])
+        keywords["timers"] = parse_timers(keywords["timers"])
+        return printer.print(run(**keywords, sizes=definitions), aside)
+    for name in ONLY_SIMULATED:
+        if keywords.get(name):
+            raise UsageError(f"--{name} needs --simulate")
     from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 
-    plan = plan_cluster(model_of(spec), instance, nodes, sizes)
-    cluster_options = ClusterOptions(
-        spec=spec,
-        instance=instance,
-        define=tuple(define or ()),
-        nodes=nodes,
-        seconds=parse_duration(duration) if duration else None,
+    options = ClusterOptions(
+        spec=keywords["spec"],
+        instance=keywords.get("instance"),
+        define=tuple(sizes or ()),
+        nodes=keywords.get("nodes"),
+        seconds=keywords.get("duration"),
         data=data,
         record=record,
-        whole_state=whole_state,
-        max_record_bytes=None if no_record else parse_memory(record_size),
+        whole_state=keywords["whole_state"],
+        max_record_bytes=parse_memory(record_size) if keeps_records else None,
     )
-    if json:
-        summary = run_cluster(plan, cluster_options)
+    plan = plan_cluster(model_of(options.spec), options.instance, options.nodes, definitions)
+    if printer.json:
+        summary = run_cluster(plan, options)
         print_json(asdict(summary))
     else:
-        summary = run_cluster(plan, cluster_options, lambda line: print_lines([line], aside))
+        summary = run_cluster(plan, options, lambda line: print_lines([line], aside))
         print_lines(summary.lines(), aside)
     return int(summary.exit)

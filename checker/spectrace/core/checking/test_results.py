@@ -151,6 +151,7 @@ def test(
     progress: Callable[[Progress], None] | None = None,
     pluscal: PlusCalChoice | None = None,
     strict: bool = False,
+    on_case: Callable[[Case], None] | None = None,
 ) -> Tests:
     """Checks every instance of specs against what it expects.
 
@@ -161,6 +162,7 @@ def test(
     - slow: Include the instances that are marked slow.
     - max_memory, time_limit: Limits for each instance, in bytes and seconds.
     - ray: The address of a Ray cluster that checks several instances at a time, or "local".
+    - on_case: Called with the outcome of each instance, as soon as there is one.
     - pluscal: For the TLA+ modules, as for `check`.
     - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
@@ -174,30 +176,17 @@ def test(
     limits = Limits(
         None, None, max_memory, arguments.validate_seconds(over=True, time_limit=time_limit)
     )
-    tests = run_tests(names, slow, threads, limits, ray, progress, pluscal=pluscal)
-    tests.total = perf_counter() - started
-    return tests
-
-
-def run_tests(
-    specs: Sequence[str],
-    slow: bool,
-    threads: int,
-    limits: Limits,
-    ray: str | None,
-    progress: Callable[[Progress], None] | None,
-    on_case: Callable[[Case], None] = lambda case: None,
-    pluscal: PlusCalChoice | None = None,
-) -> Tests:
-    """Runs `test` with validated arguments, and calls `on_case` as each instance finishes."""
-    selection = spec_files.specs_to_test(list(specs))
+    selection = spec_files.specs_to_test(names)
     cases = []
     for case in run_cases(selection.specs, slow, threads, progress, limits, ray, pluscal):
         cases.append(case)
-        on_case(case)
+        if on_case:
+            on_case(case)
         if case.interrupted:
             break
-    return Tests(cases, selection.others, unmatched=selection.unmatched)
+    tests = Tests(cases, selection.others, unmatched=selection.unmatched)
+    tests.total = perf_counter() - started
+    return tests
 
 
 setattr(test, "__test__", False)  # else pytest runs it in files that import it

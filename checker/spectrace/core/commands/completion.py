@@ -8,13 +8,11 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
-from typing import Annotated
-
-from typer import Argument
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import Flag
 from spectrace.core.report.output import print_json, write_stdout
 
 SCRIPTS = {
@@ -55,12 +53,11 @@ complete -c spectrace -a '(__spectrace)'
 }
 
 
-def command(
-    shell: Annotated[
-        str | None, Argument(metavar="SHELL", help="bash, zsh or fish (default: that of $SHELL).")
-    ] = None,
-    json: options.Json = False,
-) -> int:
+FLAGS = [Flag("SHELL", "bash, zsh or fish (default: that of $SHELL).")]
+
+
+@derive_flags(flags=FLAGS)
+def command(json: bool, shell: str | None = None) -> int:
     """Print a shell completion script for commands, flags, specs and instances.
 
     `spectrace docs commands#shell-completion` explains how to install it.

@@ -2,22 +2,17 @@
 
 from __future__ import annotations
 
-from typing import Annotated
-
-from typer import Argument
-
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import Flag
 from spectrace.core.manual.pages import docs
 from spectrace.core.report.document import print_document
 from spectrace.core.report.output import write_stdout
 
+FLAGS = [Flag("PAGE", "A page, or PAGE#SECTION (default: a list).")]
 
-def command(
-    page: Annotated[
-        str | None, Argument(metavar="PAGE", help="A page, or PAGE#SECTION (default: a list).")
-    ] = None,
-    json: options.Json = False,
-) -> int:
+
+@derive_flags(docs, FLAGS)
+def command(page: str | None, json: bool) -> int:
     """Print a page of the manual, or list its pages."""
     document = docs(page)
     if json or page is None:

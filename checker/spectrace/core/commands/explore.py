@@ -6,19 +6,17 @@ import os
 import re
 import sys
 import webbrowser
-from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import Annotated, Any
-
-from typer import Option
+from typing import Any
 
 from spectrace.core.base.errors import UsageError
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import SHARED, Flag
 from spectrace.core.engines.results import Result, Trace
 from spectrace.core.explorer.api import explorer
 from spectrace.core.report.output import print_json, print_lines
-from spectrace.core.spec.language.settings import parse_definitions
+from spectrace.core.spec.language.settings import format_size
 from spectrace.core.system import IS_MACOS, IS_WINDOWS
 from spectrace.core.system.shell import join_words
 
@@ -57,63 +55,43 @@ def _parse_choices(text: str) -> list[int]:
     return [int(x) for x in text.split(".")]
 
 
-def _format_command_line(spec: str, flags: Sequence[tuple[str, str | list[str] | None]]) -> str:
+def _format_command_line(spec: str, keywords: dict[str, Any]) -> str:
     """The command line that starts this exploration again."""
+    flags = SHARED | {flag.parameter: flag for flag in FLAGS}
     words = ["spectrace", "explore", spec]
-    for flag, given in flags:
-        values = [given] if isinstance(given, str) else given or []
-        for value in filter(None, values):
-            words += [flag, value]
+    for keyword, given in keywords.items():
+        if isinstance(given, dict):
+            given = [f"{name}={format_size(value)}" for name, value in given.items()]
+        for value in filter(None, [given] if isinstance(given, str) else given or []):
+            words += [flags[keyword].spellings[0], value]
     return join_words(words)
 
 
+FLAGS = [
+    Flag(
+        "--from FILE[:N]", "Resume from step N of a trace (ITF), or from line N of a log.", "start"
+    ),
+    Flag("--binding -b FILE", "The binding for a log, as in `validate`."),
+    Flag("--counterexample", "Start at the end of the counterexample that `check` finds."),
+    Flag("--at CHOICES", "Start after these choices, as in the page's URL."),
+    Flag("--terminal", "Use the terminal (default if there is no browser)."),
+    Flag("--port N", "The port of the page (default: any free port).", least=0, most=65535),
+    Flag("--no-open", "Print the page's URL without opening a browser.", "opens"),
+]
+
+
+@derive_flags(explorer, FLAGS)
 def command(
-    spec: options.SpecOrModule,
-    instance: options.Instance = None,
-    define: options.Defines = None,
-    faults: options.Faults = None,
-    config: options.Config = None,
-    library: options.Library = None,
-    pluscal: options.PlusCal = None,
-    start: Annotated[
-        str | None,
-        Option(
-            "--from",
-            metavar="FILE[:N]",
-            help="Resume from step N of a trace (ITF), or from line N of a log.",
-        ),
-    ] = None,
-    binding: Annotated[
-        str | None,
-        Option("--binding", "-b", metavar="FILE", help="The binding for a log, as in `validate`."),
-    ] = None,
-    counterexample: Annotated[
-        bool,
-        Option(
-            "--counterexample", help="Start at the end of the counterexample that `check` finds."
-        ),
-    ] = False,
-    at: Annotated[
-        str | None,
-        Option("--at", metavar="CHOICES", help="Start after these choices, as in the page's URL."),
-    ] = None,
-    terminal: Annotated[
-        bool, Option("--terminal", help="Use the terminal (default if there is no browser).")
-    ] = False,
-    port: Annotated[
-        int,
-        Option(
-            "--port",
-            metavar="N",
-            help="The port of the page (default: any free port).",
-            min=0,
-            max=65535,
-        ),
-    ] = 0,
-    no_open: Annotated[
-        bool, Option("--no-open", help="Print the page's URL without opening a browser.")
-    ] = False,
-    json: options.Json = False,
+    spec: str,
+    start: str | None,
+    binding: str | None,
+    counterexample: bool,
+    terminal: bool,
+    opens: bool,
+    json: bool,
+    at: str | None = None,
+    port: int = 0,
+    **selection: Any,
 ) -> int:
     """Run a spec step by step: choose what happens next, in a browser or in the terminal.
 
@@ -127,43 +105,27 @@ def command(
     if start and not Path(start).exists() and (parts := re.fullmatch(r"(.+):(\d{1,15})", start)):
         file = parts[1]
         step = int(parts[2])
-    sizes = parse_definitions(define or ())
-    selection: dict[str, Any] = {
-        "faults": faults or "",
-        "config": config,
-        "library": library or (),
-        "pluscal": pluscal,
-    }
     if counterexample:
         from spectrace.core.checking.api import check  # slow to import
 
-        file = _get_counterexample(check(spec, instance, sizes, **selection))
-    run = explorer(spec, instance, sizes, start=file, step=step, binding=binding, **selection)
+        file = _get_counterexample(check(spec, **selection))
+    run = explorer(spec, start=file, step=step, binding=binding, **selection)
     if at:
         run.go(_parse_choices(at))
     if json:
         print_json(run.data())
         return 0
-    if terminal or not (no_open or port or _has_browser()):
+    if terminal or (opens and not (port or _has_browser())):
         from spectrace.core.explorer.terminal import run_terminal
 
         run_terminal(run, _read_line, print_lines)
         return 0
     from spectrace.core.explorer.server import ExplorerServer
 
-    flags = [
-        ("-i", instance),
-        ("-D", define),
-        ("--faults", faults),
-        ("--config", config),
-        ("--library", library),
-        ("--pluscal", pluscal),
-        ("--from", start),
-        ("--binding", binding),
-    ]
-    with ExplorerServer(run, _format_command_line(spec, flags), port) as server:
+    again = _format_command_line(spec, {**selection, "start": start, "binding": binding})
+    with ExplorerServer(run, again, port) as server:
         print_lines([server.address, "Press Ctrl-C to stop."])
-        if not no_open:
+        if opens:
             webbrowser.open(server.address)
         try:
             server.work()

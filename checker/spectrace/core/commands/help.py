@@ -6,18 +6,10 @@ from typing import Any
 
 from typer.core import TyperCommand
 
+from spectrace.core.commands.flags import GROUPS, OTHER_FLAGS
+
 MAX_UNGROUPED_FLAGS = 12
-OTHER_FLAGS = "Other options"
-FLAG_GROUPS = {
-    "Common options": ("--instance", "-D", "--time-limit", "--strict", "--verbose", "--json"),
-    OTHER_FLAGS: (),
-    "Large runs": (
-        *("--threads", "--jobs", "--max-states", "--max-depth", "--max-memory"),
-        *("--disk", "--save", "--resume", "--ray"),
-    ),
-    "TLA+": ("--config", "--library", "--allow-writes", "--pluscal"),
-    "Output": ("--output", "--html", "--brief", "--help"),
-}
+TITLES = {flag.parameter: title for title, flags in GROUPS.items() for flag in flags}
 
 
 class GroupedCommand(TyperCommand):
@@ -30,14 +22,9 @@ class GroupedCommand(TyperCommand):
             super().format_options(ctx, formatter)
             return
         groups = {"Arguments": [param for param in params if param not in flags]}
-        for title in FLAG_GROUPS:
-            groups[title] = [flag for flag in flags if _find_group(flag.opts) == title]
+        for title in GROUPS:
+            groups[title] = [flag for flag in flags if TITLES.get(flag.name, OTHER_FLAGS) == title]
         for title, members in groups.items():
             if rows := [row for param in members if (row := param.get_help_record(ctx))]:
                 with formatter.section(title):
                     formatter.write_dl(rows)
-
-
-def _find_group(names: list[str]) -> str:
-    groups = (title for title, flags in FLAG_GROUPS.items() if set(flags) & set(names))
-    return next(groups, OTHER_FLAGS)

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from textwrap import shorten
 
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.manual.catalog import shipped
 from spectrace.core.report.output import print_json, print_lines
 from spectrace.core.report.text.styles import COLUMNS
 
 
-def command(json: options.Json = False) -> int:
+@derive_flags(shipped)
+def command(json: bool) -> int:
     """List the shipped protocols.
 
     Every command that takes a SPEC accepts these names. `spectrace show NAME` gives the whole

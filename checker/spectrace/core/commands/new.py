@@ -2,68 +2,32 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-from typing import Annotated
-
-from typer import Argument, Option
+from typing import Any
 
 from spectrace.core.authoring.templates import new
 from spectrace.core.base.spec_files import ENDINGS
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import Flag, reword
 from spectrace.core.report.document import print_document
 from spectrace.core.report.output import print_lines
 
+FLAGS = [
+    Flag("NAME", "The protocol; the file is NAME.spec, if NAME has no extension."),
+    Flag("--binding TRACE", "Write a starter binding for this log instead."),
+    Flag("--spec SPEC", "The spec of the binding."),
+    Flag("--driver SPEC", "Write the outline of a driver instead."),
+    reword("instance", "The instance of the driver."),
+    reword("output", "Where to write the binding or driver (default, or `-`: stdout)."),
+]
 
-def command(
-    name: Annotated[
-        str | None,
-        Argument(
-            metavar="NAME", help="The protocol; the file is NAME.spec, if NAME has no extension."
-        ),
-    ] = None,
-    binding: Annotated[
-        str | None,
-        Option("--binding", metavar="TRACE", help="Write a starter binding for this log instead."),
-    ] = None,
-    spec: Annotated[
-        str | None, Option("--spec", metavar="SPEC", help="The spec of the binding.")
-    ] = None,
-    driver: Annotated[
-        str | None,
-        Option("--driver", metavar="SPEC", help="Write the outline of a driver instead."),
-    ] = None,
-    instance: Annotated[
-        str | None,
-        Option("-i", "--instance", metavar="NAME", help="The instance of the driver."),
-    ] = None,
-    output: Annotated[
-        Path | None,
-        Option(
-            "-o",
-            "--output",
-            metavar="FILE",
-            help="Where to write the binding or driver (default, or `-`: stdout).",
-        ),
-    ] = None,
-    config: options.Config = None,
-    library: options.Library = None,
-    json: options.Json = False,
-) -> int:
+
+@derive_flags(new, FLAGS)
+def command(json: bool, **keywords: Any) -> int:
     """Write a starter spec, or a starter binding for a log.
 
     With --driver, write the outline of a pytest file in which the spec drives your code.
     """
-    result = new(
-        name,
-        write=not (binding or driver),
-        binding=binding,
-        spec=spec,
-        output=output,
-        driver=driver,
-        instance=instance,
-        config=config,
-        library=library or (),
-    )
+    result = new(**keywords, write=not (keywords.get("binding") or keywords.get("driver")))
     code = print_document(result, json)
     path = result.file
     if not json and path and result.ignored_by:

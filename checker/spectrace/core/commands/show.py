@@ -2,36 +2,25 @@
 
 from __future__ import annotations
 
-from typing import Annotated
-
-from typer import Argument, Option
+from typing import Any
 
 from spectrace.core.authoring.outline import show
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import Flag
 from spectrace.core.report.document import print_document
 
+FLAGS = [
+    Flag(
+        "SPEC|TRACE",
+        "A spec, a TLA+ module, or a trace (ITF, TLC); with --as also a record of `run`.",
+        "spec",
+    ),
+    Flag("--as FORMAT", "Draw the trace: html (a page), svg, mermaid, plantuml.", "form"),
+    Flag("--unused", "List declarations that no instance needs (takes up to a minute)."),
+]
 
-def command(
-    spec: Annotated[
-        str,
-        Argument(
-            metavar="SPEC|TRACE",
-            help="A spec, a TLA+ module, or a trace (ITF, TLC); with --as also a record of `run`.",
-        ),
-    ],
-    form: Annotated[
-        str | None,
-        Option(
-            "--as", metavar="FORMAT", help="Draw the trace: html (a page), svg, mermaid, plantuml."
-        ),
-    ] = None,
-    unused: Annotated[
-        bool,
-        Option("--unused", help="List declarations that no instance needs (takes up to a minute)."),
-    ] = False,
-    config: options.Config = None,
-    output: options.Output = None,
-    json: options.Json = False,
-) -> int:
+
+@derive_flags(show, FLAGS)
+def command(json: bool, **keywords: Any) -> int:
     """Show the structure of a spec, or the steps of a trace."""
-    return print_document(show(spec, form=form, unused=unused, output=output, config=config), json)
+    return print_document(show(**keywords), json)

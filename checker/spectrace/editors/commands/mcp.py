@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-from typing import Annotated
-
-from typer import Option
-
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.installing import suggest_install
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import Flag
 from spectrace.core.spec.language.settings import parse_duration
 
+FLAGS = [Flag("--time-limit TIME", "Time limit for each tool call.")]
 
-def command(
-    time_limit: Annotated[
-        str, Option("--time-limit", metavar="TIME", help="Time limit for each tool call.")
-    ] = "60s",
-) -> int:
+
+@derive_flags(flags=FLAGS)
+def command(time_limit: str = "60s") -> int:
     """Run a Model Context Protocol server for language models on stdin and stdout.
 
     The tools are check, explain, scenario, prove, validate and guide.

@@ -3,36 +3,42 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Annotated
 
-from typer import Argument, Option
-
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import Flag, reword
+from spectrace.core.commands.printing import Printer
 from spectrace.core.report.output import is_stdout
-from spectrace.experiments.sweeps.api import ProgressCallback, choose_store, run_plan
+from spectrace.experiments.sweeps.api import choose_store, run_plan, sweep
 from spectrace.experiments.sweeps.interactive import run_and_save
 from spectrace.experiments.sweeps.plan import read_plan
-from spectrace.experiments.sweeps.result import Sweep
+
+TABLES = reword(
+    "output",
+    "Also write .csv, .json, .parquet, .html, .svg, .png or .pdf (`-`: csv on stdout).",
+    kind=list[Path],
+)
+FLAGS = [
+    Flag("FILE", "What to run, measure and plot: a TOML file."),
+    TABLES,
+    Flag(
+        "--store FILE",
+        "Database of finished runs (default: beside FILE, ending in .sqlite).",
+        kind=Path,
+    ),
+    Flag("--retry", "Repeat the runs that failed."),
+]
 
 
+@derive_flags(sweep, FLAGS)
 def command(
-    file: Annotated[
-        str, Argument(metavar="FILE", help="What to run, measure and plot: a TOML file.")
-    ],
-    output: options.Tables = None,
-    jobs: options.Jobs = None,
-    store: Annotated[
-        Path | None,
-        Option(
-            "--store",
-            metavar="FILE",
-            help="Database of finished runs (default: beside FILE, ending in .sqlite).",
-        ),
-    ] = None,
-    retry: Annotated[bool, Option("--retry", help="Repeat the runs that failed.")] = False,
-    ray: options.Ray = None,
-    strict: options.Strict = False,
-    json: options.Json = False,
+    printer: Printer,
+    file: str,
+    jobs: int | None,
+    store: Path | None,
+    retry: bool,
+    ray: str | None,
+    strict: bool,
+    output: list[Path] | None = None,
 ) -> int:
     """Run commands over ranges of sizes, parameters, faults and seeds.
 
@@ -43,19 +49,14 @@ def command(
     interrupted.
     """
     plan = read_plan(file)
-    aside = any(is_stdout(path, json) for path in output or ())
+    aside = any(is_stdout(path, printer.json) for path in output or ())
     store_path = choose_store(file, store)
-
-    def run(bar: ProgressCallback) -> Sweep:
-        result = run_plan(plan, jobs, store_path, retry, bar, ray)
-        result.strict = strict
-        return result
-
     result, lines = run_and_save(
         plan,
-        run,
+        lambda bar: run_plan(plan, jobs, store_path, retry, bar, ray),
         output or (),
+        strict,
         resume_hint="run the same command to resume",
         title=Path(file).stem,
     )
-    return options.print_result(result, json, aside, lines=lines)
+    return printer.print(result, aside, lines)

@@ -2,44 +2,27 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Any
 
-from typer import Option
-
-from spectrace.core.commands import options
-from spectrace.core.spec.language.settings import parse_definitions
-from spectrace.experiments.mutants.api import MAX_STATES, weaken
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import SHARED, Flag, reword, split_commas
+from spectrace.core.commands.printing import Printer
+from spectrace.experiments.mutants.api import weaken
 from spectrace.experiments.mutants.changes import KINDS
 
+FLAGS = [
+    reword("spec", "A path, `-`, or the name of a shipped protocol."),
+    Flag("--all-instances", "Judge each change by every instance, as `test` does."),
+    Flag("--no-counts", "With --all-instances: ignore the declared counts."),
+    Flag("--kinds LIST", "Kinds of changes to try.", parse=split_commas, default=",".join(KINDS)),
+    reword("max_states", "Stop each changed instance at N states."),
+    reword("verbose", "Also print defaults, and every unnoticed change."),
+    SHARED["brief"],
+]
 
-def command(
-    spec: options.Spec,
-    instance: options.Instance = None,
-    define: options.Defines = None,
-    all_instances: Annotated[
-        bool,
-        Option("--all-instances", help="Judge each change by every instance, as `test` does."),
-    ] = False,
-    no_counts: Annotated[
-        bool, Option("--no-counts", help="With --all-instances: ignore the declared counts.")
-    ] = False,
-    kinds: Annotated[
-        str, Option("--kinds", metavar="LIST", help="Kinds of changes to try.")
-    ] = ",".join(KINDS),
-    no_deadlock: options.NoDeadlock = False,
-    max_states: Annotated[
-        int,
-        Option("--max-states", metavar="N", help="Stop each changed instance at N states.", min=1),
-    ] = MAX_STATES,
-    max_memory: options.MaxMemory = None,
-    time_limit: options.TimeLimit = None,
-    brief: options.Brief = False,
-    verbose: Annotated[
-        bool, Option("--verbose", "-v", help="Also print defaults, and every unnoticed change.")
-    ] = False,
-    strict: options.Strict = False,
-    json: options.Json = False,
-) -> int:
+
+@derive_flags(weaken, FLAGS)
+def command(printer: Printer, spec: str, **keywords: Any) -> int:
     """Change a spec in small ways, and list the changes that no property notices.
 
     A change drops a `require`, an assignment or a send, shifts or reverses a comparison, swaps
@@ -51,22 +34,6 @@ def command(
     """
     from spectrace.experiments.sweeps.progress import ProgressBar
 
-    memory, seconds = options.parse_limits(max_memory, time_limit)
-    chosen = [kind.strip() for kind in kinds.split(",") if kind.strip()]
-
     with ProgressBar(spec) as bar:
-        result = weaken(
-            spec,
-            instance,
-            parse_definitions(define or []),
-            all_instances=all_instances,
-            counts=not no_counts,
-            kinds=chosen,
-            deadlock=not no_deadlock,
-            max_states=max_states,
-            max_memory=memory,
-            time_limit=seconds,
-            strict=strict,
-            progress=bar,
-        )
-    return options.print_result(result, json, brief=brief, verbose=verbose)
+        result = weaken(spec, **keywords, progress=bar)
+    return printer.print(result)

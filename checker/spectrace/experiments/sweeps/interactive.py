@@ -23,6 +23,7 @@ def run_and_save(
     plan: SweepPlan,
     run: Callable[[ProgressCallback], Sweep],
     outputs: Sequence[Path],
+    strict: bool,
     resume_hint: str,
     title: str = "",
 ) -> tuple[Sweep, list[str]]:
@@ -41,6 +42,7 @@ def run_and_save(
         except KeyboardInterrupt:
             text = f"interrupted after {bar.done:,} of {len(plan.runs):,} runs"
             raise SweepInterrupted(text, resume_hint) from None
+    result.strict = strict
     files = [name for path in outputs for name in result.save(path)]
     notes = [f"wrote {name}" for name in files if name != "-"]
     return result, result.lines() + notes

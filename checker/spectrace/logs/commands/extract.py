@@ -2,26 +2,22 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from pathlib import Path
 
-from typer import Argument
-
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import Flag
 from spectrace.core.report.document import print_document
 from spectrace.core.report.output import is_stdout, print_lines
 from spectrace.logs.api.extract import extract
 
+FLAGS = [
+    Flag("RULES", "A TOML file of rules that turn lines into events."),
+    Flag("LOG...", "Text logs (.gz too), one for each node.", "logs", list[str]),
+]
 
-def command(
-    rules: Annotated[
-        str, Argument(metavar="RULES", help="A TOML file of rules that turn lines into events.")
-    ],
-    logs: Annotated[
-        list[str], Argument(metavar="LOG...", help="Text logs (.gz too), one for each node.")
-    ],
-    output: options.Output = None,
-    json: options.Json = False,
-) -> int:
+
+@derive_flags(extract, FLAGS)
+def command(rules: str, logs: list[str], output: Path | None, json: bool) -> int:
     """Make a log that `validate` can read from text logs, by regular expressions.
 
     Without -o the events go to standard output, one JSON object per line. Warnings and the count

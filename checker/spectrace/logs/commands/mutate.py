@@ -2,73 +2,38 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Any
 
-from typer import Argument, Option
-
-from spectrace.core.commands import options
-from spectrace.core.spec.language.settings import parse_definitions
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import SHARED, Flag, reword
+from spectrace.core.commands.printing import Printer
 from spectrace.logs.api.mutate import mutate
+from spectrace.logs.commands.validate import BINDING
+from spectrace.logs.mutation.mutants import KINDS
+
+FLAGS = [
+    Flag("TRACE...", "Logs that are accepted (NDJSON, .gz too), or `-`.", "traces", list[str]),
+    BINDING,
+    Flag(
+        "--kinds LIST",
+        "Kinds of mutants.",
+        parse=lambda text: [kind.strip() for kind in text.split(",")],
+        default=",".join(KINDS),
+    ),
+    Flag("--limit N", "At most N of each kind.", least=1),
+    reword("seed", "Seed for choosing the mutants."),
+    Flag("--horizon N", "Accept a mutant if N events after the change are accepted.", least=1),
+    reword("jobs", "Number of processes."),
+    SHARED["verbose"],
+]
 
 
-def command(
-    spec: options.SpecOrModule,
-    traces: Annotated[
-        list[str],
-        Argument(metavar="TRACE...", help="Logs that are accepted (NDJSON, .gz too), or `-`."),
-    ],
-    binding: options.Binding = None,
-    instance: options.Instance = None,
-    define: options.Defines = None,
-    config: options.Config = None,
-    library: options.Library = None,
-    pluscal: options.PlusCal = None,
-    kinds: Annotated[
-        str, Option("--kinds", metavar="LIST", help="Kinds of mutants.")
-    ] = "field,drop,duplicate,swap",
-    limit: Annotated[
-        int, Option("--limit", metavar="N", help="At most N of each kind.", min=1)
-    ] = 400,
-    seed: Annotated[
-        int, Option("--seed", metavar="S", help="Seed for choosing the mutants.", min=0)
-    ] = 0,
-    horizon: Annotated[
-        int,
-        Option(
-            "--horizon",
-            metavar="N",
-            help="Accept a mutant if N events after the change are accepted.",
-            min=1,
-        ),
-    ] = 500,
-    jobs: Annotated[
-        int, Option("--jobs", metavar="N", help="Number of processes.", min=1, max=64)
-    ] = 2,
-    verbose: options.Verbose = False,
-    strict: options.Strict = False,
-    json: options.Json = False,
-) -> int:
+@derive_flags(mutate, FLAGS)
+def command(printer: Printer, **keywords: Any) -> int:
     """Score a spec and a binding by how many small changes of an accepted log they reject.
 
     A mutant changes a field, drops or duplicates a line, or swaps two adjacent lines.
 
     Exit codes: 0 done, 1 usage error or a log that is not accepted.
     """
-    wanted = [k.strip() for k in kinds.split(",")]
-    scores = mutate(
-        spec,
-        traces,
-        binding,
-        instance,
-        sizes=parse_definitions(define or ()),
-        config=config,
-        library=library or (),
-        pluscal=pluscal,
-        kinds=wanted,
-        limit=limit,
-        seed=seed,
-        horizon=horizon,
-        strict=strict,
-        jobs=jobs,
-    )
-    return options.print_result(scores, json, verbose=verbose)
+    return printer.print(mutate(**keywords))

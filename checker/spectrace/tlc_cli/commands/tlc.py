@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
-
-from typer import Argument, Option
+from typing import Any
 
 from spectrace.core.base.errors import UsageError
-from spectrace.core.commands import options
+from spectrace.core.commands.deriving import derive_flags
+from spectrace.core.commands.flags import Flag
 from spectrace.core.commands.help import GroupedCommand
 from spectrace.core.report.output import print_json, write_stdout
 from spectrace.tlc_cli.api import tlc
@@ -29,24 +28,22 @@ class Command(GroupedCommand):
         return super().parse_args(ctx, [*flags, "--", *others])
 
 
-def command(
-    arguments: Annotated[
-        list[str] | None,
-        Argument(metavar="ARGS...", help="Options of TLC and of the JVM, and the module."),
-    ] = None,
-    translate: Annotated[
-        bool,
-        Option("--translate", help="Translate PlusCal in place, with the flags of pcal.trans."),
-    ] = False,
-    parse: Annotated[
-        bool, Option("--parse", help="Only parse modules, with the flags and output of SANY.")
-    ] = False,
-    java_home: Annotated[
-        bool,
-        Option("--java-home", help="Make a folder whose bin/java runs this, for the editor."),
-    ] = False,
-    json: options.Json = False,
-) -> int:
+FLAGS = [
+    Flag(
+        "ARGS...",
+        "Options of TLC and of the JVM, and the module.",
+        "arguments",
+        list[str],
+        default=None,
+    ),
+    Flag("--translate", "Translate PlusCal in place, with the flags of pcal.trans."),
+    Flag("--parse", "Only parse modules, with the flags and output of SANY."),
+    Flag("--java-home", "Make a folder whose bin/java runs this, for the editor."),
+]
+
+
+@derive_flags(tlc, FLAGS)
+def command(arguments: list[str] | None, java_home: bool, json: bool, **switches: Any) -> int:
     """Check a TLA+ module with TLC's flags, output and exit codes.
 
     Write `spectrace tlc` in place of `java -cp tla2tools.jar tlc2.TLC`. `spectrace docs tlc`
@@ -56,7 +53,7 @@ def command(
     if java_home:
         from spectrace.tlc_cli.java_home import make_java_home
 
-        if translate or parse or json:
+        if json or any(switches.values()):
             raise UsageError("--java-home takes no other flags")
         return make_java_home(words)
     if words[:1] == [AS_JAVA] or (not json and set(OTHER_CLASSES) & set(words)):
@@ -64,10 +61,10 @@ def command(
 
         return run_as_java(words[1:] if words[0] == AS_JAVA else words, _echo)
     if json:
-        run = tlc(words, translate=translate, parse=parse)
+        run = tlc(words, **switches)
         print_json(run.data())
         return run.exit
-    return tlc(words, translate=translate, parse=parse, echo=_echo).exit
+    return tlc(words, **switches, echo=_echo).exit
 
 
 def _echo(text: str) -> None:

@@ -69,6 +69,11 @@ def parse_definitions(given: Iterable[str]) -> dict[str, Size]:
     return sizes
 
 
+def format_size(value: Size) -> str:
+    """A value as it is written after `-D NAME=`."""
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
 def validate_sizes(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
     """Validates the names and values of sizes and parameters. Raises BindError.
 
@@ -94,8 +99,7 @@ def validate_sizes(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
         else:
             problem, hint = _wrong_parameter(name, model.params[name].type, value)
         if problem:
-            shown = str(value).lower() if isinstance(value, bool) else value
-            error = BindError(f"-D {name}={shown}: {problem}", hint=hint)
+            error = BindError(f"-D {name}={format_size(value)}: {problem}", hint=hint)
             error.given = True
             raise error
     return dict(given)

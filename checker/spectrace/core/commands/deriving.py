@@ -1,0 +1,94 @@
+"""Derives the command line of a command from the signature of its library function."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from inspect import Parameter, Signature, signature
+from typing import Annotated, Any
+
+from typer import Argument, Option
+
+from spectrace.core.commands.flags import INHERITED, SHARED, Flag
+from spectrace.core.commands.printing import Printer
+
+Command = Callable[..., int]  # returns the exit code
+
+
+def derive_flags(
+    function: Callable[..., object] | None = None, flags: Sequence[Flag] = ()
+) -> Callable[[Command], Command]:
+    """Decorates the function of a command, whose docstring is its help.
+
+    The command has a flag for each parameter of the library function that `flags` or the shared
+    table declares. It gets their values, ready for the library, in `**keywords`. It may also name
+    parameters, which then need a declaration, and are not in `keywords`. The parameter `printer`
+    gets `--json`, and those flags of a `Printer` that are in `flags`.
+    """
+    own = {flag.parameter: flag for flag in flags}
+    known = SHARED | own
+
+    def decorate(command: Command) -> Command:
+        named = _read_defaults(command)
+        printing = [name for name in Printer._fields if name == "json" or name in own]
+        has_printer = named.pop("printer", None) is not None
+        inherited = _read_defaults(function) if function else {}
+        defaults = {name: default for name, default in inherited.items() if name in known}
+        # A parameter of the command without a default keeps that of the library.
+        defaults |= {
+            k: x for k, x in named.items() if x is not Parameter.empty or k not in defaults
+        }
+        defaults |= dict.fromkeys(printing if has_printer else ())
+        assert own.keys() <= defaults.keys(), "a flag has no parameter"
+        declared = {name: _resolve_default(known[name], x) for name, x in defaults.items()}
+
+        def run(**given: Any) -> int:
+            values = {name: _convert(declared[name], value) for name, value in given.items()}
+            if has_printer:
+                values["printer"] = Printer(**{name: values.pop(name) for name in printing})
+                values["printer"].check_streams()
+            return command(**{k: x for k, x in values.items() if x is not None or k in named})
+
+        parameters = [_to_typer(flag) for flag in declared.values()]
+        run.__doc__ = command.__doc__
+        run.__annotations__ = {parameter.name: parameter.annotation for parameter in parameters}
+        vars(run).update(__signature__=Signature(parameters), flags=declared, function=function)
+        return run
+
+    return decorate
+
+
+def _read_defaults(function: Callable[..., object]) -> dict[str, Any]:
+    parameters = signature(function).parameters.values()
+    return {each.name: each.default for each in parameters if each.kind is not each.VAR_KEYWORD}
+
+
+def _resolve_default(flag: Flag, default: Any) -> Flag:
+    """The flag with its default on the command line, given that of its parameter."""
+    if flag.default is not INHERITED:
+        return flag
+    if not flag.metavar:
+        return flag._replace(default=False)
+    can_be_typed = type(default) in (int, str) and default != "" and not flag.parse
+    return flag._replace(default=default if can_be_typed or default is Parameter.empty else None)
+
+
+def _to_typer(flag: Flag) -> Parameter:
+    kind = flag.kind or (bool if not flag.metavar else str if flag.least is None else int)
+    make = Option if flag.spellings else Argument
+    declaration = make(
+        *flag.spellings, metavar=flag.metavar or None, help=flag.help, min=flag.least, max=flag.most
+    )
+    annotation = Annotated[kind | None if flag.default is None else kind, declaration]  # type: ignore[valid-type]
+    return Parameter(
+        flag.parameter, Parameter.KEYWORD_ONLY, default=flag.default, annotation=annotation
+    )
+
+
+def _convert(flag: Flag, given: Any) -> Any:
+    """The value of the parameter; None if the flag was not given."""
+    if flag.is_negated:
+        return not given
+    # `--time-limit "$LIMIT"` with an empty variable sets no limit.
+    if given in (None, (), []) or (given == "" and flag.parse and flag.default is None):
+        return None
+    return flag.parse(given) if flag.parse else given

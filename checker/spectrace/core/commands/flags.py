@@ -1,0 +1,124 @@
+"""How a flag is declared, and the flags that mean the same in every command that has them.
+
+A command has the flag of each keyword of its library function (see `deriving.py`). `--help`, shell
+completion, and the reference of both the flags and the functions come from these declarations.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any, Literal, NamedTuple
+
+from spectrace.core.base.arguments import MAX_THREADS
+from spectrace.core.spec.language.settings import parse_definitions, parse_duration, parse_memory
+
+INHERITED: Any = object()
+
+
+class Flag(NamedTuple):
+    """A flag or an argument of a command."""
+
+    usage: str
+    """Its spellings and the name of its value: "--instance -i NAME". An argument has only that."""
+    help: str
+    keyword: str = ""
+    """The parameter that it sets, if that is not named like it. `--no-x` sets `x` to False."""
+    kind: Any = None
+    """The type on the command line. By default int if there is a `least`, and otherwise str."""
+    least: int | None = None
+    most: int | None = None
+    parse: Callable[[Any], object] | None = None
+    """Converts what was given to the value of the parameter. Raises UsageError."""
+    default: Any = INHERITED
+    """By default that of the parameter. With None, the parameter is left out unless it is given."""
+
+    @property
+    def spellings(self) -> list[str]:
+        return [word for word in self.usage.split() if word.startswith("-")]
+
+    @property
+    def metavar(self) -> str:
+        """The name of its value. A switch has none."""
+        return " ".join(word for word in self.usage.split() if not word.startswith("-"))
+
+    @property
+    def is_negated(self) -> bool:
+        return self.usage.startswith("--no-")
+
+    @property
+    def parameter(self) -> str:
+        name = self.usage.split()[0].removeprefix("--no-").removeprefix("--")
+        return self.keyword or name.lower().replace("-", "_")
+
+
+def split_commas(text: str) -> list[str]:
+    return [name for name in map(str.strip, text.split(",")) if name]
+
+
+OTHER_FLAGS = "Other options"
+GROUPS = {  # the headings of `--help`; a command's own flag goes where one of its name is
+    "Common options": [
+        Flag("--instance -i NAME", "The instance to use (default: the first)."),
+        Flag(
+            "-D NAME=VALUE",
+            "Override a sort size or a parameter.",
+            keyword="sizes",
+            kind=list[str],
+            parse=parse_definitions,
+        ),
+        Flag("--time-limit TIME", "Stop after this time: 30s, 2m, 1h.", parse=parse_duration),
+        Flag("--strict", "Exit with 20 if something was not checked, unless intended."),
+        Flag("--verbose -v", "Also print defaults, timings and the audit's details."),
+        Flag("--json", "Print one JSON object instead of text."),
+    ],
+    OTHER_FLAGS: [
+        Flag("SPEC", "A .spec or .tla file, `-`, or a shipped protocol's name."),
+        Flag("--faults LIST", "Add faults to the instance: crash(P) <= 1, stop(P), loss <= 2."),
+        Flag("--no-deadlock", "Do not report deadlocks."),
+        Flag("--witness NAME", "Show a trace that reaches this `reachable` property."),
+        Flag("--seed S", "Random seed, to reproduce a run.", least=0),
+        Flag(
+            "--audit TIME",
+            "How long the reference interpreter tries to refute `holds`: 10s, `full` or `off`.",
+        ),
+    ],
+    "Large runs": [
+        Flag("--threads N", "Number of threads.", least=1, most=MAX_THREADS),
+        Flag("--jobs N", "Number of parallel runs (default: one per core).", least=1, most=64),
+        Flag("--max-states N", "Stop at N states.", least=1),
+        Flag("--max-depth N", "Stop after N steps.", least=0),
+        Flag("--max-memory SIZE", "Memory limit: 500M, 4G.", parse=parse_memory),
+        Flag("--save FOLDER", "Save finished levels here, for --resume.", kind=Path),
+        Flag("--resume FOLDER", "Resume the search saved here, and keep saving.", kind=Path),
+        Flag(
+            "--disk FOLDER",
+            "Spill here when memory is full (default: the cache); `none`: stop instead.",
+            parse=lambda folder: folder != "none" and folder,
+        ),
+        Flag("--ray ADDRESS", "Run on this Ray cluster; `local` starts one on this machine."),
+    ],
+    "TLA+": [
+        Flag("--config FILE", "TLA+: the configuration (default: SPEC's .cfg)."),
+        Flag("--library FOLDER", "TLA+: also look for modules here.", kind=list[str]),
+        Flag("--allow-writes", "TLA+: let the spec write files."),
+        Flag(
+            "--pluscal PART",
+            "TLA+: use the `algorithm` or its `translation`.",
+            kind=Literal["algorithm", "translation"],
+        ),
+    ],
+    "Output": [
+        Flag("--output -o FILE", "Output file (default, or `-`: stdout).", kind=Path),
+        Flag("--html FILE", "Also write the result as an HTML page (`-`: to stdout).", kind=Path),
+        Flag("--brief", "Print at most a page: verdict, step names and reason."),
+        Flag("--help", "Show this message and exit."),
+    ],
+}
+SHARED = {flag.parameter: flag for flags in GROUPS.values() for flag in flags}
+REPORT_FLAGS = [SHARED["html"], SHARED["brief"], SHARED["verbose"]]
+
+
+def reword(parameter: str, text: str, **changes: Any) -> Flag:
+    """A shared flag with the help of one command, and any other changed fields."""
+    return SHARED[parameter]._replace(help=text, **changes)
