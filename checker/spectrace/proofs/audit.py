@@ -90,13 +90,6 @@ class ProofAudit(AuditSummary):
         """What was audited."""
         return [self.line(), *([self.encoding.line()] if self.encoding else [])]
 
-    def list_gaps(self) -> list[str]:
-        """Those of the lines that say that nothing was audited."""
-        gaps = [] if self.states else [self.line()]
-        if self.encoding and self.encoding.is_empty:
-            gaps.append(self.encoding.line())
-        return gaps
-
     def line(self) -> str:
         """What the reference interpreter has searched, in one line."""
         limit = f"; stopped by the {self.stopped_by} limit" if self.stopped_by else ""

@@ -10,7 +10,6 @@ from rich.text import Text
 
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.report import text
-from spectrace.core.report.explanations import liveness
 from spectrace.core.report.search import paragraph
 from spectrace.core.report.spec import SpecReport
 from spectrace.core.report.text.verdicts import with_verdict
@@ -62,7 +61,7 @@ def _format_coverage(report: SpecReport) -> str:
 
 
 def _list_scope(report: SpecReport) -> Iterator[str]:
-    """What the verdict is about, what it depends on, and what it leaves out."""
+    """What the verdict is about, and what it depends on."""
     instance = report.instance
     result = report.result
     if result.verdict is Verdict.HOLDS:
@@ -72,12 +71,9 @@ def _list_scope(report: SpecReport) -> Iterator[str]:
         yield f"searched {_format_coverage(report)}"
     if conditions := text.format_conditions(instance):
         yield conditions
-    if not report.deadlock:
-        yield "deadlocks were not checked (--no-deadlock)"
     unreached = text.unreached_properties(instance, result)
     if result.verdict is Verdict.UNKNOWN and unreached and result.stopped_by != "bound":
         yield f"not reached so far: {', '.join(unreached)}"
-    yield from liveness.skipped_lines(instance)
 
 
 def to_json(report: SpecReport, total: float) -> dict[str, Any]:

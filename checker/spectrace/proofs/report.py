@@ -11,9 +11,9 @@ from typing import Any
 
 from rich.text import Text
 
+from spectrace.core.base.not_checked import NotChecked, format_not_checked
 from spectrace.core.engines.results import Result, State, Verdict
 from spectrace.core.report import text
-from spectrace.core.report.explanations import liveness
 from spectrace.core.report.search import paragraph
 from spectrace.core.report.spec import SpecReport
 from spectrace.core.report.text.verdicts import join_properties
@@ -48,12 +48,12 @@ def format_report(
 ) -> text.Lines:
     """The report as text.
 
-    cost: the lines about the time and the audit.
+    cost: the lines about the time, the audit and what was not checked.
     lemma_report: that of the search for lemmas, if there was one.
     """
     lines = _format_heading(proof, verbose)
     lines += [Text(f"  {line}") for line in (*_list_scope(proof, verbose), *cost)]
-    lines += text.format_warnings([*warnings, *_list_warnings(proof)])
+    lines += text.format_warnings(warnings)
     counterexample = proof.counterexample
     if not proof.vacuous and (verbose or not counterexample):
         lines += paragraph(list(_format_table(proof, verbose)))
@@ -119,7 +119,7 @@ def _format_sizes(prefix: str, proof: Proof, instance: Instance) -> str:
 
 
 def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
-    """What the verdict is about, what it depends on, and what it leaves out."""
+    """What the verdict is about, and what it depends on."""
     if proof.verdict is Verdict.HOLDS:
         line = _format_proved(proof, by_name=True)
         yield line if verbose or _fits(line) else _format_proved(proof, by_name=False)
@@ -132,8 +132,6 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
     if proof.scope is None:
         if conditions := text.format_conditions(proof.instance):
             yield conditions
-        if not proof.settings.deadlock:
-            yield "deadlocks were not checked (--no-deadlock)"
     else:
         if proof.switches:
             yield _format_switches(proof, verbose)
@@ -145,11 +143,6 @@ def _list_scope(proof: Proof, verbose: bool) -> Iterator[str]:
                 yield f"no counterexample {sizes or 'with small numbers and collections'}"
             else:
                 yield "no small instance was checked"
-        yield "deadlocks were not checked: use `spectrace check`"
-    skipped = _reachability_properties(proof)
-    if skipped and not proof.counterexample:
-        yield f"not checked: {', '.join(skipped)} (induction cannot show reachability)"
-    yield from liveness.skipped_lines(proof.instance)
 
 
 def _fits(detail: str) -> bool:
@@ -199,13 +192,6 @@ def _count_queries(count: int) -> str:
 
 def _reachability_properties(proof: Proof) -> list[str]:
     return [prop.name for prop in proof.instance.properties if prop.kind == "reachable"]
-
-
-def _list_warnings(proof: Proof) -> list[str]:
-    return [
-        f"action {name} cannot happen where the lemmas and invariants hold"
-        for name in proof.impossible
-    ]
 
 
 # The table
@@ -317,7 +303,9 @@ def format_reachability(reachability: Reachability) -> str:
 # JSON
 
 
-def to_json(proof: Proof, total: float, warnings: Sequence[str] = ()) -> dict[str, Any]:
+def to_json(
+    proof: Proof, total: float, warnings: Sequence[str] = (), omitted: Sequence[NotChecked] = ()
+) -> dict[str, Any]:
     """The report as JSON."""
     counterexample = proof.counterexample
     result = counterexample.result if counterexample else None
@@ -334,14 +322,14 @@ def to_json(proof: Proof, total: float, warnings: Sequence[str] = ()) -> dict[st
         "within_bound": proof.instance.bound is not None and proof.scope is None,
         "unbounded": proof.scope is not None,
         "assumed": proof.assumed,
-        "scope": list(_list_scope(proof, verbose=True)),
+        "scope": [*_list_scope(proof, verbose=True), *format_not_checked(omitted)],
         "interrupted": proof.interrupted,
         "lemmas": list(proof.plan.lemmas),
         "lemma_file": _lemma_file(proof),
         "implied": sorted(proof.implied),
         "not_asked": _reachability_properties(proof),
         "queries": [_query_to_json(proof, answer) for answer in proof.answered],
-        "warnings": [*warnings, *_list_warnings(proof)],
+        "warnings": [*warnings, *(entry.warning for entry in omitted if entry.warning)],
         "seconds": {**proof.seconds, "total": total},
         "cti": _cti_to_json(proof),
         "trace_sizes": None,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import asdict, dataclass
 from functools import cached_property
 from operator import attrgetter
@@ -9,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.exits import VERDICTS, Exit
+from spectrace.core.base.not_checked import NotChecked, mark_intended
 from spectrace.core.base.stops import format_bugs
 from spectrace.core.engines.results import Trace, Verdict
 from spectrace.core.report.names import TraceNamer
@@ -22,7 +24,7 @@ from spectrace.core.report.text import (
 )
 from spectrace.core.report.trace import JsonEncoder
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.proofs import bmc_report
+from spectrace.proofs import account, bmc_report
 from spectrace.proofs.options import ProveArguments
 
 if TYPE_CHECKING:
@@ -60,6 +62,18 @@ class ProofResult(CommandResult):
         """As in the result of `check`."""
         return self.audit_errors | (self._shown.result.internal_errors if self._shown else {})
 
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        entries = [*self._list_omissions(), *account.list_audit_gaps(self.audit)]
+        return mark_intended(entries, self._instance.intended)
+
+    @property
+    def _instance(self) -> Instance:
+        raise NotImplementedError
+
+    def _list_omissions(self) -> Iterator[NotChecked]:
+        raise NotImplementedError
+
     def pictured(self) -> bool:
         return self.trace is not None
 
@@ -73,16 +87,16 @@ class ProofResult(CommandResult):
         raise NotImplementedError
 
     def _format_cost(self, work: str, encoding: float, solving: float, verbose: bool) -> list[str]:
-        """`55 queries, 151 states audited, 0.9 s`, and what could not be audited."""
+        """`55 queries, 151 states audited, 0.9 s`, and then what was not checked."""
         audit = self.audit
         total = format_seconds(self.total)
-        bugs = format_bugs(self.internal_errors)
+        notes = [*format_bugs(self.internal_errors), *self.format_not_checked()]
         if verbose:
             phases = f"encoded in {format_seconds(encoding)}, solved in {format_seconds(solving)}"
-            return [f"{work}, {total}: {phases}", *(audit.lines() if audit else []), *bugs]
+            return [f"{work}, {total}: {phases}", *(audit.lines() if audit else []), *notes]
         if audit and audit.states:
             work += f", {format_count(audit.states, 'state')} audited"
-        return [*(audit.list_gaps() if audit else []), f"{work}, {total}", *bugs]
+        return [f"{work}, {total}", *notes]
 
     def _common_data(self, instance: Instance) -> dict[str, Any]:
         """The instance, the method and the audit, as JSON."""
@@ -95,6 +109,7 @@ class ProofResult(CommandResult):
             "method": self.options.method,
             "audit": asdict(self.audit) if self.audit else None,
             "internal_errors": self.internal_errors,
+            "not_checked": self.not_checked_data(),
         }
         if not self.options.unbounded:
             data["faults"] = format_faults(instance)
@@ -120,6 +135,14 @@ class Bounded(ProofResult):
     @property
     def _shown(self) -> SpecReport:
         return self.report
+
+    @property
+    def _instance(self) -> Instance:
+        return self.report.instance
+
+    def _list_omissions(self) -> Iterator[NotChecked]:
+        searched = [prop.name for prop in self._instance.properties]
+        yield from account.list_unproved(self._instance, searched, self.options.deadlock)
 
     def mark_interrupted(self) -> None:
         self.report.result = self.report.result.with_(
@@ -179,6 +202,18 @@ class Inductive(ProofResult):
         return self.proof.counterexample or self.proof.cti_report
 
     @property
+    def _instance(self) -> Instance:
+        return self.proof.instance
+
+    def _list_omissions(self) -> Iterator[NotChecked]:
+        plan = self.proof.plan
+        asked = (*plan.lemmas, *plan.invariants, *plan.steps)
+        yield from account.list_unproved(self._instance, asked, self.options.deadlock)
+        if self.options.deadlock and not plan.deadlock and account.may_deadlock(self._instance):
+            yield account.describe_deadlock(account.NOT_FOR_ANY_SIZE)
+        yield from account.list_omissions(self.proof, self.audit)
+
+    @property
     def verdict_exit(self) -> int:
         if self.internal_errors:
             return Exit.BUG
@@ -215,7 +250,7 @@ class Inductive(ProofResult):
 
         return {
             **self._common_data(self.proof.instance),
-            **report.to_json(self.proof, self.total, self.options.warnings),
+            **report.to_json(self.proof, self.total, self.options.warnings, self.not_checked),
             **(lemma_report.to_json(self.lemma_search) if self.lemma_search else {}),
         }
 

@@ -24,6 +24,7 @@ class Unchecked(StrEnum):
     ALGORITHM = "algorithm"
     ARGUMENT = "argument"
     ASSUMPTION = "assumption"
+    AUDIT = "audit"
     CLOCK = "clock"
     CONFIGURATION = "configuration"
     DEADLOCK = "deadlock"

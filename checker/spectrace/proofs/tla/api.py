@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from spectrace.core.base.errors import BindError, SpecErrors, UnsupportedError, UsageError
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.engines.results import Progress, Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
@@ -19,6 +20,7 @@ from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.tla.language.load import LoadedSpec
 from spectrace.core.tla.replay import Inspector, silence
 from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.proofs.account import list_audit_gaps
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import FIRST_TIMEOUT, encoding_in_time
 from spectrace.proofs.lemmas.sizes import SizeChooser
@@ -26,9 +28,9 @@ from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.plan import FAULT, START
-from spectrace.proofs.tla import lemma_module
+from spectrace.proofs.tla import account, lemma_module
 from spectrace.proofs.tla.assumptions import list_guesses, read_intersection, with_intersections
-from spectrace.proofs.tla.audit import RealFailure, audit_translation
+from spectrace.proofs.tla.audit import RealFailure, TranslationAudit, audit_translation
 from spectrace.proofs.tla.constants import Constants, list_atoms, list_claims, list_left_out
 from spectrace.proofs.tla.instances import SEARCH_UNITS, Bridge, TlaInstance, confirm, search_sizes
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
@@ -148,6 +150,7 @@ class Attempt:
                 f"it; for a constant C, state `ASSUME C \\in {name}` or the like"
             )
         result.lemma_file = str(lemma_module.find_path(request.module)) if request.lemmas else None
+        result.omissions = account.list_omissions(request.opened, self.bridge, self.theorem)
         self._replay(result)
         return result
 
@@ -241,6 +244,19 @@ class Attempt:
         if found:
             result.counterexample = make_report(found)
             result.cti = None
+
+    def list_audit_gaps(self, result: TlaProof, budget: Budget | None) -> list[NotChecked]:
+        if result.verdict is not Verdict.HOLDS:
+            return []
+        if budget is None:
+            return [account.AUDIT_OFF]
+        audit = result.translated.audit
+        encoded = None
+        if audit and audit.encoding and not audit.encoding.is_empty:
+            encoded = set(map(result.restore_names, audit.encoding.actions))
+        compared = result.translation_audit or TranslationAudit()
+        gaps = account.list_audit_gaps(self.request.opened, self.bridge, compared, encoded)
+        return [*gaps, *list_audit_gaps(audit)]
 
     def _find_needed_guesses(self, proof: Proof) -> list[str]:
         """Repeats the proof, with its lemmas, without each guess."""
@@ -355,6 +371,7 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
     except Untranslatable as error:
         raise _refuse(request, error) from None
     attempt.complete(result, budget)
+    result.omissions += attempt.list_audit_gaps(result, budget)
     attempt.print_lemmas(result)
     return result
 

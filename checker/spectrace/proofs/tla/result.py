@@ -12,6 +12,7 @@ from rich.text import Text
 
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.exits import VERDICTS, Exit
+from spectrace.core.base.not_checked import NotChecked, format_not_checked, mark_intended
 from spectrace.core.base.stops import format_bugs
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.report import text
@@ -78,6 +79,12 @@ class TlaProof(CommandResult):
     """What was compared with the TLA+ evaluator."""
     warnings: list[str] = field(default_factory=list)
     """What the user should know about the files and the options."""
+    omissions: list[NotChecked] = field(default_factory=list)
+    """`not_checked`, before the declarations of the configuration are applied."""
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return mark_intended(self.omissions, self.configured.intended)
 
     @property
     def verdict(self) -> Verdict:  # type: ignore[override]
@@ -163,8 +170,6 @@ class TlaProof(CommandResult):
         yield from self.theorem.list_scope()
         if self.lemma_file:
             yield f"with the lemmas in {self.lemma_file}, which have to be proved too"
-        if not deadlock:
-            yield "deadlocks were not checked"
         if self.exit == Exit.INTERRUPTED:
             yield "stopped by Ctrl-C"
 
@@ -176,14 +181,13 @@ class TlaProof(CommandResult):
             sizes = text.format_count(len(audit.sizes), "size")
             sizes += "" if audit.includes_configured else " (not the configured one)"
             parts.insert(0, f"the TLA+ evaluator agrees on {states} at {sizes}")
-        elif self.verdict is Verdict.HOLDS:
-            yield "not compared with the TLA+ evaluator: see --audit"
         if queries := self._shared.get("queries"):
             parts.insert(0, text.format_count(len(queries), "query", "queries"))
         yield ", ".join(parts)
         if verbose and self.translated.audit:
             yield from map(self.restore_names, self.translated.audit.lines())
         yield from format_bugs(self.translated.internal_errors)
+        yield from self.format_not_checked()
 
     def lines(self) -> list[str]:
         return to_lines(self._format(verbose=False))
@@ -197,7 +201,8 @@ class TlaProof(CommandResult):
             claim = f"{self.configured.caveat}: {claim}"
         lines = [text.make_title(*self.configured.names, ""), self._with_verdict(claim)]
         lines += [Text(f"  {line}") for line in (*self._list_scope(), *self._list_cost(verbose))]
-        lines += text.format_warnings(self.warnings)
+        repeated = {entry.warning for entry in self.omissions}
+        lines += text.format_warnings(x for x in self.warnings if x not in repeated)
         if report := self.counterexample:
             return lines + paragraph(report.behaviour()) + report.why() + report.format_footer()
         if self.missing_assumptions:
@@ -258,7 +263,7 @@ class TlaProof(CommandResult):
 
         diagram = (self.counterexample or self.cti or self.configured).picture()
         diagram.claim = self.lines()[1]
-        diagram.facts = list(self._list_scope())
+        diagram.facts = [*self._list_scope(), *self.format_not_checked()]
         diagram.begin = CTI_HEADING if self.cti else diagram.begin
         return render_diagram(diagram, form)
 
@@ -282,7 +287,8 @@ class TlaProof(CommandResult):
             "within_bound": bool(self.theorem.constraints),
             "deadlock_checked": options.deadlock,
             "theorem": asdict(self.theorem),
-            "scope": list(self._list_scope()),
+            "scope": [*self._list_scope(), *format_not_checked(self.not_checked)],
+            "not_checked": self.not_checked_data(),
             "missing_assumptions": self.missing_assumptions,
             "found_lemmas": [] if is_partial else self._list_definitions(),
             "partial_lemmas": self._list_definitions() if is_partial else [],

@@ -54,8 +54,6 @@ class Theorem:
             yield f"within the constraint {', '.join(self.constraints)}"
         if self.ignored:
             yield f"not limited by: {', '.join(self.ignored)}"
-        if self.left_out:
-            yield f"not checked: {', '.join(self.left_out)} (that needs `spectrace check`)"
 
 
 def state_theorem(bridge: Bridge, used: Sequence[Formula], given: Sequence[Formula]) -> Theorem:

@@ -121,6 +121,8 @@ def format_config(config: Config) -> str:
     lines = [f"CONSTANT {format_assignment(entry)}" for entry in config.assignments]
     for keyword, words in config.sections.items():
         lines += [f"{keyword} {word.text}" for word in words]
+    if config.intended:
+        lines.append(f"\\* not_checked: {', '.join(config.intended)}")
     return "\n".join(lines)
 
 

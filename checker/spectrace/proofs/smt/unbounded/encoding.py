@@ -423,14 +423,7 @@ class Encoding:
         elif self.model.network.kind != "set" and self.model.messages:
             lines.append("any order of messages in the network, and any number of copies of each")
         if self.model.limited:
-            lines.append(
-                "any number of messages in the network: its capacity is not proved to suffice"
-            )
-        if self.unencoded:
-            lines.append(
-                f"not proved free of evaluation errors: {', '.join(self.unencoded)} "
-                "(no encoding for any size)"
-            )
+            lines.append("any number of messages in the network")
         return lines + self.theory.assumptions()
 
 

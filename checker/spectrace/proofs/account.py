@@ -1,0 +1,80 @@
+"""What a proof of a `.spec` has not checked. tla/account.py has that for TLA+.
+
+What can only make the claim stronger is no entry, such as a view or a bound that a proof ignores.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
+from spectrace.core.report.account import NO_DEADLOCK, list_omitted_properties
+from spectrace.core.spec.instantiate.switches import find_disabled_actions
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.ir import Const
+
+if TYPE_CHECKING:
+    from spectrace.proofs.audit import ProofAudit
+    from spectrace.proofs.proof import Proof
+
+NOT_PROVABLE = "only invariants and conditions on steps are proved"
+NOT_FOR_ANY_SIZE = "not part of a proof for any size"
+NOT_AUDITED = "the audit reached no step of it"
+RAISE_AUDIT = "raise --audit, or list it as `not_checked`"
+USE_CHECK = "use `spectrace check`, and list it as `not_checked`"
+IMPOSSIBLE = "cannot happen where the lemmas and invariants hold"
+
+
+def list_unproved(instance: Instance, proved: Collection[str], deadlock: bool) -> list[NotChecked]:
+    """The properties of the spec, minus those that the solver was asked about."""
+    model = instance.unhidden or instance.model
+    account = Account()
+    for entry in list_omitted_properties(instance):
+        account.supply(entry)
+    for each in (*model.properties, *model.temporal, *model.refinements, *instance.scenarios):
+        place = model.source.locate(each.span)
+        account.supply(NotChecked(Unchecked.PROPERTY, each.name, NOT_PROVABLE, USE_CHECK, place))
+    account.use(Unchecked.PROPERTY, *proved)
+    return [*account.list_unused(), *([] if deadlock else [NO_DEADLOCK])]
+
+
+def list_omissions(proof: Proof, audit: ProofAudit | None) -> Iterator[NotChecked]:
+    """For a proof by induction, without its properties."""
+    instance = proof.instance
+    for name in proof.impossible:
+        warning = f"action {name} {IMPOSSIBLE}"
+        yield NotChecked(Unchecked.ACTION, name, IMPOSSIBLE, "correct its guard", warning=warning)
+    for name in proof.unencoded:
+        reason = "not proved free of evaluation errors, for lack of an encoding"
+        yield NotChecked(Unchecked.PROPERTY, name, reason, USE_CHECK)
+    if proof.scope is not None and instance.model.limited:
+        reason = "its capacity is not proved to suffice"
+        yield NotChecked(Unchecked.CONFIGURATION, "network", reason, USE_CHECK)
+    if audit and audit.encoding and not audit.encoding.is_empty:
+        reached = {*audit.encoding.actions, *proof.impossible}
+        names = [action.name for action in instance.actions if action.name not in reached]
+        switched_off = find_disabled_actions(instance, names)
+        for name in dict.fromkeys(name for name in names if name not in switched_off):
+            yield NotChecked(Unchecked.ACTION, name, NOT_AUDITED, RAISE_AUDIT)
+
+
+def describe_deadlock(reason: str) -> NotChecked:
+    """For a proof that cannot exclude deadlocks, although the user has not switched that off."""
+    return replace(NO_DEADLOCK, reason=reason, remedy=USE_CHECK, intended=False)
+
+
+def may_deadlock(instance: Instance) -> bool:
+    return not (isinstance(instance.terminal, Const) and instance.terminal.value is True)
+
+
+def list_audit_gaps(audit: ProofAudit | None) -> Iterator[NotChecked]:
+    if audit and not audit.states:
+        yield NotChecked(
+            Unchecked.AUDIT, "audit", "not audited: no state fits the budget", RAISE_AUDIT
+        )
+    if audit and audit.encoding and audit.encoding.is_empty:
+        yield NotChecked(
+            Unchecked.AUDIT, "audit", "encoding not audited: no step fits", RAISE_AUDIT
+        )

@@ -1,0 +1,107 @@
+"""What a proof has not checked of a TLA+ configuration: its entries, minus those of the theorem.
+
+VIEW, SYMMETRY, ALIAS, and a constraint or an ASSUME that the proof ignores, are no entries: without
+them, it claims more.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
+from spectrace.core.engines.results import Result, Verdict
+from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.report.account import NO_DEADLOCK, intend
+from spectrace.core.report.tla.account import list_untaken
+from spectrace.core.tla.language import syntax
+from spectrace.core.tla.language.config import format_assignment
+from spectrace.proofs import account as shared
+from spectrace.proofs.tla.audit import TranslationAudit
+from spectrace.proofs.tla.constants import list_instantiated_assumptions
+from spectrace.proofs.tla.instances import Bridge
+from spectrace.proofs.tla.theorem import OWN_NAME, Theorem
+
+AUDIT_OFF = intend(Unchecked.AUDIT, "audit", "switched off", "switch it on")
+
+
+def list_omissions(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> list[NotChecked]:
+    model = opened.model
+    entries = [*_list_unloaded(opened, bridge), *_list_unstated(opened, bridge, theorem)]
+    account = Account()
+    for formula in (*model.properties, model.periodic):
+        is_property = formula not in (*model.postconditions, model.periodic)
+        if formula:  # a POSTCONDITION may have the name of an invariant
+            kind = Unchecked.PROPERTY if is_property else Unchecked.CONFIGURATION
+            place = formula.location.place
+            account.supply(
+                NotChecked(kind, formula.name, shared.NOT_PROVABLE, shared.USE_CHECK, place)
+            )
+    account.use(Unchecked.PROPERTY, *theorem.properties)
+    entries += account.list_unused()
+    if not model.check_deadlock:
+        entries.append(NO_DEADLOCK)
+    elif bridge.constants.unbounded:
+        entries.append(shared.describe_deadlock(shared.NOT_FOR_ANY_SIZE))
+    elif not bridge.deadlock:
+        entries.append(shared.describe_deadlock("a CHOOSE may take any candidate in a proof"))
+    return entries
+
+
+def _list_unloaded(opened: OpenModel, bridge: Bridge) -> Iterator[NotChecked]:
+    """What `check` leaves out too, except for the assumptions that the proof has evaluated."""
+    instantiated = list_instantiated_assumptions(opened.module)
+    satisfied = bridge.constants.instantiated
+    places = set(map(_locate_assumption, satisfied))
+    places -= {_locate_assumption(symbol) for symbol in instantiated if symbol not in satisfied}
+    for entry in opened.model.omissions:
+        if entry.kind not in (Unchecked.ASSUMPTION, Unchecked.PROPERTY):
+            yield entry
+        elif entry.kind is Unchecked.ASSUMPTION and entry.place not in places:
+            yield replace(entry, reason="neither the proof nor a counterexample respects it")
+
+
+def _locate_assumption(symbol: syntax.Symbol) -> str:
+    definition = syntax.original_of(symbol)
+    assert isinstance(definition, syntax.Definition)
+    return definition.body.location.place
+
+
+def _list_unstated(opened: OpenModel, bridge: Bridge, theorem: Theorem) -> Iterator[NotChecked]:
+    """The entries of CONSTANT that have an effect, and that the theorem neither has nor covers."""
+    constants = bridge.constants
+    own_names = [x for x, value in constants.values.items() if str(value) == x]
+    stated = {*theorem.arbitrary, *theorem.fixed, *own_names}
+    for entry in opened.module.assignments:
+        text = format_assignment(entry)
+        is_stated = text in theorem.overrides or constants.name_constant(entry) in stated
+        if opened.module.find_replaced(entry) and not (is_stated or OWN_NAME.fullmatch(text)):
+            reason = "the proof is without this replacement, which may change a property"
+            place = entry.name.location.place
+            yield NotChecked(
+                Unchecked.CONFIGURATION, entry.name.text, reason, shared.USE_CHECK, place
+            )
+
+
+def list_audit_gaps(
+    opened: OpenModel, bridge: Bridge, audit: TranslationAudit, encoded: set[str] | None
+) -> Iterator[NotChecked]:
+    """encoded: the actions that the audit of the encoding has reached, if there was one."""
+    has_sizes = bridge.constants.unbounded and bridge.translation.sizes
+    gaps = {
+        "at the configured constants": not audit.includes_configured,
+        "at the values that the theorem states": not audit.includes_theorem,
+        "at two sizes": has_sizes and len(audit.sizes) < 2,
+    }
+    if missing := [where for where, is_missing in gaps.items() if is_missing]:
+        where = f" {' or '.join(missing)}" if audit.states else ""
+        reason = f"the translation was not compared with the TLA+ evaluator{where}"
+        remedy = f"it must be able to list initial states; {shared.RAISE_AUDIT}"
+        yield NotChecked(Unchecked.AUDIT, "audit", reason, remedy)
+    if not audit.states:
+        return
+    fired = {name: 1 for name in audit.actions if encoded is None or name in encoded}
+    result = Result(Verdict.UNKNOWN, fired=fired)
+    for entry in list_untaken(opened.model, opened.evaluator, result, walked=True):
+        unreached = replace(entry, reason=shared.NOT_AUDITED, remedy=shared.RAISE_AUDIT)
+        yield entry if entry.intended else unreached
