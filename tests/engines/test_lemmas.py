@@ -363,3 +363,22 @@ action Vote(n: Node)
     (tmp_path / "votes.spec").write_text(text)
     families = find_thresholds(spectrace.load(tmp_path / "votes.spec"))
     assert [family.test.pattern.text for family in families] == ["enough($0)", *tests]
+
+
+@pytest.mark.slow(drafts=True)
+def test_a_lemma_that_is_not_proved_is_not_written(tmp_path: Path, monkeypatch) -> None:
+    """The lemma is false only after more steps than any search takes."""
+
+    def run(finder: Finder):
+        finder.names = {"Found1": None}
+        finder.result.lemmas = ["lemma Found1: x < 90000"]
+        finder.result.failure = "time limit reached"
+        return finder.result
+
+    monkeypatch.setattr(Finder, "run", run)
+    path = tmp_path / "far.spec"
+    text = "protocol far\nvar x: int = 0\naction Up\n    x += 2\ninvariant Even: x != 7\n"
+    path.write_text(text)
+    result = spectrace.prove(path, unbounded=True, find_lemmas=True, write=True, max_states=50)
+    assert "not proved and may be false" in str(result)
+    assert path.read_text() == text

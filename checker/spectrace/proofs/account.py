@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from spectrace.proofs.audit import ProofAudit
     from spectrace.proofs.proof import Proof
 
-NOT_PROVABLE = "only invariants and conditions on steps are proved"
+NOT_PROVABLE = "a proof covers only invariants and steps"
 NOT_FOR_ANY_SIZE = "not part of a proof for any size"
 NOT_AUDITED = "the audit reached no step of it"
 RAISE_AUDIT = "raise --audit, or list it as `not_checked`"

@@ -13,6 +13,7 @@ import spectrace
 from spectrace.core.base.errors import UnsupportedError, UsageError
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.proofs.options import ProveArguments
+from spectrace.proofs.tla import api
 from spectrace.proofs.tla.api import open_request, translate
 from spectrace.proofs.tla.printing import print_lemma
 
@@ -155,3 +156,23 @@ def test_a_refusal_has_its_line_and_says_what_works(prove):
 def test_tlc_checks_the_written_lemmas(prove):
     prove(LOCK, CLIENTS, find_lemmas=True, write=True)
     assert "No error has been found" in tlc.printed(Path("M_lemmas.tla").resolve())
+
+
+@slow
+def test_lemmas_are_found_for_a_counter_that_begins_high(prove):
+    module = r"""CONSTANT Last ASSUME Last \in Nat VARIABLES next, given, twice
+        Init == next = 5000 /\ given = {} /\ twice = FALSE
+        Next == /\ next < Last /\ next' = next + 1
+                /\ given' = given \cup {next} /\ twice' = (next \in given)
+        Safe == ~twice"""
+    config = "CONSTANT Last = 5003 CHECK_DEADLOCK FALSE"
+    assert prove(module, config, find_lemmas=True, write=True).verdict == "holds"
+    assert spectrace.check("M_lemmas.tla").verdict == "holds"
+
+
+@slow
+def test_a_lemma_that_the_configuration_refutes_is_not_written(prove, monkeypatch):
+    monkeypatch.setattr(api, "print_lemma", lambda *_: "inside = {}")
+    result = prove(LOCK, CLIENTS, find_lemmas=True, write=True)
+    assert (result.found_lemmas, Path("M_lemmas.tla").exists()) == ({}, False)
+    assert "the configuration refutes it" in result.warnings[0]

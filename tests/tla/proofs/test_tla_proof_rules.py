@@ -333,3 +333,73 @@ def test_the_audit_finds_a_weakened_invariant_that_is_true(prove, monkeypatch):
     monkeypatch.setattr(formulas.Writer, "compare", lambda *_: "true")
     with pytest.raises(AuditError, match="Safe is TRUE"):
         prove(module)
+
+
+def list_entries(result) -> list[str]:
+    return [f"{entry.kind}:{entry.subject}" for entry in result.not_checked if not entry.intended]
+
+
+@slow
+def test_strict_passes_once_the_configuration_lists_every_entry(prove):
+    module = COUNTER + r"Safe == x \in Nat Few == 0..9 Ends == <>(x > 1) After == TRUE"
+    config = "CONSTANT Nat <- Few PROPERTY Ends POSTCONDITION After VIEW Zero CONSTRAINT Small"
+    result = prove(module, config, strict=True, audit=True)
+    entries = ["configuration:Nat", "property:Ends", "configuration:After", "deadlock:deadlock"]
+    assert (result.verdict, result.exit, list_entries(result)) == ("holds", 20, entries)
+    config += rf" \* not_checked: {', '.join(entries)}"
+    assert prove(module, config, strict=True, audit=True).exit == 0
+
+
+def test_a_proof_that_is_not_compared_says_so(prove):
+    module = r"VARIABLE x Init == x \in {n \in Nat : n > 2000} Next == x' = x Safe == x > 0"
+    result = prove(module, "CHECK_DEADLOCK FALSE", strict=True)
+    assert (result.verdict, result.exit, list_entries(result)[0]) == ("holds", 20, "audit:audit")
+
+
+@slow
+def test_an_action_that_the_audit_does_not_reach_is_listed(prove):
+    module = r"""VARIABLE x Init == x = 0 Up == x' = x + 1 Late == x = 90000 /\ x' = 0
+        Next == Up \/ Late Safe == x >= 0"""
+    assert list_entries(prove(module, "CHECK_DEADLOCK FALSE", audit=True)) == ["action:Late"]
+
+
+def test_an_assumption_is_stated_as_it_is_written(prove):
+    head = "CONSTANT N Above(a, b) == a > b\nASSUME Above(N, 1) /\\ Above(9, N)\n"
+    theorem = prove(state("x > 1", "N", head), "CONSTANT N = 2", audit=False).theorem
+    assert theorem.assumptions == ["Above(N, 1) (M.tla:4)", "Above(9, N) (M.tla:4)"]
+
+
+@pytest.mark.parametrize(("size", "verdict"), [(3, "holds"), (1, "violated")])
+def test_the_assumption_of_an_instance_is_used_or_listed(prove, tmp_path, size, verdict):
+    (tmp_path / "Box.tla").write_text(
+        "---- MODULE Box ----\nEXTENDS Naturals CONSTANT Size ASSUME Size > 2\n===="
+    )
+    module = state(
+        "x > 1", "N", r"CONSTANT N ASSUME N \in Nat B == INSTANCE Box WITH Size <- N + 1"
+    )
+    result = prove(module, f"CONSTANT N = {size}", deadlock=False, audit=False)
+    is_stated = "Size > 2 (Box.tla:2, in the instance B)" in result.theorem.assumptions
+    assert (result.verdict, is_stated) == (verdict, size == 3)
+    assert list_entries(result) == ["assumption:Box!ASSUME"] * (size == 1)
+
+
+def test_a_value_on_the_command_line_keeps_the_override_of_a_namesake(prove, tmp_path):
+    (tmp_path / "Box.tla").write_text("---- MODULE Box ----\nN == 0\n====")
+    module = state("x = 0", "B!N", "CONSTANT N B == INSTANCE Box")
+    result = prove(module, "CONSTANT N = 1 N = [Box] 5", sizes={"N": 2}, audit=False)
+    assert result.verdict == "violated"
+
+
+@slow
+@pytest.mark.parametrize("guard", ["FALSE", "x < 0"])
+@pytest.mark.parametrize(
+    "value",
+    [
+        'IF Assert(x # 0, "") THEN x ELSE 0',
+        "CASE x # 0 -> x",
+        r'Cardinality({n \in 0..1 : Assert(n # x, "")})',
+    ],
+)
+def test_an_assertion_in_a_value_before_a_false_guard_is_checked(prove, value, guard):
+    module = state("x >= 0").replace("x' = x", rf"x' = ({value}) /\ {guard}")
+    assert prove(module, audit=False).verdict == "spec_fault"

@@ -101,7 +101,12 @@ def load(
                 known = [d.name for d in root.declarations if not d.is_variable]
                 hint = suggest_name(name, known) or f"it has: {', '.join(known) or 'none'}"
                 raise UsageError(f"the module {root.name} has no constant `{name}`", hint)
+            scoped = [x for x in parsed.assignments if x.module and x.name.text == name]
             override_constant(parsed, name, value)
+            # An entry for another module may be about something else of that name.
+            parsed.assignments += [
+                x for x in scoped if find_replaced(x, root, loader) is not root.symbols[name]
+            ]
         _assign_default_value(root, parsed)
         if is_own:
             _add_implied(root, parsed)
