@@ -1,5 +1,8 @@
 """Modules that were moved are found under the names that releases gave them."""
 
+# The old names are no folders, so their order would depend on what is left in a checkout.
+# isort: skip_file
+
 import importlib
 
 import pytest
