@@ -66,16 +66,16 @@ class Checker:
         import spectrace
         from spectrace.core.checking.interface import make_report
         from spectrace.core.checking.loading import choose_loader
+        from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
         from spectrace.core.report.expectations import find_mismatches
         from spectrace.core.spec.typed.model import Expect
 
         __tracebackhide__ = True
         spec = self._find(spec)
         result = spectrace.check(spec, instance, sizes, **options)
-        files = {
-            name: options[name] for name in ("config", "library", "pluscal") if name in options
-        }
-        declared = None if sizes else choose_loader(spec, instance, **files).read_expectation()
+        tla = {name: x for name, x in options.items() if name in TlaKeywords.__annotations__}
+        loading = LoadOptions(instance, **tla)
+        declared = None if sizes else choose_loader(spec, loading).read_expectation()
         expect = declared or Expect("holds")
         wrong = find_mismatches(expect, result)
         if wrong or result.internal_errors or result.fails_strictly:

@@ -77,10 +77,11 @@ class SpecFile(pytest.File):
 
     def collect(self) -> Iterator[pytest.Item]:
         from spectrace.core.checking import testing
+        from spectrace.core.models.loading.tla_options import LoadOptions
 
         limits = _read_limits(self.config)
         pluscal = self.config.getoption("spectrace_pluscal")
-        loaded = testing.load_tests(str(self.path), limits, pluscal=pluscal)
+        loaded = testing.load_tests(str(self.path), limits, LoadOptions(pluscal=pluscal))
         if isinstance(loaded, testing.Case):
             yield SpecTest.from_parent(self, name=WHOLE, line=loaded.line, run=lambda: loaded)
             return

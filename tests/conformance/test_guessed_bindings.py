@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from spectrace.core.models.loading.tla_options import LoadOptions
 from spectrace.logs.api.languages import choose_spec
 from spectrace.logs.api.new_binding import guess_binding
 
@@ -45,7 +46,9 @@ process Client
 def guess(tmp_path, spec, rows):
     (tmp_path / "my.spec").write_text(spec)
     (tmp_path / "log.ndjson").write_text("".join(json.dumps(row) + "\n" for row in rows))
-    return guess_binding(str(tmp_path / "log.ndjson"), choose_spec(tmp_path / "my.spec"), "b.toml")
+    return guess_binding(
+        str(tmp_path / "log.ndjson"), choose_spec(tmp_path / "my.spec", LoadOptions()), "b.toml"
+    )
 
 
 @pytest.mark.parametrize("key", ["t", "ticket", "ticket_id", "ticketId"])

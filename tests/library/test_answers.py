@@ -23,6 +23,7 @@ import spectrace
 from spectrace.cli import run as command_line
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.checking.testing import load_tests, run_case
+from spectrace.core.models.loading.tla_options import LoadOptions
 from spectrace.distributed.serialization import deserialize, serialize
 
 SPECS = HERE / "specs"
@@ -264,5 +265,5 @@ def test_a_path_can_be_sent_to_a_cluster() -> None:
 
 
 def test_a_test_can_be_sent_to_a_cluster() -> None:
-    tests = load_tests("die_hard", spectrace.Limits())
+    tests = load_tests("die_hard", spectrace.Limits(), LoadOptions())
     assert run_case(deserialize(serialize(tests))[1]).found == "violates Solved"

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
+from typing import Unpack
 
 from spectrace.core.base import arguments
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.errors import NoReplyError, UsageError
-from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
 from spectrace.core.spec.typed.model import Model
 from spectrace.core.system.clocks import perf_counter
 from spectrace.histories.choice import choose_objects, make_subhistories
@@ -42,9 +43,8 @@ def linearizable(
     uncertainty: float | str = 0.0,
     time_limit: float | None = None,
     isolation: str | None = None,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
     strict: bool = False,
+    **tla: Unpack[TlaKeywords],
 ) -> HistoryResult | IsolationResult:
     """Is a history of clients linearizable?
 
@@ -75,7 +75,7 @@ def linearizable(
     first_values = InitialValues.of_json(initial, any_initial)
     skew = _parse_uncertainty(uncertainty)
     level = parse_level(isolation)
-    tla = find_tla_options(object, instance, config=config, library=library)
+    module = find_tla_options(object, LoadOptions(instance, **tla))
     if level and (object or instance):
         raise UsageError("--isolation takes neither --object nor --instance")
 
@@ -93,7 +93,7 @@ def linearizable(
         bound = max_states or arguments.MAX_COUNT
         with _before_search(deadline):
             objects = choose_objects(
-                reading, object, instance, whole, first_values, tla, bound, accepted
+                reading, object, instance, whole, first_values, module, bound, accepted
             )
             for obj, groups in objects:
                 parts |= make_subhistories(obj, groups, first_values)

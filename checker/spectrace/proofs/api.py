@@ -10,7 +10,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Literal, Unpack
 
 from spectrace.core.base import arguments
 from spectrace.core.base.deadline import (
@@ -26,7 +26,7 @@ from spectrace.core.checking.auditing.budget import Budget, parse_budget
 from spectrace.core.engines.results import Limits, Progress, Result, Verdict
 from spectrace.core.models.loading.api import bind, load_for_proof, model_of
 from spectrace.core.models.loading.instances import with_faults
-from spectrace.core.models.loading.tla_options import PlusCalChoice, find_tla_options
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
 from spectrace.core.report.needed_sizes import describe_needed_sizes
 from spectrace.core.report.spec import SpecReport
 from spectrace.core.sizing.widening import capacities_of, explore_with_widening
@@ -79,10 +79,8 @@ def prove(
     progress: Callable[[Progress], None] | None = None,
     audit: bool | float | str = True,
     invariants: str | Sequence[str] = (),
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
-    pluscal: PlusCalChoice | None = None,
     strict: bool = False,
+    **tla: Unpack[TlaKeywords],
 ) -> Inductive | Bounded | EprReport | TlaProof:
     """Proves an instance with an SMT solver, without exploring its states.
 
@@ -112,44 +110,32 @@ def prove(
     """
     budget = parse_budget(audit)
     warnings = ignored_option_warnings(method, depth, k)
-    tla = find_tla_options(
-        spec, instance, sizes, config=config, library=library, pluscal=pluscal, faults=faults
-    )
-    if invariants and not tla:
+    module = find_tla_options(spec, LoadOptions(instance, sizes, faults, **tla))
+    if invariants and not module:
         raise UsageError("--invariant is only for TLA+ modules", "declare a `lemma` in the spec")
-    if method != "bmc" and not tla:
+    if method != "bmc" and not module:
         spec, unused_lemmas = load_for_proof(spec, instance, sizes, unbounded)
         warnings += unused_lemmas
-    options = ProveArguments(
+    options = arguments.gather(
+        ProveArguments,
+        locals(),
         spec=with_faults(model_of(spec), instance, faults) if faults else spec,
-        instance=instance,
         sizes=sizes or {},
-        method=method,
         depth=DEFAULT_DEPTH if depth is None else depth,
         k=DEFAULT_K if k is None else k,
-        jobs=jobs,
-        timeout=timeout,
-        deadlock=deadlock,
         max_states=arguments.MAX_COUNT if max_states is None else max_states,
-        unbounded=unbounded,
-        find_lemmas=find_lemmas,
-        write=write,
-        time_limit=time_limit,
-        max_memory=max_memory,
-        show=show,
-        warnings=warnings,
-        finds_dead_actions=not tla,
+        finds_dead_actions=not module,
     )
     options = validate_options(options)
     prover = partial(_prove_and_audit, budget=budget, faults=faults)
     result: Inductive | Bounded | EprReport | TlaProof
     with interrupting_solvers(), using_z3(options.end):
-        if tla:
+        if module:
             from spectrace.proofs.tla.api import open_request, prove_module
 
             names = [invariants] if isinstance(invariants, str) else invariants
             with enforce_deadline(options.end):
-                request = open_request(tla, names, replace(options, instance=None, sizes={}))
+                request = open_request(module, names, replace(options, instance=None, sizes={}))
             result = prove_module(replace(request, progress=progress), prover, budget)
         else:
             result = prover(options, progress)

@@ -19,7 +19,7 @@ from spectrace.core.checking.tla.loader import TlaLoader
 from spectrace.core.checking.tla.search import check_postconditions
 from spectrace.core.engines.results import Result
 from spectrace.core.models.loading.tla import OpenModel
-from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.models.loading.tla_options import LoadOptions, find_tla_options
 from spectrace.core.report.account import NOT_IN_WALKS, USE_CHECK
 from spectrace.core.report.text.verdicts import STOPS
 from spectrace.core.tla.algorithms.loading import CHOICES
@@ -75,7 +75,7 @@ class Session(TlaLoader):
         folders = [Path(), *settings.library]
         paths = (folder / settings.module for folder in folders)
         module = next(filter(os.path.isfile, paths), settings.module)
-        options = find_tla_options(module, config=settings.config, library=folders)
+        options = find_tla_options(module, LoadOptions(config=settings.config, library=folders))
         assert options
         super().__init__(
             replace(

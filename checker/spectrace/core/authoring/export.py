@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any
+from typing import Unpack
 
 import msgspec
 
@@ -17,11 +17,11 @@ from spectrace.core.base.exits import Exit
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.checking.api import check, explore
 from spectrace.core.checking.interface import make_report
-from spectrace.core.checking.loading import PlusCalChoice, choose_loader
+from spectrace.core.checking.loading import choose_loader
 from spectrace.core.engines.results import Limits, Result
 from spectrace.core.models.graph import StateGraph
 from spectrace.core.models.loading.api import bind
-from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
 from spectrace.core.report.document import InterruptedFiles, TextDocument, file_of
 from spectrace.core.sizing.exploring import explore_with
 from spectrace.core.spec.language.settings import Size
@@ -133,9 +133,7 @@ def export(
     unbounded: bool = False,
     time_limit: float | None = None,
     output: str | Path | None = None,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
-    pluscal: PlusCalChoice | None = None,
+    **tla: Unpack[TlaKeywords],
 ) -> Exported:
     """Exports an instance in the format of another tool.
 
@@ -176,15 +174,15 @@ def export(
             "-o FOLDER, for example `-o .`",
         )
     warnings: list[str] = []
-    selection: dict[str, Any] = {"config": config, "library": library, "pluscal": pluscal}
+    loading = LoadOptions(instance, sizes, **tla)
     if to in GRAPHS:
-        presenter = choose_loader(spec, instance, sizes, **selection).open_presenter(compiled=True)
+        presenter = choose_loader(spec, loading).open_presenter(compiled=True)
         warnings += [f"the graph is {presenter.caveat}"] if presenter.caveat else []
         files = {f"{presenter.names[0]}.{to}": StateGraph(presenter, every_state).draw(to)}
-    elif find_tla_options(spec, **selection, witnesses=witness):
+    elif find_tla_options(spec, loading, witnesses=witness):
         if to != "itf":
             raise UsageError(f"--to {to} does not work for TLA+", "graphs and ITF traces do")
-        files = export_itf(check(spec, instance, sizes, **selection))
+        files = export_itf(check(spec, instance, sizes, **tla))
     elif to == "itf":
         witnesses = [witness] if witness else []
         files = export_itf(

@@ -10,6 +10,7 @@ from spectrace.core.base.command_result import to_lines
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.checking.loading import choose_loader
+from spectrace.core.models.loading.tla_options import LoadOptions
 from spectrace.core.report import text as report
 from spectrace.core.report import trace
 from spectrace.core.report.document import TextDocument, document_from_lines, file_of
@@ -71,7 +72,7 @@ def show(
             f"--as draws a trace, and {spec} is not one",
             "`spectrace check SPEC --html FILE` draws what it finds",
         )
-    outline = choose_loader(spec, config=config).load_outline()
+    outline = choose_loader(spec, LoadOptions(config=config)).load_outline()
     return document_from_lines(format_outline(outline), outline)
 
 

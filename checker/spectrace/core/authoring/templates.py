@@ -5,15 +5,15 @@ from __future__ import annotations
 import os
 import re
 import subprocess
-from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Unpack
 
 from spectrace.core.base import arguments, spec_files
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.spec_files import ENDINGS, is_named_spec
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.report.document import TextDocument, file_of
 
 if TYPE_CHECKING:
@@ -95,8 +95,7 @@ def new(
     output: str | Path | None = None,
     driver: str | Path | None = None,
     instance: str | None = None,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
+    **tla: Unpack[TlaKeywords],
 ) -> Created:
     """A small working spec to start from, a commented binding for a log, or a driver's outline.
 
@@ -115,8 +114,10 @@ def new(
 
     Raises UsageError.
     """
-    if (config or library) and not (binding and spec):
-        raise UsageError("--config and --library go with --binding and --spec")
+    if any(tla.values()) and not (binding and spec):
+        raise UsageError(
+            "--config, --library and the other flags for TLA+ go with --binding and --spec"
+        )
     if driver:
         if name or binding or spec or write:
             raise UsageError("--driver goes only with -i and -o", "-o says where the driver goes")
@@ -128,7 +129,7 @@ def new(
             raise UsageError("NAME is for a spec; a binding goes where -o says", f"-o {name}")
         if write:
             raise UsageError("write=True is for a spec; a binding goes where `output` says")
-        return _create_binding(str(binding), spec, file_of(output), config, library)
+        return _create_binding(str(binding), spec, file_of(output), LoadOptions(**tla))
     if not name:
         raise UsageError("missing argument 'NAME'")
     if spec or output:
@@ -157,15 +158,11 @@ def _create_spec(name: str, write: bool) -> Created:
 
 
 def _create_binding(
-    log: str,
-    spec: str | Path | Model | None,
-    file: Path | None,
-    config: str | Path | None,
-    library: str | Path | Sequence[str | Path],
+    log: str, spec: str | Path | Model | None, file: Path | None, loading: LoadOptions
 ) -> Created:
     from spectrace.core.report.diagrams.text import escape_invisible
 
-    guess = load_hook("draft_binding")(log, spec, config, library, str(file or "binding.toml"))
+    guess = load_hook("draft_binding")(log, spec, loading, str(file or "binding.toml"))
     text = guess.text + "\n" + "".join(f"# {escape_invisible(line)}\n" for line in guess.lines())
     trial = {"verdict": guess.verdict, "summary": guess.summary, "to_edit": guess.to_edit}
     data = {"file": str(file) if file else None, "text": text, "trial": trial}

@@ -28,6 +28,7 @@ from typing import (
     cast,
     get_args,
     get_origin,
+    get_type_hints,
 )
 
 from spectrace.core.base import RESULT_OBSERVERS
@@ -71,6 +72,9 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
     allows None. An OSError becomes an `Error` that is still an OSError, and so does a UsageError
     that was raised in its place or `from` it. The argument `strict` is set on the result here,
     so that no way of returning can forget it.
+
+    Keywords that several functions share are written `**keywords: Unpack[T]`. Each key of `T` is
+    then a parameter like any other, also for `inspect.signature`, and its default is None.
     """
     signature = cache(lambda: evaluate_signature(function))
 
@@ -108,7 +112,26 @@ def validate_arguments(function: Callable[P, R]) -> Callable[P, R]:
             observe(result, bound.arguments.get("strict"), caller)
         return result
 
+    if group := _find_keyword_group(function):
+        written = {name: kind.__forward_arg__ for name, kind in group.__annotations__.items()}
+        vars(call)["__signature__"] = _spell_out(inspect.signature(function), written)
     return call
+
+
+def _find_keyword_group(function: Callable[..., Any]) -> Any:
+    """The TypedDict `T` of a parameter `**keywords: Unpack[T]`, or None."""
+    for annotation in map(str, function.__annotations__.values()):
+        if annotation.startswith("Unpack["):
+            return function.__globals__[annotation.removeprefix("Unpack[").removesuffix("]")]
+    return None
+
+
+def _spell_out(signature: inspect.Signature, kinds: Mapping[str, Any]) -> inspect.Signature:
+    """Replaces the last parameter by a keyword for each annotation."""
+    *named, last = signature.parameters.values()
+    for name, kind in kinds.items():
+        named.append(last.replace(name=name, kind=last.KEYWORD_ONLY, default=None, annotation=kind))
+    return signature.replace(parameters=named)
 
 
 def _convert_parameter(parameters: Mapping[str, inspect.Parameter], name: str, value: Any) -> Any:
@@ -330,10 +353,21 @@ class _Names(dict[str, Any]):
 
 def evaluate_signature(function: Callable[..., Any]) -> inspect.Signature:
     """The signature with types as annotations, without importing what they name."""
-    return inspect.signature(function, eval_str=True, locals=_Names(function.__globals__))
+    signature = inspect.signature(function, eval_str=True, locals=_Names(function.__globals__))
+    group = _find_keyword_group(function)
+    return _spell_out(signature, get_type_hints(group)) if group else signature
 
 
 # ── values ──
+
+
+def gather(kind: type[R], given: Mapping[str, Any], **computed: Any) -> R:
+    """Makes a dataclass of options from the `locals()` of a library function.
+
+    Each field that is not in `computed` is the argument of its name, or else has its default.
+    """
+    fields = cast(Any, kind).__dataclass_fields__
+    return kind(**{name: given[name] for name in fields if name in given} | computed)
 
 
 def check_numbers(least: int, most: int | None = None, **given: int | None) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Literal, Unpack
 
 from spectrace.core.base import arguments
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
@@ -16,13 +16,15 @@ from spectrace.core.base.errors import AuditError, UsageError
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.spec_files import is_tla
 from spectrace.core.checking.auditing.budget import parse_budget
-from spectrace.core.checking.loading import PlusCalChoice, choose_loader
+from spectrace.core.checking.loading import choose_loader
 from spectrace.core.checking.options import SearchOptions, find_end, loading_within
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.cores import choose_threads
 
 if TYPE_CHECKING:
     from spectrace.core.base.command_result import CommandResult
+    from spectrace.core.checking.interface import ModelLoader
     from spectrace.core.engines.results import Progress, Result
     from spectrace.core.spec.typed.instance import Instance
     from spectrace.core.spec.typed.model import Model
@@ -58,13 +60,11 @@ def check(
     seed: int = 0,
     early_liveness: bool = True,
     progress: Callable[[Progress], None] | None = None,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
     allow_writes: bool = False,
     on_print: Callable[[str], None] | None = None,
     depth_first: bool = False,
-    pluscal: PlusCalChoice | None = None,
     strict: bool = False,
+    **tla: Unpack[TlaKeywords],
 ) -> Result:
     """Explores every reachable state of an instance.
 
@@ -113,9 +113,6 @@ def check(
     Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
     AuditError if the reference interpreter refutes the verdict.
     """
-    from spectrace.core.checking.search import check_model
-    from spectrace.core.engines.results import Result, Verdict
-
     started = perf_counter()
     arguments.check_numbers(0, max_states=max_states, max_depth=max_depth, max_memory=max_memory)
     arguments.check_numbers(1, threads=threads)
@@ -124,44 +121,27 @@ def check(
         threads, swarm = 1, False
     if profile and engine == "python":
         raise UsageError("--profile cannot be combined with --engine python")
-    options = SearchOptions(
-        Limits(max_states, max_depth, max_memory, time_limit),
-        symmetry=symmetry,
-        reduce=reduce,
-        deadlock=deadlock,
+    options = arguments.gather(
+        SearchOptions,
+        locals(),
+        limits=Limits(max_states, max_depth, max_memory, time_limit),
         threads=threads or (1 if ray else choose_threads(max_memory)),
         all_cores=threads is None,
-        engine=engine,
         witnesses=tuple(witnesses),
         watch=tuple(watch),
-        every=every,
-        crosscheck=crosscheck,
-        save=save,
-        resume=resume,
-        disk=disk,
-        ray=ray,
         audit=parse_budget(audit),
-        profile=profile,
-        swarm=swarm,
-        seed=seed,
-        early_liveness=early_liveness,
-        progress=progress,
-        depth_first=depth_first,
     )
+    loading = LoadOptions(instance, sizes, faults, allow_writes, on_print, **tla)
     loader = choose_loader(
-        spec,
-        instance,
-        sizes,
-        faults=faults,
-        config=config,
-        library=library,
-        allow_writes=allow_writes,
-        on_print=on_print,
-        pluscal=pluscal,
-        reduce=reduce,
-        witnesses=options.witnesses,
-        crosscheck=crosscheck,
+        spec, loading, reduce=reduce, witnesses=options.witnesses, crosscheck=crosscheck
     )
+    return _load_and_check(loader, options, started)
+
+
+def _load_and_check(loader: ModelLoader, options: SearchOptions, started: float) -> Result:
+    from spectrace.core.checking.search import check_model
+    from spectrace.core.engines.results import Result, Verdict
+
     end = find_end(options.limits)
     try:
         with loading_within(options.limits, end):
@@ -171,7 +151,7 @@ def check(
             Verdict.UNKNOWN,
             exhaustive=False,
             stopped_by=limit.kind,
-            engine="python" if engine == "python" else "native",
+            engine="python" if options.engine == "python" else "native",
             reporter=partial(_report_limit, limit),
         )
     try:
@@ -230,21 +210,12 @@ def explore(
     from spectrace.core.checking.search import check_model
 
     arguments.check_numbers(1, threads=threads)
-    options = SearchOptions(
-        limits or Limits(),
-        symmetry=symmetry,
-        reduce=reduce,
-        deadlock=deadlock,
-        threads=threads,
-        engine=engine,
+    options = arguments.gather(
+        SearchOptions,
+        locals(),
+        limits=limits or Limits(),
         witnesses=tuple(witnesses),
-        deepest=deepest,
-        save=save,
-        resume=resume,
-        disk=disk,
-        ray=ray,
         audit=parse_budget(audit),
-        progress=progress,
     )
-    model = choose_loader(instance).load_for_search(options)
+    model = choose_loader(instance, LoadOptions()).load_for_search(options)
     return check_model(model, options, find_end(options.limits))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Unpack
 
 from rich.text import Text
 
@@ -14,9 +14,10 @@ from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.checking.loading import PlusCalChoice, choose_loader
+from spectrace.core.checking.loading import choose_loader
 from spectrace.core.checking.options import find_end, loading_within, shorten_limits
 from spectrace.core.engines.results import Limits, Trace
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.models.outcomes import ScenarioOutcome
 from spectrace.core.models.presenter import Presenter
 from spectrace.core.report import text as report
@@ -205,10 +206,8 @@ def scenario(
     max_states: int | None = None,
     max_memory: int | None = None,
     time_limit: float | None = None,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
-    pluscal: PlusCalChoice | None = None,
     strict: bool = False,
+    **tla: Unpack[TlaKeywords],
 ) -> Scenarios:
     """Are these steps possible, in this order? If not, which guard forbids them?
 
@@ -226,9 +225,7 @@ def scenario(
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     limits = Limits(max_states, None, max_memory, time_limit)
     text = join_steps(steps)
-    loader = choose_loader(
-        spec, instance, sizes, faults=faults, config=config, library=library, pluscal=pluscal
-    )
+    loader = choose_loader(spec, LoadOptions(instance, sizes, faults, **tla))
     results = loader.follow_declared(text.strip(), limits)
     if not results and not text:
         hint = 'for example: spectrace scenario SPEC "A1: Act" ... "B2: Other"'

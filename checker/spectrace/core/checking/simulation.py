@@ -6,12 +6,12 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Literal, Unpack
 
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
 from spectrace.core.checking.interface import C, CheckedModel, make_report
-from spectrace.core.checking.loading import PlusCalChoice, choose_loader
+from spectrace.core.checking.loading import choose_loader
 from spectrace.core.checking.options import SearchOptions, find_end, loading_within
 from spectrace.core.checking.simulation_result import Simulation as Simulation
 from spectrace.core.checking.walk_options import (
@@ -23,6 +23,7 @@ from spectrace.core.checking.walk_options import (
     validate_weights,
 )
 from spectrace.core.engines.results import Limits
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.cores import count_cores
 
@@ -49,12 +50,10 @@ def simulate(
     engine: Literal["native", "python"] = "native",
     swarm: bool = False,
     threads: int | None = None,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
     allow_writes: bool = False,
     on_print: Callable[[str], None] | None = None,
-    pluscal: PlusCalChoice | None = None,
     strict: bool = False,
+    **tla: Unpack[TlaKeywords],
 ) -> Simulation:
     """Walks through an instance at random: `traces` walks of at most `depth` steps.
 
@@ -84,15 +83,7 @@ def simulate(
     the first step.
     """
     loader = choose_loader(
-        spec,
-        instance,
-        sizes,
-        config=config,
-        library=library,
-        allow_writes=allow_writes,
-        on_print=on_print,
-        pluscal=pluscal,
-        faults=faults,
+        spec, LoadOptions(instance, sizes, faults, allow_writes, on_print, **tla)
     )
     arguments.check_numbers(0, traces=traces, depth=depth, max_memory=max_memory)
     limits = limits or Limits()

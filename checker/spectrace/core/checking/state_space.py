@@ -7,15 +7,15 @@ from contextlib import suppress
 from dataclasses import dataclass, fields, replace
 from functools import cached_property
 from itertools import islice
-from pathlib import Path
-from typing import Any, NamedTuple, overload
+from typing import Any, NamedTuple, Unpack, overload
 
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.thread_stack import deepen_methods
-from spectrace.core.checking.loading import AnySpec, PlusCalChoice, choose_loader
+from spectrace.core.checking.loading import AnySpec, choose_loader
 from spectrace.core.engines.results import State, Step
 from spectrace.core.models.graph import StateGraph
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.models.opening import make_table
 from spectrace.core.models.presenter import Presenter
 from spectrace.core.models.search import search_breadth_first
@@ -210,9 +210,7 @@ def state_space(
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
     faults: str | Sequence[str] = "",
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
-    pluscal: PlusCalChoice | None = None,
+    **tla: Unpack[TlaKeywords],
 ) -> StateSpace:
     """The states and steps of an instance, computed as far as they are asked for.
 
@@ -223,9 +221,7 @@ def state_space(
 
     config, library, pluscal: for TLA+, as for `check`. Raises what `bind` does.
     """
-    loader = choose_loader(
-        spec, instance, sizes, faults=faults, config=config, library=library, pluscal=pluscal
-    )
+    loader = choose_loader(spec, LoadOptions(instance, sizes, faults, **tla))
     return StateSpace(loader.open_presenter())
 
 
@@ -236,9 +232,7 @@ def graph(
     sizes: Mapping[str, int | bool | str] | None = None,
     *,
     every: bool = False,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
-    pluscal: PlusCalChoice | None = None,
+    **tla: Unpack[TlaKeywords],
 ) -> StateGraphWithEdges:
     """The state graph of a small instance, which a notebook shows. It has `nodes` and `edges`.
 
@@ -249,5 +243,5 @@ def graph(
 
     Raises what `bind` does, and UsageError if there are too many states to draw.
     """
-    loader = choose_loader(spec, instance, sizes, config=config, library=library, pluscal=pluscal)
+    loader = choose_loader(spec, LoadOptions(instance, sizes, **tla))
     return StateGraphWithEdges(loader.open_presenter(compiled=True), every)

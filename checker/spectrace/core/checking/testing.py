@@ -21,10 +21,11 @@ from spectrace.core.base.stops import STOPS, format_bugs
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.checking.interface import CheckedModel, ModelTest, make_report
-from spectrace.core.checking.loading import PlusCalChoice, choose_loader
+from spectrace.core.checking.loading import choose_loader
 from spectrace.core.checking.options import SearchOptions, find_end, loading_within
 from spectrace.core.checking.search import check_model
 from spectrace.core.engines.results import Limits, Progress, Result, Verdict
+from spectrace.core.models.loading.tla_options import LoadOptions
 from spectrace.core.report import text as report
 from spectrace.core.report.expectations import find_mismatches, get_count, verdict_of
 from spectrace.core.report.failures import failure_from
@@ -113,13 +114,13 @@ def run_cases(
     progress: ProgressCallback | None,
     limits: Limits,
     ray: str | None,
-    pluscal: PlusCalChoice | None = None,
+    loading: LoadOptions,
 ) -> Iterator[Case]:
     """Checks every instance of the specs, in order. A spec with errors is one failing case.
 
     ray: the address of a cluster that checks several instances at a time.
     """
-    loaded = (load_tests(spec, limits, ray, pluscal) for spec in specs)
+    loaded = (load_tests(spec, limits, loading, ray) for spec in specs)
     if ray is not None:
         yield from load_hook("run_tests_remotely")(list(loaded), slow, threads, limits, ray)
         return
@@ -131,10 +132,10 @@ def run_cases(
 
 
 def load_tests(
-    spec: str, limits: Limits, ray: str | None = None, pluscal: PlusCalChoice | None = None
+    spec: str, limits: Limits, loading: LoadOptions, ray: str | None = None
 ) -> list[ModelTest] | Case:
     """The instances of a spec, or a case that says why it has none. Raises UsageError for `ray`."""
-    loader = choose_loader(spec, ray=ray, pluscal=pluscal if is_tla(spec) else None)
+    loader = choose_loader(spec, loading if is_tla(spec) else LoadOptions(), ray=ray)
     case = Case(spec, "", "FAIL", file="" if spec == "-" else spec)
     try:
         with loading_within(limits, find_end(limits)):

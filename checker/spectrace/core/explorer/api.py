@@ -4,16 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+from typing import Unpack
 
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.spec_files import load_bytes
 from spectrace.core.base.toml_file import TomlFile
-from spectrace.core.checking.loading import AnySpec, PlusCalChoice, choose_loader
+from spectrace.core.checking.loading import AnySpec, choose_loader
 from spectrace.core.engines.results import Trace
 from spectrace.core.explorer.session import Explorer
 from spectrace.core.models.loading.instances import locating_errors
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.models.spec.presenter import SpecPresenter
 from spectrace.core.report.trace import read_itf
 
@@ -28,9 +30,7 @@ def explorer(
     step: int | None = None,
     binding: str | Path | TomlFile | None = None,
     faults: str | Sequence[str] = "",
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
-    pluscal: PlusCalChoice | None = None,
+    **tla: Unpack[TlaKeywords],
 ) -> Explorer:
     """Starts a trace of an instance whose steps you choose.
 
@@ -55,16 +55,8 @@ def explorer(
     """
     if step is not None and (start is None or step < 0):
         raise UsageError(f"step={step!r}: it must be the number of a step or line of `start`")
-    presenter = choose_loader(
-        spec,
-        instance,
-        sizes,
-        config=config,
-        library=library,
-        faults=faults,
-        binding=binding,
-        pluscal=pluscal,
-    ).open_presenter()
+    loading = LoadOptions(instance, sizes, faults, **tla)
+    presenter = choose_loader(spec, loading, binding=binding).open_presenter()
     if start is None:
         return Explorer(presenter)
     if isinstance(start, Trace):

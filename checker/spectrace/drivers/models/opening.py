@@ -7,7 +7,7 @@ from typing import Any
 
 from spectrace.core.base.limits import Limits
 from spectrace.core.models.loading.api import bind_within
-from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.models.loading.tla_options import LoadOptions, find_tla_options
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.drivers.models.machine import DrivenModel
 from spectrace.drivers.models.spec import DrivenSpec
@@ -21,7 +21,7 @@ def open_driven(
     native: bool = True,
 ) -> DrivenModel:
     """Raises what `bind` does. native: states will be expanded, so machine code pays off."""
-    if tla := find_tla_options(spec, instance, sizes, faults=faults):
+    if tla := find_tla_options(spec, LoadOptions(instance, sizes, faults)):
         from spectrace.drivers.models.tla import DrivenTla  # slow to import
 
         return DrivenTla(tla)

@@ -7,7 +7,7 @@ from typing import Any
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.spec_files import find, find_configs
-from spectrace.core.models.loading.tla_options import find_tla_options
+from spectrace.core.models.loading.tla_options import LoadOptions, find_tla_options
 from spectrace.core.spec.typed.model import Model
 from spectrace.experiments.sweeps.kind import DATA, quote_value
 
@@ -22,7 +22,7 @@ class SweptModule:
 
         self.path = find(spec)
         configs = find_configs(self.path) or [self.path.with_suffix(".cfg")]
-        options = [find_tla_options(self.path, config=config) for config in configs]
+        options = [find_tla_options(self.path, LoadOptions(config=config)) for config in configs]
         models = [OpenModel(each).model for each in options if each]
         self.name = models[0].name
         self.source = models[0].sources[0]

@@ -12,7 +12,7 @@ from typing import Any
 from spectrace.core.base.errors import UsageError
 from spectrace.core.models.loading.api import model_of
 from spectrace.core.models.loading.instances import locating_errors
-from spectrace.core.models.loading.tla_options import TlaOptions, find_tla_options
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaOptions, find_tla_options
 from spectrace.core.spec.typed.model import Model as Model
 from spectrace.logs.events.binding import Binding, OrderSection, load_binding
 from spectrace.logs.events.expressions import FieldCompiler, Getter
@@ -73,15 +73,10 @@ class ChosenSpec:
         return make_tla_template(file, self.source, log)
 
 
-def choose_spec(
-    spec: str | Path | Model,
-    instance: str | None = None,
-    sizes: Sizes | None = None,
-    **for_tla: Any,
-) -> ChosenSpec:
+def choose_spec(spec: str | Path | Model, options: LoadOptions) -> ChosenSpec:
     """Raises UsageError for an argument that does not apply to the language."""
-    source = find_tla_options(spec, instance, sizes, **for_tla) or model_of(spec)
-    return ChosenSpec(name_of(spec), source, instance, sizes or {})
+    source = find_tla_options(spec, options) or model_of(spec)
+    return ChosenSpec(name_of(spec), source, options.instance, options.sizes or {})
 
 
 def _find_order(binding: Binding, traces: list[str]) -> OrderSection:

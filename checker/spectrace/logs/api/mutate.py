@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import Unpack
 
 from spectrace.core.base import arguments
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.hooks import load_hook
-from spectrace.core.models.loading.tla_options import PlusCalChoice
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.system.clocks import perf_counter
 from spectrace.logs.api.languages import Model, Sizes, choose_spec
 from spectrace.logs.api.mutation_scores import Scores
@@ -32,15 +33,13 @@ def mutate(
     instance: str | None = None,
     *,
     sizes: Sizes | None = None,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
-    pluscal: PlusCalChoice | None = None,
     kinds: Iterable[str] = KINDS,
     limit: int = 400,
     seed: int | None = 0,
     horizon: int = 500,
     jobs: int = 2,
     strict: bool = False,
+    **tla: Unpack[TlaKeywords],
 ) -> Scores:
     """Changes an accepted log in small ways, and counts how many changes `validate` notices.
 
@@ -71,7 +70,7 @@ def mutate(
     seed = arguments.choose_seed(seed)
 
     started = perf_counter()
-    chosen = choose_spec(spec, instance, sizes, config=config, library=library, pluscal=pluscal)
+    chosen = choose_spec(spec, LoadOptions(instance, sizes, **tla))
     logs = [Log(name) for name in names]
     files = [list(log) for log in logs]
     if not any(files):

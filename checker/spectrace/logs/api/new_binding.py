@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
 
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_limits
 from spectrace.core.base.errors import Error
+from spectrace.core.models.loading.tla_options import LoadOptions
 from spectrace.core.report.units import format_count
 from spectrace.core.system.clocks import perf_counter
 from spectrace.logs.api.languages import ChosenSpec, Model, choose_spec
@@ -45,14 +45,10 @@ class GuessedBinding:
 
 
 def draft_binding(
-    log: str,
-    spec: str | Path | Model | None,
-    config: str | Path | None,
-    library: str | Path | Sequence[str | Path],
-    name: str,
+    log: str, spec: str | Path | Model | None, loading: LoadOptions, name: str
 ) -> GuessedBinding:
     """`new --binding`. `name` is that of the file to be written."""
-    chosen = choose_spec(spec, config=config, library=library) if spec else None
+    chosen = choose_spec(spec, loading) if spec else None
     return guess_binding(log, chosen, name)
 
 

@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from contextlib import closing
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Unpack
 
 from spectrace.core.base import arguments
 from spectrace.core.base.deadline import (
@@ -17,17 +18,13 @@ from spectrace.core.base.deadline import (
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.models.loading.instances import locating_errors
-from spectrace.core.models.loading.tla_options import PlusCalChoice
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.report.units import format_count
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.signals import SIGINT, handle_signal
 from spectrace.logs.api.languages import ChosenSpec, Model, Sizes, choose_spec, name_of
 from spectrace.logs.api.per_key import run_per_key, whole_binding
-from spectrace.logs.api.validation_results import (
-    LogReport,
-    Unfinished,
-    Validated,
-)
+from spectrace.logs.api.validation_results import LogReport, Unfinished, Validated
 from spectrace.logs.diagnosis.diagnose import diagnose
 from spectrace.logs.events.binding import Binding, OrderSection
 from spectrace.logs.events.expression_errors import warn_of_misspelt_fields
@@ -65,14 +62,12 @@ def validate(
     instance: str | None = None,
     *,
     sizes: Sizes | None = None,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
-    pluscal: PlusCalChoice | None = None,
     per: str | None = None,
     follow: bool = False,
     max_memory: int | None = None,
     time_limit: float | None = None,
     strict: bool = False,
+    **tla: Unpack[TlaKeywords],
 ) -> Validated:
     """Checks logs of an implementation against a spec: can the spec explain every line?
 
@@ -104,9 +99,7 @@ def validate(
     Log.latest = None
     try:
         with enforce_limits(deadline, memory_limit(max_memory)), limit_search_time():
-            chosen = choose_spec(
-                spec, instance, sizes, config=config, library=library, pluscal=pluscal
-            )
+            chosen = choose_spec(spec, LoadOptions(instance, sizes, **tla))
             result = _validate(ValidateOptions(chosen, names, binding, follow, per))
             result.total = perf_counter() - started
             return result

@@ -5,11 +5,12 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
+from typing import Unpack
 
 from spectrace.core.base import arguments
 from spectrace.core.base.arguments import InvalidArgumentError
 from spectrace.core.models.loading.api import model_of
-from spectrace.core.models.loading.tla_options import PlusCalChoice, find_tla_options
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
 from spectrace.core.models.plain.reader import UnreadableValue
 from spectrace.core.spec.typed.model import Model
 from spectrace.logs.spec.watched import WatchedSpec, bind_for_watching
@@ -32,10 +33,8 @@ def watch(
     max_finished: int = options.MAX_FINISHED,
     max_states: int = options.MAX_STATES,
     history: int = options.HISTORY,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
-    pluscal: PlusCalChoice | None = None,
     strict: bool = False,
+    **tla: Unpack[TlaKeywords],
 ) -> Watcher:
     """Makes a watcher, to which running code reports its steps.
 
@@ -77,16 +76,16 @@ def watch(
         per, on_reject, tuple(silent), tuple(skip), max_keys, max_finished, max_states, history
     )
     model: WatchedModel
-    tla = find_tla_options(spec, instance, sizes, config=config, library=library, pluscal=pluscal)
-    if tla and per is not None:
+    module = find_tla_options(spec, LoadOptions(instance, sizes, **tla))
+    if module and per is not None:
         raise InvalidArgumentError(
             "`per` does not work for TLA+, where keys cannot be shown to be independent",
             "list the keys in a constant, or make a watcher for each",
         )
-    if tla:
+    if module:
         from spectrace.logs.tla.watched import WatchedTla  # slow to import
 
-        model = WatchedTla(tla, settings)
+        model = WatchedTla(module, settings)
     else:
         bound = bind_for_watching(model_of(spec), instance, dict(sizes or {}), settings)
         model = WatchedSpec(bound, settings)

@@ -1,4 +1,7 @@
-"""Which TLA+ model is meant, and what it may do. This module imports no part of the TLA+ input."""
+"""Which model is meant, and what a TLA+ model may do.
+
+This module imports no part of the TLA+ input.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,7 @@ import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Literal
+from typing import Literal, NamedTuple, TypedDict
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.files import is_dir
@@ -22,6 +25,27 @@ NOT_FOR_TLA = {  # a keyword of the library: its flag, and what to do instead
     "ray": ("--ray", "--threads uses several cores of one machine"),
     "binding": ("--binding", "`spectrace validate` checks a log"),
 }
+
+
+class TlaKeywords(TypedDict, total=False):
+    """The keywords of every library function that takes a TLA+ module."""
+
+    config: str | Path | None
+    library: str | Path | Sequence[str | Path] | None
+    pluscal: PlusCalChoice | None
+
+
+class LoadOptions(NamedTuple):
+    """How a spec of either language is loaded, as the caller of the library has put it."""
+
+    instance: str | None = None
+    sizes: Mapping[str, int | bool | str] | None = None
+    faults: str | Sequence[str] = ""
+    allow_writes: bool = False
+    on_print: Callable[[str], None] | None = None
+    config: str | Path | None = None
+    library: str | Path | Sequence[str | Path] | None = None
+    pluscal: PlusCalChoice | None = None
 
 
 @dataclass(frozen=True)
@@ -62,39 +86,26 @@ class TlaOptions:
 
 
 def find_tla_options(
-    spec: object,
-    instance: str | None = None,
-    sizes: Mapping[str, int | bool | str] | None = None,
-    *,
-    config: str | Path | None = None,
-    library: str | Path | Sequence[str | Path] = (),
-    allow_writes: bool = False,
-    on_print: Callable[[str], None] | None = None,
-    pluscal: PlusCalChoice | None = None,
-    **not_for_tla: object,
+    spec: object, options: LoadOptions, **not_for_tla: object
 ) -> TlaOptions | None:
     """The model that the arguments of a library function select; None if it is not TLA+.
 
-    not_for_tla: the arguments that `NOT_FOR_TLA` lists.
+    not_for_tla: further arguments that `NOT_FOR_TLA` lists.
 
     Raises UsageError for an argument that does not apply to the language of the spec.
     """
     if not is_tla(spec):
-        only_for_tla = {
-            "--config": config,
-            "--library": library,
-            "--allow-writes": allow_writes,
-            "--pluscal": pluscal,
-        }
-        for flag, value in only_for_tla.items():
-            if value:
+        for name in ("allow_writes", *TlaKeywords.__annotations__):
+            if getattr(options, name):
+                flag = "--" + name.replace("_", "-")
                 raise UsageError(f"{flag} is only for TLA+ modules, which end in .tla")
         return None
-    for name, given in not_for_tla.items():
+    for name, given in {"faults": options.faults, **not_for_tla}.items():
         if given:
             flag, hint = NOT_FOR_TLA[name]
             raise UsageError(f"{flag} does not work for TLA+", hint)
     module = Path(str(spec))
+    config, instance = options.config, options.instance
     if config and instance:
         raise UsageError("--config and --instance both select a configuration")
     if instance:
@@ -108,11 +119,11 @@ def find_tla_options(
     return TlaOptions(
         module=module,
         config=Path(config) if config else None,
-        library=_list_library(library),
-        constants={name: _format_constant(value) for name, value in (sizes or {}).items()},
-        allow_writes=allow_writes,
-        on_print=on_print,
-        pluscal=pluscal,
+        library=_list_library(options.library or ()),
+        constants={name: _format_constant(value) for name, value in (options.sizes or {}).items()},
+        allow_writes=options.allow_writes,
+        on_print=options.on_print,
+        pluscal=options.pluscal,
     )
 
 
