@@ -17,6 +17,7 @@ from pathlib import Path
 import msgspec
 
 from spectrace.core.base import files
+from spectrace.core.base.nesting import limit_json
 from spectrace.core.system.files import locking_folder
 from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.drivers.models.machine import DrivenModel
@@ -139,7 +140,7 @@ class FailureStore:
         failures = []
         problem = None
         try:
-            entries = msgspec.json.decode(file.read_bytes().decode("utf-8-sig"))
+            entries = msgspec.json.decode(limit_json(file.read_bytes().decode("utf-8-sig")))
         except (FileNotFoundError, NotADirectoryError):
             return [], True
         except (OSError, ValueError, RecursionError, msgspec.DecodeError) as error:

@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import TypeVar
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import describe_error
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.report.tla.check import TlaReport
@@ -76,7 +77,7 @@ def write_dump(dump: Dump, report: TlaReport, settings: Settings, writer: Messag
         writer.warn_if_slow(work),
         dump.path.open("w", encoding="utf-8", errors="replace") as stream,
     ):
-        stream.writelines(parts)
+        stream.writelines(map(escape_controls, parts))
     if limit.count is not None:
         writer.write_warning(f"{dump.path} has only the first states: its time was up.", True)
     if "snapshot" in (dump.options or ()):

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import describe_error
 from spectrace.core.report.tla.display import TlaDisplay
 from spectrace.core.tla.language.formulas import UNNAMED_ACTION
@@ -120,9 +121,9 @@ def write_trace_files(behaviour: Behaviour, printer: TracePrinter, writer: Messa
         try:
             content = FORMATS[form](counterexample, path.stem)
             path.parent.mkdir(parents=True, exist_ok=True)
-            path.write_bytes(
-                content.encode(errors="replace") if isinstance(content, str) else content
-            )
+            if isinstance(content, str):
+                content = escape_controls(content).encode()
+            path.write_bytes(content)
         except (OSError, UsageError, EvaluationError) as error:
             reason = describe_error(error) if isinstance(error, OSError) else error.text
             writer.write_warning(f"The counterexample was not written to {path}: {reason}")

@@ -13,6 +13,7 @@ import msgspec
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import describe_error
+from spectrace.core.base.nesting import TOO_DEEP, limit_json
 from spectrace.logs.files.encodings import DAMAGED
 from spectrace.logs.files.lines import Log, LogLine
 
@@ -27,7 +28,7 @@ def last_object(raw: bytes) -> dict[str, Any] | None:
     restart = raw.rfind(RECORDER_START)
     for text in (raw, raw[restart:]) if restart > 0 else (raw,):
         try:
-            value = msgspec.json.decode(text)
+            value = msgspec.json.decode(limit_json(text))
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             continue
         return value if isinstance(value, dict) else None
@@ -41,8 +42,10 @@ def read_record(log: Log) -> Iterator[LogLine]:
         with log.open() as file:
             for number, raw in enumerate(file, 1):
                 try:
-                    data = decode(raw)
-                except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+                    data = decode(limit_json(raw))
+                except RecursionError:
+                    raise UsageError(f"{log.name}:{number}: {TOO_DEEP}") from None
+                except (msgspec.DecodeError, UnicodeDecodeError):
                     data = last_object(raw)
                 if isinstance(data, dict):
                     yield LogLine(log.name, number, data)

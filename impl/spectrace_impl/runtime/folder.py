@@ -20,6 +20,7 @@ import msgspec
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.files import replace as replace_file
+from spectrace.core.base.nesting import NestingError, limit_json
 from spectrace.core.models.loading.api import load
 from spectrace.core.spec.language.settings import parse_sizes
 from spectrace.core.spec.typed.model import Model
@@ -78,9 +79,9 @@ def read_config(folder: Path) -> ClusterConfig | None:
     if not data:
         return None
     try:
-        check_format(msgspec.json.decode(data), str(folder))
+        check_format(msgspec.json.decode(limit_json(data)), str(folder))
         return msgspec.json.decode(data, type=ClusterConfig)
-    except (msgspec.DecodeError, UnicodeDecodeError) as why:
+    except (msgspec.DecodeError, UnicodeDecodeError, NestingError) as why:
         raise UsageError(f"{file} cannot be read: {why}", HINT) from None
 
 

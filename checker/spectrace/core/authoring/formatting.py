@@ -23,6 +23,7 @@ class Formatted(TextDocument):
     """The formatted text of each spec, by the name that was given."""
     changed: list[str]
     """The specs whose text formatting changes."""
+    is_verbatim = True
 
     @property
     def verdict_exit(self) -> int:
@@ -59,9 +60,9 @@ def fmt(
         if text != source.text:
             changed.append(name)
         if file:
-            spec_files.write(file, text)
+            spec_files.write(file, text, verbatim=True)
         elif write and not output and name != "-" and text != source.text:
-            spec_files.write(spec_files.find(name), text)
+            spec_files.write(spec_files.find(name), text, verbatim=True)
     checked = not (write or output)
     verb = "would change" if checked else "changed"
     message: list[str] | None = [f"{verb} {name}" for name in changed]

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, ClassVar
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.escaping import printable
 from spectrace.core.base.exits import VERDICTS, Exit
 from spectrace.core.base.not_checked import NotChecked, format_not_checked
 from spectrace.core.base.thread_stack import deepen_methods
@@ -124,7 +125,7 @@ class CommandResult:
         return embed_page(self.html()) if self.pictured() else f"<pre>{escape(str(self))}</pre>"
 
     def __str__(self) -> str:
-        return "\n".join(self.lines())
+        return printable("\n".join(self.lines()))
 
 
 def fit_to_page(lines: Sequence[str]) -> list[str]:

@@ -28,7 +28,8 @@ DEFER_SECONDS = 0.0005  # until the next alarm, if this one could not raise its 
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
 # Python ignores exceptions in these functions (`cb`: in importlib), or wraps them in another.
-SWALLOWING = ("__del__", "cb", "__set_name__")
+# The parser of TLA+ goes on after an exception in its callback.
+SWALLOWING = ("__del__", "cb", "__set_name__", "read_for_parser")
 # these do reference counting of C objects
 REFCOUNTING = ("z3", "llvmlite")
 # Never raise inside these packages. Python also ignores exceptions in the callbacks of weak
@@ -208,6 +209,22 @@ def interruptible() -> Iterator[None]:
                 yield
         finally:
             _raise_deferred_interrupt()
+
+
+def is_stop_deferred() -> bool:
+    """Has a limit or Ctrl-C come for this thread, whose exception could not be raised yet?"""
+    is_deferred = DEFERRED_INTERRUPTS or any(limits.deferred for limits in ACTIVE_LIMITS)
+    return bool(is_deferred) and signals.is_main_thread()
+
+
+def raise_deferred_stop() -> None:
+    """Raises that exception, if there is one."""
+    if is_stop_deferred():
+        _raise_deferred_interrupt()
+        for limits in ACTIVE_LIMITS:
+            if error := limits.deferred:
+                limits.deferred = None
+                raise error
 
 
 def _raise_deferred_interrupt() -> None:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from spectrace.core.base.escaping import printable, quote_line, shorten_lines
 from spectrace.core.base.exits import Error as Error
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.exits import UsageError as UsageError
@@ -146,22 +147,20 @@ class Diagnostic:
         number = str(self.span.line)
         pad = " " * len(number)
         line = self.source.line(self.span.line).replace("\t", " ")
+        end = self.span.end_column - 1 if self.span.end_line == self.span.line else len(line)
+        line, carets = quote_line(line, self.span.column - 1, end)
         lines = [
             f"{self.severity}[{self.code}]: {self.message}",
             f"{pad}--> {self.source.name}:{self.span.line}:{self.span.column}",
             f"{pad} |",
             f"{number} | {line}".rstrip(),
-            f"{pad} | {' ' * (self.span.column - 1)}{'^' * self._width(line)}",
+            f"{pad} | {carets}",
         ]
         if self.expected:
             lines.append(f"{pad} = expected: {self.expected}")
         if self.hint:
             lines.append(f"{pad} = hint: {self.hint}")
-        return "\n".join(lines)
-
-    def _width(self, line: str) -> int:
-        end = self.span.end_column if self.span.end_line == self.span.line else len(line) + 1
-        return max(1, min(end, len(line) + 1) - self.span.column)
+        return printable(shorten_lines("\n".join(lines)))
 
 
 class SpecErrors(Error):

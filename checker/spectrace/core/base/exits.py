@@ -7,6 +7,7 @@ import os
 from enum import IntEnum
 from functools import cache
 
+from spectrace.core.base.escaping import printable, shorten_lines
 from spectrace.core.system import IS_WINDOWS
 
 
@@ -57,7 +58,7 @@ class Error(Exception):
     """The kind of error, in the output of `--json`."""
 
     def __init__(self, text: str, hint: str | None = None) -> None:
-        super().__init__(text)
+        super().__init__(printable(shorten_lines(text)))  # for tracebacks
         self.text = text
         self.hint = hint
 
@@ -77,7 +78,7 @@ class SystemCallError(UsageError, OSError):
     kind = "system"
 
     def __str__(self) -> str:
-        return self.text
+        return printable(self.text)
 
     def __reduce__(self) -> tuple[object, ...]:
         cause = OSError(self.errno, self.strerror, self.filename)

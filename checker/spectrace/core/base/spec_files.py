@@ -19,6 +19,7 @@ from pathlib import Path
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import describe_error, not_a_file, system_error
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.files import exists, is_dir, is_file, replace
@@ -394,8 +395,13 @@ def _decode_spec(data: bytes, name: str, may_be_empty: bool = False) -> str:
     return text
 
 
-def write(path: Path, text: str | bytes) -> None:
-    """Writes a file, of text or of bytes. Raises UsageError."""
+def write(path: Path, text: str | bytes, *, verbatim: bool = False) -> None:
+    """Writes a file, of text or of bytes. Raises UsageError.
+
+    verbatim: keep the control characters of a text, since it is the user's own.
+    """
+    if isinstance(text, str) and not verbatim:
+        text = escape_controls(text)
     try:
         replace(path, text)
     except OSError as error:

@@ -12,8 +12,11 @@ from typing import Any
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.nesting import JSON_TOKEN, TOO_DEEP, limit_nesting
 from spectrace.core.base.source import decode_text
 from spectrace.core.base.spec_files import load_bytes
+
+_TOKEN = "|".join([r"'''[\s\S]*?'''", r'"""(?:[^\\]|\\[\s\S])*?"""', "'.*?'", "#.*", JSON_TOKEN])
 
 
 @dataclass
@@ -68,14 +71,15 @@ class TomlFile:
     def data(self) -> dict[str, Any]:
         """The content of the file. Raises UsageError."""
         try:
+            limit_nesting(self.text, _TOKEN)
             return tomllib.loads(self.text)
         except tomllib.TOMLDecodeError as why:
             at = re.search(r"\(at line (\d+), column \d+\)", str(why))
             raise self.error(
                 f"not TOML: {str(why).split(' (at')[0]}", int(at[1]) if at else None
             ) from None
-        except RecursionError:
-            raise self.error("not TOML: it is nested too deeply") from None
+        except RecursionError as why:
+            raise self.error(TOO_DEEP, getattr(why, "line", None)) from None
 
 
 def read_toml(path: str | Path) -> str:

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import sys
 from typing import Any
 
 from spectrace.core.authoring.export import export
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import Flag, reword
 from spectrace.core.report.document import print_document
+from spectrace.core.report.output import write_stderr
 
 FLAGS = [
     Flag(
@@ -37,5 +37,5 @@ def command(json: bool, **keywords: Any) -> int:
     output file, or a folder if there are several files.
     """
     result = export(**keywords)
-    sys.stderr.writelines(f"warning: {warning}\n" for warning in result.warnings)
+    write_stderr("".join(f"warning: {warning}\n" for warning in result.warnings))
     return print_document(result, json)

@@ -20,6 +20,7 @@ from urllib.parse import parse_qs, urlsplit
 import msgspec
 
 from spectrace.core.base.errors import Error, UsageError
+from spectrace.core.base.nesting import limit_json
 from spectrace.core.base.threads import wait_for_item
 from spectrace.core.explorer.page import render_page, render_view
 from spectrace.core.explorer.session import Explorer, describe_error
@@ -175,7 +176,7 @@ class ExplorerHandler(BaseHTTPRequestHandler):
             text = "the request is too long, or its length is missing"
             raise RequestError(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, text)
         try:
-            request = msgspec.json.decode(self.rfile.read(int(length)))
+            request = msgspec.json.decode(limit_json(self.rfile.read(int(length))))
         except (msgspec.DecodeError, ValueError, RecursionError):
             raise RequestError(HTTPStatus.BAD_REQUEST, "the request is not JSON") from None
         if not isinstance(request, dict) or not isinstance(request.get("choices"), list):

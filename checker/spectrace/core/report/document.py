@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
+from typing import Any, ClassVar
 
 from spectrace.core.base.command_result import CommandResult, StyledLine
 from spectrace.core.report.output import print_json, print_lines, write_output
@@ -21,6 +21,8 @@ class TextDocument(CommandResult):
     message: Sequence[str] | None = field(default=None, repr=False)
     """The lines that the command prints instead of the text, as when that went into a file."""
     verdict: str = "done"
+    is_verbatim: ClassVar[bool] = False
+    """Is the text the user's own, whose control characters must stay?"""
 
     def lines(self) -> list[str]:
         if self.message is not None:
@@ -50,7 +52,7 @@ def print_document(document: TextDocument, json: bool) -> int:
     if json:
         print_json(document.data())
     elif document.message is None:
-        write_output(None, document.text)
+        write_output(None, document.text, document.is_verbatim)
     else:
         lines = document.message
         print_lines([line.styled if isinstance(line, StyledLine) else line for line in lines])

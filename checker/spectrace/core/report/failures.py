@@ -10,6 +10,7 @@ from typing import Any
 
 from spectrace.core.base.command_result import CommandResult, fit_to_page
 from spectrace.core.base.errors import BindError, Diagnostic, Error, SpecErrors
+from spectrace.core.base.escaping import printable, shorten_lines
 from spectrace.core.base.exits import Exit, system_error
 from spectrace.core.base.stops import describe_bug
 from spectrace.core.report.output import print_json
@@ -49,10 +50,10 @@ class CommandFailure(CommandResult):
         if self.diagnostics:
             return "\n\n".join([*(d.render() for d in self.diagnostics), self.message]) + "\n"
         hint = f"  hint: {self.hint}\n" if self.hint else ""
-        return f"{self.verdict}: {self.message}\n{self.marked}{hint}"
+        return shorten_lines(f"{self.verdict}: {self.message}\n{self.marked}{hint}")
 
     def lines(self) -> list[str]:
-        return self.text().splitlines()
+        return self.text().removesuffix("\n").split("\n")
 
     def brief(self) -> list[str]:
         """One line for each diagnostic, without quotes from the source."""
@@ -163,6 +164,7 @@ def print_failure(error: BaseException, json: bool, brief: bool) -> int:
         print_json(failure.data(brief=brief))
         return failure.exit
     text = "".join(f"{line}\n" for line in failure.brief()) if brief else failure.text()
+    text = printable(text)
     if is_terminal(sys.stderr):
         columns = os.get_terminal_size(sys.stderr.fileno()).columns or 80
         text = wrap_for_terminal(text, columns)

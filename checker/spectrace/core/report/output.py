@@ -15,6 +15,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+from spectrace.core.base.escaping import escape_controls, printable
 from spectrace.core.base.exits import Exit, describe_error
 from spectrace.core.system.cores import measure_process_age
 from spectrace.core.system.files import is_broken_pipe
@@ -98,12 +99,18 @@ def run_and_flush(command: Callable[[], int]) -> int:
 
 
 def write_stdout(text: str) -> None:
-    """Writes text to stdout and flushes it. Raises StdoutError."""
+    """Writes text to stdout, without control characters, and flushes it. Raises StdoutError."""
     try:
-        sys.stdout.write(text)
+        sys.stdout.write(printable(text))
         sys.stdout.flush()
     except OSError as error:
         raise StdoutError(error) from None
+
+
+def write_stderr(text: str) -> None:
+    """Writes text to stderr, without control characters, and flushes it."""
+    sys.stderr.write(printable(text))
+    sys.stderr.flush()
 
 
 def print_json(data: dict[str, Any]) -> None:
@@ -116,7 +123,7 @@ def print_json(data: dict[str, Any]) -> None:
         text = _to_ascii_json(data)
     if (sys.stdout.encoding or "utf-8").lower().replace("-", "") != "utf8":
         text = re.sub(r"[^\x00-\x7f]", lambda match: _to_ascii_json(match[0])[1:-1], text)
-    write_stdout(text + "\n")
+    write_stdout(escape_controls(text) + "\n")
 
 
 def _to_ascii_json(data: Any) -> str:
@@ -151,11 +158,16 @@ def is_stdout(output: Path | None, json: bool = False) -> bool:
     return str(output) == "-"
 
 
-def write_output(output: Path | None, text: str) -> None:
-    """Writes a result to a file, or the same bytes to stdout. Raises UsageError and StdoutError."""
+def write_output(output: Path | None, text: str, verbatim: bool = False) -> None:
+    """Writes a result to a file, or the same bytes to stdout. Raises UsageError and StdoutError.
+
+    verbatim: as for `spec_files.write`, unless the text goes to a terminal.
+    """
     from spectrace.core.base.spec_files import write
 
     if output is None or is_stdout(output):
+        if not verbatim or sys.stdout.isatty():
+            text = escape_controls(text)
         try:
             sys.stdout.flush()
             sys.stdout.buffer.write(text.encode())
@@ -163,4 +175,4 @@ def write_output(output: Path | None, text: str) -> None:
         except OSError as error:
             raise StdoutError(error) from None
     else:
-        write(output, text)
+        write(output, text, verbatim=verbatim)

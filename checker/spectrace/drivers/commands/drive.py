@@ -11,6 +11,7 @@ from spectrace.core.base.stops import REPORTS_INTERRUPT
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import REPORT_FLAGS, Flag, reword
 from spectrace.core.commands.printing import Printer
+from spectrace.core.report.output import write_stderr
 from spectrace.core.spec.language.settings import parse_duration
 from spectrace.drivers.api import drive
 
@@ -48,9 +49,5 @@ def command(printer: Printer, **keywords: Any) -> int:
     # What the code prints must not get into the result.
     with redirect_stdout(sys.stderr), ExitStack() as cleanup:
         cleanup.callback(REPORTS_INTERRUPT.reset, REPORTS_INTERRUPT.set(True))
-        result = drive(**keywords, echo=_echo if printer.verbose else None)
+        result = drive(**keywords, echo=write_stderr if printer.verbose else None)
     return printer.print(result)
-
-
-def _echo(text: str) -> None:
-    sys.stderr.write(text)

@@ -10,6 +10,7 @@ from typing import Any, ClassVar, TypeVar
 import msgspec
 
 from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.nesting import TOO_DEEP, limit_json
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.shell import join_words
 from spectrace.drivers.driver import Driver, Input
@@ -167,8 +168,10 @@ class Program:
 
 def _decode(line: bytes, kind: type[A], request: str) -> A:
     try:
-        data = msgspec.json.decode(line.removeprefix(codecs.BOM_UTF8))
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+        data = msgspec.json.decode(limit_json(line.removeprefix(codecs.BOM_UTF8)))
+    except RecursionError:
+        raise _wrong_answer(f"it is {TOO_DEEP}", request, line, "send flatter values") from None
+    except (msgspec.DecodeError, UnicodeDecodeError):
         problem = "it is not JSON in UTF-8"
         hint = "stdout is for answers only, one on each line; write logs to stderr"
         raise _wrong_answer(problem, request, line, hint) from None

@@ -16,6 +16,8 @@ from rich.progress import (
 )
 from rich.table import Column
 
+from spectrace.core.base.escaping import one_line
+
 
 class ProgressBar:
     """A progress callback: takes the finished runs, the total, and the title of the last run."""
@@ -34,7 +36,7 @@ class ProgressBar:
         self.progress = Progress(
             *columns, console=console, transient=True, expand=True, disable=not console.is_terminal
         )
-        self.task = self.progress.add_task(escape(title), total=None, run="")
+        self.task = self.progress.add_task(escape(one_line(title)), total=None, run="")
 
     def __enter__(self) -> ProgressBar:
         self.progress.start()
@@ -45,4 +47,4 @@ class ProgressBar:
 
     def __call__(self, done: int, total: int, run: str) -> None:
         self.done = done
-        self.progress.update(self.task, completed=done, total=total, run=escape(run))
+        self.progress.update(self.task, completed=done, total=total, run=escape(one_line(run)))

@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.nesting import NestingError, limit_json
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import REPORT_FLAGS, Flag, reword
 from spectrace.core.commands.printing import Printer
@@ -33,7 +34,9 @@ def parse_initial_values(texts: Iterable[str]) -> dict[object, object]:
 
 def _decode_json(text: str) -> Any:
     try:
-        return canonical(JSON_DECODER.decode(text))
+        return canonical(JSON_DECODER.decode(limit_json(text)))
+    except NestingError as error:
+        raise UsageError(f"--initial is {error}") from None
     except msgspec.DecodeError:
         return MISSING
 

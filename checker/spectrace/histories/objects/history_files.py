@@ -50,7 +50,7 @@ def _indented_object(log: Log, data: bytes) -> list[LogLine]:
     if not re.match(rb"\s*\{[ \t]*[\r\n]", data) or FRAME.match(data):
         return []
     try:
-        whole = JSON_DECODER.decode(data)
+        whole = JSON_DECODER.decode(log.limit_json(data))
     except msgspec.DecodeError:
         return []
     log.warn_of_repeated_fields(data, whole)
@@ -68,7 +68,7 @@ def _is_json(data: bytes) -> bool:
 
 def _array(log: Log, data: bytes) -> Iterator[LogLine]:
     try:
-        items = JSON_DECODER.decode(data)
+        items = JSON_DECODER.decode(log.limit_json(data))
     except msgspec.DecodeError as why:
         raise UsageError(f"{log.name}: not JSON: {why}") from None
 

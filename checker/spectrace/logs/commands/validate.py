@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from pathlib import Path
 from typing import Any
 
@@ -12,7 +11,7 @@ from spectrace.core.base.hooks import load_hook
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import REPORT_FLAGS, Flag
 from spectrace.core.commands.printing import Printer
-from spectrace.core.report.output import is_stdout, write_output
+from spectrace.core.report.output import is_stdout, write_output, write_stderr
 from spectrace.logs.api.validate import validate
 
 BINDING = Flag("--binding -b FILE", "Maps lines to steps (default: binding.toml beside the trace).")
@@ -61,7 +60,7 @@ def command(
             )
         return printer.print(load_hook("linearizable")(traces, spec, **keywords))
     if follow and not exists(traces[0]) and traces != ["-"]:
-        sys.stderr.write(f"waiting for {traces[0]}\n")
+        write_stderr(f"waiting for {traces[0]}\n")
     answer = validate(spec, traces, follow=follow, **keywords)
     if coverage_html and answer.spec_coverage:
         write_output(coverage_html, answer.coverage_html())

@@ -22,6 +22,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import describe_error
 from spectrace.core.models.plain.floats import WrittenFloat
 from spectrace.logs.events.expression_errors import ExpressionError
@@ -380,7 +381,7 @@ def encode_events(events: list[dict[str, Any]], name: str) -> bytes:
 
 def _encode(event: dict[str, Any]) -> str:
     if _has_long_decimal(event):  # `json` would round it
-        return json_text(event)
+        return escape_controls(json_text(event))
     return json.dumps(event, separators=(",", ":"))
 
 

@@ -20,6 +20,7 @@ from itertools import pairwise
 from typing import Any, NoReturn
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.nesting import limit_json
 from spectrace.core.models.plain.floats import parse_float
 from spectrace.core.models.plain.scalars import DECIMAL, normalize
 from spectrace.logs.events.regex import TooCostly, compile_pattern, search
@@ -291,7 +292,7 @@ def _split(text: Any, by: Any) -> list[str]:
 
 
 def _json(text: Any) -> Any:
-    return json.loads(_text(text), parse_float=parse_float)
+    return json.loads(limit_json(_text(text)), parse_float=parse_float)
 
 
 @lru_cache(1000)

@@ -13,6 +13,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from spectrace.core.base.nesting import MAX_NESTING, TOO_DEEP
 from spectrace.core.models.plain.floats import parse_float
 
 TOKEN = re.compile(
@@ -86,6 +87,8 @@ def _parse(text: str) -> tuple[list[Any], list[int], list[int]]:
         elif token.isdecimal() and len(token) < MAX_DIGITS:
             form = int(token)
         elif token in CLOSING:
+            if len(outer) == MAX_NESTING:
+                raise NotEdn(line, TOO_DEEP)
             outer.append((token, line, items, lines, to_discard))
             items, lines, to_discard = [], [], 0
             continue

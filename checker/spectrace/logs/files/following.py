@@ -94,7 +94,7 @@ class FollowedLog(Log):
 
     def has_spans(self) -> bool:
         """Spans may come later, so only a first line with log records rules them out."""
-        return self.is_otlp() and not otlp.LOG_RECORDS.match(self.start())
+        return self.is_otlp() and otlp.find_signal(self.start()) != "logs"
 
     def reread(self) -> Iterable[LogLine]:
         return self._recent
@@ -110,10 +110,9 @@ class FollowedLog(Log):
             return lines
         serials = count()
         self.gaps.clear()
+        reader = otlp.Reader(self.gaps)
         return (
-            line
-            for request in lines
-            for line in flatten_otlp(request, self.gaps, f".{next(serials)}")
+            line for request in lines for line in flatten_otlp(request, reader, f".{next(serials)}")
         )
 
     def _numbered_rows(self) -> Iterator[tuple[int, Raw]]:

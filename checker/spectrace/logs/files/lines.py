@@ -23,6 +23,7 @@ import msgspec
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import describe_error, not_a_file
 from spectrace.core.base.files import is_file
+from spectrace.core.base.nesting import MAX_NESTING, TOO_DEEP, NestingError, limit_json
 from spectrace.core.models.plain.floats import JSON_DECODER, WrittenFloat, parse_float, to_decimal
 from spectrace.core.report.units import truncate
 from spectrace.core.system.files import open_named_temporary
@@ -137,6 +138,13 @@ class Log(metaclass=_LogType):
         except DAMAGED as why:
             raise UsageError(f"{self.name}: {describe_error(why)}") from None
 
+    def limit_json(self, content: Raw) -> Raw:
+        """The whole content, for a JSON decoder. Raises UsageError."""
+        try:
+            return limit_json(content)
+        except NestingError as error:
+            raise error.locate(self.name) from None
+
     def table(self) -> CsvTable | None:
         """The content as a table (CSV); None if it is not one. Raises UsageError."""
         data = self.bytes()
@@ -181,7 +189,7 @@ class Log(metaclass=_LogType):
             problem = f"not {why.encoding.upper()}: {why.reason}"  # type: ignore[attr-defined]
             raise UsageError(f"{self.name}:{self.at + 1}: {problem}") from None
         except RecursionError:
-            raise UsageError(f"{self.name}:{self.at}: nested too deeply") from None
+            raise UsageError(f"{self.name}:{self.at}: {TOO_DEEP}") from None
         except DAMAGED as why:
             raise UsageError(f"{self.name}: after line {self.at}: {describe_error(why)}") from None
 
@@ -256,11 +264,12 @@ class Log(metaclass=_LogType):
             requests = self.decode_rows(enumerate(rows, 1))
         else:  # one request has the whole file
             try:
-                requests = [self._line(1, JSON_DECODER.decode(content))]
+                requests = [self._line(1, JSON_DECODER.decode(self.limit_json(self.bytes())))]
             except msgspec.DecodeError as why:
                 raise UsageError(f"{self.name}: not JSON: {why}") from None
         self.gaps.clear()
-        lines = [line for request in requests for line in flatten_otlp(request, self.gaps)]
+        reader = otlp.Reader(self.gaps)
+        lines = [line for request in requests for line in flatten_otlp(request, reader)]
         for line in sorted(lines, key=lambda line: line.data[otlp.START]):
             self.at = line.number
             yield line
@@ -268,9 +277,9 @@ class Log(metaclass=_LogType):
     def _layout(self, start: str) -> Iterator[tuple[int, Any]] | None:
         """The rows of a JSON array or a table; None for NDJSON."""
         if start.startswith("{"):
-            return pandas_rows(self.bytes())
+            return pandas_rows(self.limit_json(self.bytes()))
         if start.startswith("["):
-            data = self.bytes()
+            data = self.limit_json(self.bytes())
             try:
                 rows = list(array_items(data))
             except msgspec.DecodeError:
@@ -326,13 +335,13 @@ class MemoryLog(Log):
         return iter(self.lines)
 
 
-def flatten_otlp(request: LogLine, gaps: Counter[str], serial: str = "") -> list[LogLine]:
+def flatten_otlp(request: LogLine, reader: otlp.Reader, serial: str = "") -> list[LogLine]:
     """The spans and log records in a line of OTLP JSON. Raises UsageError.
 
     `serial` tells it from other lines at the same place.
     """
     try:
-        items = otlp.flatten(request.data, request.place + serial, gaps)
+        items = reader.flatten(request.data, request.place + serial)
     except otlp.NotOtlp as why:
         raise UsageError(f"{request.place}: not OTLP JSON: {why}") from None
     return [LogLine(request.file, request.number, item) for item in items]
@@ -341,7 +350,7 @@ def flatten_otlp(request: LogLine, gaps: Counter[str], serial: str = "") -> list
 def is_whole_line(raw: Raw) -> bool:
     """Is this one JSON object?"""
     try:
-        return isinstance(msgspec.json.decode(raw), dict)
+        return isinstance(msgspec.json.decode(limit_json(raw)), dict)
     except (msgspec.DecodeError, RecursionError, UnicodeError):
         return False
 
@@ -358,7 +367,7 @@ def decode_line(raw: Raw) -> Any:
     JSON.
     """
     try:
-        return JSON_DECODER.decode(raw)
+        return JSON_DECODER.decode(raw if len(raw) <= MAX_NESTING else limit_json(raw))
     except msgspec.DecodeError:
         if raw.startswith(b"{'"):
             literal = parse_literal(raw.decode(errors="replace").strip())

@@ -7,11 +7,15 @@ the fields of the span or record under their names in OTLP.
 from __future__ import annotations
 
 import re
-from collections import Counter
+from collections import Counter, OrderedDict
 from collections.abc import Iterator
 from functools import cache
+from hashlib import blake2b
 from typing import Any
 
+import msgspec
+
+from spectrace.core.base.nesting import JSON_TOKEN, MAX_NESTING, TOO_DEEP
 from spectrace.core.models.plain.scalars import read_whole_number
 
 Fields = dict[str, Any]
@@ -19,9 +23,11 @@ Fields = dict[str, Any]
 START = "startTimeUnixNano"
 END = "endTimeUnixNano"
 REFERENCE = "spanRef"  # a field that differs for all spans
-BEGINNING = re.compile(r'\s*\{\s*"(resource_?[Ss]pans|resource_?[Ll]ogs|resource_?[Mm]etrics)"\s*:')
+MAX_REMEMBERED = 200_000  # spans and requests whose copies are recognised
+SIGNAL = r'"resource_?([Ss]pans|[Ll]ogs|[Mm]etrics)"\s*:'
+BEGINNING = re.compile(rf"\s*\{{\s*{SIGNAL}")
+LATER_FIELD = re.compile(rf"{SIGNAL}\s*\[\s*\{{")
 SPANS = re.compile(rb'"resource_?[Ss]pans"\s*:')
-LOG_RECORDS = re.compile(r'\s*\{\s*"resource_?[Ll]ogs"')
 STATUS_CODES = {1: "ok", 2: "error", "STATUS_CODE_OK": "ok", "STATUS_CODE_ERROR": "error"}
 SCALAR_VALUES = ("stringValue", "boolValue", "doubleValue", "bytesValue")
 TEXT_FIELDS = ("name", "traceId", "spanId", "parentSpanId", "eventName", "severityText")
@@ -32,26 +38,67 @@ class NotOtlp(Exception):
 
 
 def is_otlp(start: str) -> bool:
-    return BEGINNING.match(start) is not None
+    return find_signal(start) is not None
 
 
-def flatten(request: Fields, place: str, gaps: Counter[str]) -> list[Fields]:
-    """The spans and log records of one export request. Raises NotOtlp.
+def find_signal(start: str) -> str | None:
+    """What the request at the start of a text has: "spans", "logs" or "metrics".
 
-    `place` tells this request from all others. `gaps` counts those that lack something.
+    Fields with unknown names may come first.
     """
-    try:
-        lines = [
-            *_lines(request, "Spans", "spans", gaps),
-            *_lines(request, "Logs", "logRecords", gaps),
-        ]
-    except (AttributeError, KeyError, TypeError, ValueError, OverflowError) as error:
-        raise NotOtlp(f"{type(error).__name__}: {error}") from None
-    if not lines and any(not is_otlp(f'{{"{name}":') for name in request):
-        raise NotOtlp("it has neither `resourceSpans` nor `resourceLogs`")
-    for number, line in enumerate(lines, 1):
-        line[REFERENCE] = f"{place}#{number}"
-    return lines
+    if first := BEGINNING.match(start):
+        return first[1].lower()
+    depth = 0
+    for token in re.finditer(JSON_TOKEN, start) if "resource" in start else ():
+        depth += (token.lastgroup == "opening") - (token.lastgroup == "closing")
+        if depth <= 0:
+            break
+        if depth == 1 and (field := LATER_FIELD.match(start, token.start())):
+            return field[1].lower()
+    return None
+
+
+class Reader:
+    """Reads the requests of one log. `gaps` counts the lines that lack something, or repeat."""
+
+    def __init__(self, gaps: Counter[str]) -> None:
+        self._gaps = gaps
+        self._seen = OrderedDict[bytes, None]()
+
+    def flatten(self, request: Fields, place: str) -> list[Fields]:
+        """The new spans and log records of an export request. Raises NotOtlp.
+
+        `place` tells this request from all others.
+        """
+        try:
+            spans = list(_lines(request, "Spans", "spans", self._gaps))
+            records = list(_lines(request, "Logs", "logRecords", self._gaps))
+        except KeyError as error:
+            raise NotOtlp(f"`{error.args[0]}` is missing") from None
+        except (ValueError, OverflowError) as error:
+            raise NotOtlp(str(error)) from None
+        except (AttributeError, TypeError):
+            raise NotOtlp("a field has a value of the wrong type") from None
+        if request and not any(BEGINNING.match(f'{{"{name}":') for name in request):
+            raise NotOtlp("it has neither `resourceSpans` nor `resourceLogs`")
+        # An exporter may send a request again. Log records have no ids, so all of it must be equal.
+        lines = [span for span in spans if not ("spanId" in span and self._repeats(span, 1))]
+        has_times = records and all(record[START] for record in records)
+        if not (has_times and self._repeats(request, len(records))):
+            lines += records
+        for number, line in enumerate(lines, 1):
+            line[REFERENCE] = f"{place}#{number}"
+        return lines
+
+    def _repeats(self, content: Fields, events: int) -> bool:
+        digest = blake2b(msgspec.json.encode(content, enc_hook=repr), digest_size=16).digest()
+        if digest in self._seen:
+            self._gaps["the content of an earlier one; such a copy is not counted"] += events
+            return True
+        self._seen[digest] = None
+        if len(self._seen) > MAX_REMEMBERED:
+            self._seen.popitem(last=False)
+        return False
 
 
 def _lines(request: Fields, signal: str, items: str, gaps: Counter[str]) -> Iterator[Fields]:
@@ -116,7 +163,8 @@ def _value(value: Fields | None) -> Any:
         return _integer(number)
     if (array := _get(value, "arrayValue")) is not None:
         return [_value(item) for item in array.get("values") or ()]
-    return _attributes(_get(value, "kvlistValue").get("values"))
+    pairs = _get(value, "kvlistValue")
+    return None if pairs is None else _attributes(pairs.get("values"))  # None: an unknown kind
 
 
 def _nest(attributes: Fields) -> Fields:
@@ -124,6 +172,8 @@ def _nest(attributes: Fields) -> Fields:
     nested: Fields = {}
     for name, value in attributes.items():
         *outer, last = name.split(".")
+        if len(outer) > MAX_NESTING:
+            raise ValueError(f"the name of an attribute is {TOO_DEEP}")
         if any(".".join(outer[: n + 1]) in attributes for n in range(len(outer))):
             continue
         target = nested

@@ -18,6 +18,7 @@ from typing import Any
 import msgspec
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.nesting import MAX_NESTING, NestingError, limit_json
 from spectrace.core.models.plain.floats import JSON_DECODER, parse_float
 from spectrace.core.models.plain.scalars import ROUNDED
 from spectrace.logs.files.layouts import Row, parse_literal
@@ -97,6 +98,8 @@ def read_table(text: str, name: str) -> CsvTable | None:
         if is_padded or (" " in joined and _has_space_after_separators(cells)):
             cells = [cell.strip() for cell in cells]
         texts = [_unquote(cell) for cell in cells] if '"' in joined else cells
+        if len(joined) > MAX_NESTING:
+            _limit_cells(texts, f"{name}:{line}")
         if SPACE.search(joined):
             for column, cell, unquoted in zip(columns, cells, texts):
                 if cell == unquoted and cell != cell.strip():
@@ -203,6 +206,16 @@ def _possible_headers(rows: list[Cells], separator: str) -> Iterator[_Header]:
                 return
         is_title = sum(bool(cell.strip()) for cell in cells) == 1 or cells[0].startswith("#")
         only_titles = only_titles and is_title
+
+
+def _limit_cells(cells: list[str], place: str) -> None:
+    """Raises UsageError for a cell that is too deep for the JSON decoder."""
+    try:
+        for cell in cells:
+            if cell.lstrip().startswith(("[", "{")):
+                limit_json(cell)
+    except NestingError as error:
+        raise UsageError(f"{place}: {error}") from None
 
 
 def _has_names(cells: list[str]) -> bool:

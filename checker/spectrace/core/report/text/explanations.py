@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from rich.text import Text
 
+from spectrace.core.base.escaping import quote_line
 from spectrace.core.base.source import Source, Span, line_name
 from spectrace.core.report.display import Display
 from spectrace.core.report.explanations.explain import Reason, format_pairs
@@ -22,15 +23,13 @@ def format_source_span(source: Source, span: Span) -> Lines:
     number = str(span.line)
     margin = " " * len(number)
     line = source.line(span.line)
-    end_column = len(line) + 1
-    if span.end_line == span.line:
-        end_column = min(end_column, span.end_column)
-    carets = "^" * max(1, end_column - span.column)
+    end = span.end_column - 1 if span.end_line == span.line else len(line)
+    line, carets = quote_line(line, span.column - 1, end)
     return [
         Text(f"{margin}--> {source.name}:{span.line}:{span.column}", DIM),
         Text(f"{margin} |", DIM),
         Text.assemble((f"{number} | ", DIM), line),
-        Text.assemble((f"{margin} | ", DIM), " " * (span.column - 1), (carets, BAD)),
+        Text.assemble((f"{margin} | ", DIM), (carets, BAD)),
     ]
 
 

@@ -12,8 +12,10 @@ from typing import TYPE_CHECKING, TextIO
 from rich.text import Text
 
 from spectrace.core.base import cache
+from spectrace.core.base.escaping import UNPRINTABLE, printable
 from spectrace.core.engines.results import Progress
 from spectrace.core.report.forecast import forecast
+from spectrace.core.report.output import write_stderr
 from spectrace.core.report.text.styles import COLUMNS
 from spectrace.core.report.units import (
     format_bytes,
@@ -53,6 +55,7 @@ class Printer:
         return Console(file=self.stream, highlight=False, markup=False, soft_wrap=True, emoji=False)
 
     def __call__(self, lines: Iterable[Text | str]) -> None:
+        lines = map(_escape_line, lines)
         texts = (line if isinstance(line, Text) else Text(line) for line in lines)
         may_be_terminal = self.stream.isatty() or not TERMINAL_OVERRIDES.isdisjoint(os.environ)
         if may_be_terminal and self.console.is_terminal:
@@ -64,6 +67,11 @@ class Printer:
             for written in wrap_lines(texts, width) if self.wrap else lines:
                 self.stream.write(str(written).rstrip() + "\n")
         self.stream.flush()
+
+
+def _escape_line(line: Text | str) -> Text | str:
+    """A line with control characters loses its colours."""
+    return printable(str(line)) if UNPRINTABLE.search(str(line)) else line
 
 
 def wrap_lines(lines: Iterable[Text], width: int) -> Iterator[Text]:
@@ -96,29 +104,30 @@ class ProgressLine:
 
     def __call__(self, progress: Progress) -> None:
         if progress.note:
-            _write_stderr(progress.note + "\n")
+            write_stderr(progress.note + "\n")
             return
         if progress.found and progress.found != self.found:  # news, so also for a pipe
             self.found = progress.found
             self.done()
-            _write_stderr(
+            write_stderr(
                 f"found on a random walk: {progress.found}. The search for a shortest "
                 "counterexample goes on; Ctrl-C shows this one.\n"
             )
         if self.active:
             # Only a line that has not wrapped can be overwritten.
-            _write_stderr(CLEAR_LINE + _format_progress(progress)[: _stderr_columns() - 1])
+            sys.stderr.write(CLEAR_LINE)
+            write_stderr(_format_progress(progress)[: _stderr_columns() - 1])
             self.shown = True
 
     def first_run(self) -> None:
         """Says why the first run takes some seconds."""
         if self.active and cache.is_new():
-            _write_stderr("first run: the search is compiled, once\n")
+            write_stderr("first run: the search is compiled, once\n")
 
     def done(self) -> None:
         """Removes the line."""
         if self.shown:
-            _write_stderr(CLEAR_LINE)
+            print(CLEAR_LINE, end="", file=sys.stderr, flush=True)
             self.shown = False
 
 
@@ -139,11 +148,6 @@ def _format_progress(progress: Progress) -> str:
     if estimate := forecast(progress.levels, bytes_per_state):
         parts.append(estimate.short)
     return " · ".join(parts)
-
-
-def _write_stderr(text: str) -> None:
-    sys.stderr.write(text)
-    sys.stderr.flush()
 
 
 def _stderr_columns() -> int:

@@ -7,6 +7,7 @@ from typing import Any
 import msgspec
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.nesting import NestingError, limit_json
 from spectrace.core.base.source import decode_text
 from spectrace.core.report.trace import tlc
 
@@ -33,7 +34,7 @@ def is_trace(data: bytes, named: bool = False) -> bool:
     if not text.startswith("{"):
         return not text.startswith("[") and tlc.has_trace(text)
     try:
-        document = msgspec.json.decode(text)
+        document = msgspec.json.decode(limit_json(text))
     except (msgspec.DecodeError, ValueError, RecursionError):
         may_be_one_document = (named or "\n" in text) and not begins_log(text.encode())
         return may_be_one_document and ('"states"' in text or '"state"' in text)
@@ -45,7 +46,7 @@ def is_trace(data: bytes, named: bool = False) -> bool:
 def begins_log(first: bytes) -> bool:
     """Whether the first line is a whole JSON object."""
     try:
-        return isinstance(msgspec.json.decode(first.partition(b"\n")[0]), dict)
+        return isinstance(msgspec.json.decode(limit_json(first.partition(b"\n")[0])), dict)
     except (msgspec.DecodeError, ValueError, RecursionError):
         return False
 
@@ -61,13 +62,13 @@ def read_itf(data: bytes, name: str) -> dict[str, Any]:
     if not text.lstrip().startswith(("{", "[")) and tlc.has_trace(text):
         return tlc.from_text(text, name)
     try:
-        document = msgspec.json.decode(text)
+        document = msgspec.json.decode(limit_json(text))
         if (from_tlc := tlc.from_json(document, name)) is not None:
             return from_tlc
     except (msgspec.DecodeError, ValueError) as error:
         raise UsageError(f"{name} is not JSON: {error}") from None
-    except RecursionError:
-        raise UsageError(f"{name} is nested too deeply") from None
+    except NestingError as error:
+        raise error.locate(name) from None
     if not _is_itf(document):
         raise UsageError(f"{name} is not an ITF trace: it has no list of states")
     return dict(document)

@@ -10,6 +10,7 @@ import re
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.nesting import NestingError, limit_nesting
 from spectrace.core.report.trace.tla import TlaReader
 from spectrace.core.report.trace.values import DECODING_ERRORS, TlcList, decode_integer
 
@@ -20,6 +21,7 @@ STATE_HEADER = re.compile(
     r"|^[ \t]*Back to state:? (?P<back>\d+)|^[^\n]* violated by the (?P<initial>initial) state:",
     re.M,
 )
+BRACKET = r'"(?:[^"\\\n]|\\.)*"|(?P<opening>[(\[{]|<<)|(?P<closing>[)\]}]|>>)'
 DUMP_HEADER = re.compile(r"^CounterExample ==\s", re.M)
 TOOLBOX = re.compile(r"<<\s*\[")  # an error trace of the Toolbox: a sequence of records
 
@@ -34,11 +36,14 @@ def has_trace(text: str) -> bool:
 def from_text(text: str, name: str) -> dict[str, Any]:
     """Reads the trace in the text of the file `name`. Raises UsageError."""
     try:
+        limit_nesting(text, BRACKET)
         if header := DUMP_HEADER.search(text):
             return _read_dump(TlaReader(text, name, header.end()).value(), name)
         if STATE_HEADER.search(text):
             return _read_output(text, name)
         value = TlaReader(text, name).value()
+    except NestingError as error:
+        raise error.locate(name) from None
     except RecursionError:
         raise UsageError(f"{name} is nested too deeply") from None
     except ValueError:

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.nesting import MAX_NESTING, TOO_DEEP
 from spectrace.core.base.source import Source
 from spectrace.core.tla.language import errors
 from spectrace.core.tla.language.text import STRING, locate_offset, parse_number, skip_comment
@@ -131,6 +132,7 @@ class _Parser:
         self.config = config
         position, end = part or (0, len(source.text))
         self.words: list[Word] = []
+        depth = 0
         while token := _TOKEN.search(source.text, position, end):
             position = token.end()
             if token[0] == "(*":
@@ -139,6 +141,9 @@ class _Parser:
                 config.intended += declaration[1].replace(",", " ").split()
             elif not token[0].startswith("\\*"):
                 self.words.append(Word(token[0], locate_offset(source, *token.span())))
+                depth += (token[0] == "{") - (token[0] == "}")
+                if depth > MAX_NESTING:
+                    raise errors.error(errors.TOO_DEEP, TOO_DEEP, self.words[-1].location)
         last = self.words[-1].location if self.words else locate_offset(source, 0, 0)
         self.words.append(Word("", last))
         self.words.reverse()

@@ -24,6 +24,10 @@ def error(code: str, message: str, location: Location, hint: str | None = None) 
     return SpecErrors([Diagnostic(code, message, location.span, location.source, hint=hint)])
 
 
+def too_deep(location: Location, message: str = "this is nested too deeply") -> SpecErrors:
+    return error(TOO_DEEP, message, location, "move parts of it into definitions")
+
+
 def count_arguments(count: int) -> str:
     if count == 0:
         return "no arguments"

@@ -11,13 +11,16 @@ import tree_sitter
 import tree_sitter_tlaplus
 from tree_sitter import Node
 
+from spectrace.core.base.deadline import interruptible, is_stop_deferred, raise_deferred_stop
 from spectrace.core.base.errors import SpecErrors
 from spectrace.core.base.source import Span
 from spectrace.core.tla.language import errors
+from spectrace.core.tla.language.nesting import check_nesting
 from spectrace.core.tla.language.text import STRING, Code, locate_offset
 from spectrace.core.tla.semantics.terms import Location
 
 _CAPSULE_NAME = b"tree_sitter.Language"  # a capsule keeps only the address of its name
+_CHUNK_BYTES = 4096
 _BRACKETS = {"(": ")", "[": "]", "{": "}", "<<": ">>", "⟨": "⟩"}
 _BRACKET = re.compile(rf'{STRING}|!<<|!>>|<<|>>|[()\[\]{{}}⟨⟩"]')
 # The grammar lacks `I!+` as an operator argument.
@@ -54,11 +57,11 @@ def _load_language() -> tree_sitter.Language:
 
 def parse_tree(code: Code) -> Node:
     """The node of the one module in `code`. Raises SpecErrors."""
-    parser = tree_sitter.Parser(_load_language())
+    check_nesting(code)
     data = _PREDEFINED_NAME.sub(_disguise, code.data)
-    root = parser.parse(data).root_node
+    root = _run_parser(data)
     if root.has_error:
-        root = parser.parse(_SELECTED_SYMBOL.sub(_disguise, data)).root_node
+        root = _run_parser(_SELECTED_SYMBOL.sub(_disguise, data))
     if root.has_error:
         raise _find_invalid_character(code) or _find_unmatched_bracket(code) or _explain(code, root)
     modules = [child for child in root.named_children if child.type == "module"]
@@ -67,6 +70,18 @@ def parse_tree(code: Code) -> Node:
         hint = "a module begins with `---- MODULE Name ----`"
         raise errors.error(errors.SYNTAX, "the module's first line is not valid", location, hint)
     return modules[0]
+
+
+def _run_parser(data: bytes) -> Node:
+    """Python handles limits and Ctrl-C only when it runs, so the parser must ask for each chunk."""
+
+    def read_for_parser(offset: int, _: object) -> bytes:
+        return b"" if is_stop_deferred() else data[offset : offset + _CHUNK_BYTES]
+
+    with interruptible():
+        tree = tree_sitter.Parser(_load_language()).parse(read_for_parser)
+    raise_deferred_stop()
+    return tree.root_node
 
 
 def _disguise(token: re.Match[bytes]) -> bytes:

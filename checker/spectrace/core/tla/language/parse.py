@@ -13,7 +13,7 @@ from spectrace.core.tla.language.grammar import ARROW_HINT, parse_tree
 from spectrace.core.tla.language.operators import OPERATORS, SYNONYMS
 from spectrace.core.tla.language.precedence import Occurrence, Operand, group
 from spectrace.core.tla.language.syntax import Construct, Expression, Parameter, Reference
-from spectrace.core.tla.language.text import Code, locate_offset, parse_number
+from spectrace.core.tla.language.text import Code, blank_comments, locate_offset, parse_number
 from spectrace.core.tla.semantics.terms import Kind, Location, string
 
 # Tokens that tree-sitter names, but which carry no information.
@@ -41,12 +41,18 @@ _CONSTRUCTS = {
 
 def parse_module(code: Code, *, any_numbers: bool = False) -> syntax.Module:
     """Raises SpecErrors; unless `any_numbers`, also for a number that TLC cannot represent."""
-    return _Reader(code, any_numbers).read_module(parse_tree(code))
+    node = parse_tree(code)
+    try:
+        return _Reader(code, any_numbers).read_module(node)
+    except RecursionError:
+        deepest = max(node.children, key=lambda unit: unit.descendant_count)
+        location = Location(code.source, code.span(deepest.start_point, deepest.start_point))
+        raise errors.too_deep(location) from None
 
 
 def parse_expression(source: Source) -> Expression:
     """Raises SpecErrors."""
-    code = Code(source, source.text, "---- MODULE Expression ----\nValue ==\n", "\n====")
+    code = Code(source, blank_comments(source), "---- MODULE Expression ----\nValue ==\n", "\n====")
     tree = parse_tree(code)
     units = _Reader(code).read_module(tree).units
     has_rest = bool(code.data[tree.end_byte :].strip())

@@ -196,7 +196,10 @@ class Resolver:
         if definition.is_function:
             self.add(definition)
             self.open_functions.add(definition)
-        self.resolve_within(definition.parameters, definition.body)
+        try:
+            self.resolve_within(definition.parameters, definition.body)
+        except RecursionError:
+            raise errors.too_deep(definition.location or definition.body.location) from None
         self.open_functions.discard(definition)
         if self.module.name in builtins.MODULES and not is_local:
             definition.stands_for = builtins.defined_in(self.module.name).get(definition.name)

@@ -134,6 +134,19 @@ def extract_module(source: Source, start: int) -> str:
     raise errors.error(errors.SYNTAX, "this module has no end", location, hint)
 
 
+def blank_comments(source: Source) -> str:
+    """The text of an expression without its comments."""
+    text = source.text
+    position = 0
+    while landmark := _LANDMARK.search(text, position):
+        start, position = landmark.span()
+        if landmark[0] == "(*":
+            position = skip_comment(source, start)
+        if landmark[0].startswith(("(*", "\\*")):
+            text = text[:start] + blank(text[start:position]) + text[position:]
+    return text
+
+
 class Code:
     """What the parser reads of a source."""
 

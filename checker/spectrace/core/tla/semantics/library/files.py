@@ -11,6 +11,7 @@ from typing import Any
 
 from spectrace.core.base.data_inputs import FILE, VARIABLE, VARIABLE_NAMES, note_data
 from spectrace.core.base.files import exists
+from spectrace.core.base.nesting import NestingError, limit_json
 from spectrace.core.base.source import decode_text
 from spectrace.core.base.spec_files import note_inputs, note_output
 from spectrace.core.tla.semantics.builtins import ENVIRONMENT_ENTRY
@@ -176,8 +177,8 @@ def _from_data(context: Context, data: Any) -> Value:
 
 def _parse(context: Context, text: str, place: str) -> Value:
     try:
-        return _from_data(context, json.loads(text))
-    except (ValueError, OverflowError) as error:
+        return _from_data(context, json.loads(limit_json(text)))
+    except (ValueError, OverflowError, NestingError) as error:
         raise EvaluationError(f"cannot read the JSON in {place}: {error}") from None
 
 

@@ -1,0 +1,52 @@
+"""Limits how deeply a text is nested, before a parser that is written in C gets it."""
+
+from __future__ import annotations
+
+import re
+from itertools import accumulate
+from typing import AnyStr
+
+from spectrace.core.base.exits import UsageError
+
+MAX_NESTING = 500  # of brackets, in data and in TLA+
+TOO_DEEP = f"nested too deeply: the limit is {MAX_NESTING} levels"
+JSON_TOKEN = r'"(?:[^"\\\n]|\\.)*"|(?P<opening>[\[{])|(?P<closing>[\]}])'
+_STEPS = bytes.maketrans(b"[{]}", b"\x01\x01\xff\xff")  # +1 and -1, as signed bytes
+_OTHER_BYTES = bytes(set(range(256)).difference(b'"[]{}'))
+
+
+class NestingError(RecursionError):
+    """A text is nested more deeply than MAX_NESTING, in its line `line`."""
+
+    def __init__(self, line: int = 1) -> None:
+        super().__init__(TOO_DEEP)
+        self.line = line
+
+    def locate(self, name: str) -> UsageError:
+        """The error for a text that is a whole file."""
+        return UsageError(f"{name}:{self.line}: {TOO_DEEP}")
+
+
+def limit_nesting(text: str, token: str) -> None:
+    """Raises NestingError. The pattern `token` has the groups `opening` and `closing`."""
+    depth = 0
+    for match in re.finditer(token, text):
+        depth += (match.lastgroup == "opening") - (match.lastgroup == "closing")
+        if depth > MAX_NESTING:
+            raise NestingError(text.count("\n", 0, match.start()) + 1)
+
+
+def limit_json(text: AnyStr) -> AnyStr:
+    """The text, for a JSON decoder. Raises NestingError.
+
+    Logs go through here, so Python looks at single tokens only to locate an error."""
+    if len(text) <= MAX_NESTING:
+        return text
+    data = text.encode(errors="replace") if isinstance(text, str) else text
+    if len(data.translate(None, b"[{")) >= len(data) - MAX_NESTING:
+        return text
+    marks = data.replace(b"\\\\", b"").replace(b'\\"', b"").translate(_STEPS, _OTHER_BYTES)
+    outside_strings = b"".join(marks.replace(b'""', b"").split(b'"')[::2])
+    if max(accumulate(memoryview(outside_strings).cast("b")), default=0) > MAX_NESTING:
+        limit_nesting(data.decode(errors="replace"), JSON_TOKEN)
+    return text
