@@ -534,13 +534,20 @@ Matched == [](l <= Len(Log) => [](TLCGet("queue") = 1 \\/ l > Len(Log)))
 
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize(
-    ("test", "code"), [("POSTCONDITION Accepted", 10), ("PROPERTY Matched", 13)]
+    ("test", "passed", "code"), [("POSTCONDITION Accepted", 0, 10), ("PROPERTY Matched", 20, 13)]
 )
-def test_a_trace_spec_accepts_only_a_possible_log(engine: str, test: str, code: int) -> None:
+def test_a_trace_spec_accepts_only_a_possible_log(
+    engine: str, test: str, passed: int, code: int
+) -> None:
     write_counter("", "")
     Path("Replay.tla").write_text(TRACE_SPEC)
     Path("Replay.cfg").write_text(f"INIT ReplayInit NEXT ReplayNext CHECK_DEADLOCK FALSE {test}")
-    for log, expected in [([1, 2, 3], 0), ([1, 3, 3], code), ([2], code), ([1, 2, 3, 4], code)]:
+    for log, expected in [
+        ([1, 2, 3], passed),
+        ([1, 3, 3], code),
+        ([2], code),
+        ([1, 2, 3, 4], code),
+    ]:
         Path("log.ndjson").write_text("".join(f'{{"x": {x}}}\n' for x in log))
         assert spectrace.check("Replay.tla", engine=engine).exit == expected, log
 

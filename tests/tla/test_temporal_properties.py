@@ -188,7 +188,7 @@ Shown == <<x, line>>
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-@pytest.mark.parametrize(("last", "exit_code"), [("2", 0), ("5", 13)])
+@pytest.mark.parametrize(("last", "exit_code"), [("2", 20), ("5", 13)])
 def test_a_trace_spec_that_reads_the_queue(tmp_path, engine, last, exit_code):
     claim = r'[](line <= Len(Log) => [](TLCGet("queue") = 1 \/ line > Len(Log)))'
     result = check(

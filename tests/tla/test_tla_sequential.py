@@ -114,7 +114,7 @@ View == node % 7
             assert getattr(actual, name) == getattr(expected, name), (seed, name)
 
 
-def test_the_audit_has_the_queue_of_a_depth_first_search(tmp_path: Path) -> None:
+def test_a_property_sees_the_queue_of_a_depth_first_search(tmp_path: Path) -> None:
     body = r"""VARIABLE x
 Init == x = 1
 Next == x < 8 /\ x' \in {2 * x, 2 * x + 1}
@@ -123,7 +123,7 @@ Narrow == [](x > 0 => [](x < 0 \/ TLCGet("queue") < 6))"""
     path.write_text(module_text(body))
     path.with_suffix(".cfg").write_text("INIT Init NEXT Next PROPERTY Narrow CHECK_DEADLOCK FALSE")
     assert spectrace.check(path).verdict == "violated"
-    assert spectrace.check(path, engine="compiled", depth_first=True).audit.liveness
+    assert spectrace.check(path, engine="compiled", depth_first=True).stopped_by == "effects"
 
 
 @pytest.mark.parametrize("engine", ["python", "compiled"])
@@ -160,7 +160,8 @@ Same == Permutations(Node)"""
     path.write_text(module_text(body))
     path.with_suffix(".cfg").write_text(f"CONSTANT Node = {{a, b}} INIT Init {config}")
     result = spectrace.check(path, engine=engine)
-    assert (result.verdict, result.distinct_states) == ("violated", 9)
+    can_replay = config.startswith("NEXT Next") and "SYMMETRY" not in config
+    assert (result.verdict, result.distinct_states) == ("violated" if can_replay else "unknown", 9)
 
 
 @pytest.mark.parametrize("is_saved", [False, True])
@@ -180,4 +181,7 @@ Returns == []<>(x < 30)"""
     save = tmp_path / "saved" if is_saved else None
     result = spectrace.check(path, engine="compiled", deadlock=False, save=save)
     has_had_no_time = "Soon" in config and result.distinct_states <= 30
-    assert result.verdict == "violated" or has_had_no_time
+    if is_saved or has_had_no_time:  # a saved search does not record its edges
+        assert result.verdict in ("unknown", "violated")
+    else:
+        assert result.verdict == "violated"

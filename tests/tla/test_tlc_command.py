@@ -200,15 +200,15 @@ def test_a_decisive_prefix_decides_every_continuation() -> None:
         ),
     ],
 )
-def test_walks_that_cannot_be_repeated_may_stutter(step: str, formula: str, status: int) -> None:
+def test_walks_with_chance_or_registers(step: str, formula: str, status: int) -> None:
     body = f"VARIABLE n\nInit == n = 0 /\\ TLCSet(1, 0)\nNext == {step}\nGoal == {formula}"
     Path("Test.tla").write_text(module_text(body))
     result = run(BEHAVIOUR + "PROPERTY Goal", "-simulate num=3 -depth 8 -deadlock")
     assert result.exit == status, result
-    assert ("only on behaviours that end by stuttering" in str(result)) == (status == 0)
+    assert ("cannot be checked exactly" in str(result)) == (status == 0)
     if status:
         assert re.search(r"<Next line .*\nn = [56]\n\nState \d: Stuttering", str(result))
-    assert spectrace.simulate("Test.tla", traces=3, depth=8, deadlock=False).exit == 0
+    assert spectrace.simulate("Test.tla", traces=3, depth=8, deadlock=False).exit == status
 
 
 def test_a_false_periodic_formula_has_counts(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -24,6 +24,7 @@ from spectrace.core.engines.python import tla as reference
 from spectrace.core.engines.results import Progress, Result, Verdict
 from spectrace.core.report.tla.check import TlaReport
 from spectrace.core.system.cores import choose_threads
+from spectrace.core.tla.effects import DRAWS
 from spectrace.core.tla.replay import Behaviour, Failure, FailureKind, Inspector
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.model import Formula
@@ -40,6 +41,7 @@ Model checking completed. No error has been found.
   because two distinct states had the same fingerprint:
   calculated (optimistic):  val = 0.0"""
 CONTINUED = "Model checking completed. It has found the violations above."
+UNDECIDED = "The search has found no violation, but a temporal property remains undecided."
 NOT_ALL_SHOWN = "Further states may violate the same properties. They are not shown."
 MIN_ADVISED_SECONDS = 0.5  # of a search whose speed is worth a warning
 LISTED_STATES = 100_000  # -continue shows each violation among these
@@ -115,7 +117,7 @@ class Search:
         report = cast(TlaReport, make_report(result))
         if not (report.failure and is_initial(report.failure, report.model)):
             self._write_initial()
-        if self.options.save and (report.failure or result.stopped_by is None):
+        if self.options.save and (report.failure or result.stopped_by in (None, "effects")):
             self._remove_checkpoint(Path(self.options.save))
         return result, report
 
@@ -169,7 +171,7 @@ class Search:
             limits = replace(limits, max_states=LISTED_STATES)
             with suppress(NotCompilable):
                 return list_violations(evaluator, limits, self.options.depth_first)
-        effect = inspector.name_draw() or inspector.name_effect("TLCGet") or inspector.name_effect()
+        effect = inspector.name_effect((*DRAWS, "TLCGet")) or inspector.name_effect()
         with self.writer.warn_if_slow(f"-continue with {effect}" if effect else "-continue"):
             return self._list_with_reference(evaluator)
 
@@ -305,7 +307,10 @@ class Search:
     def _write_findings(self, result: Result, failure: Failure | None) -> int:
         session = self.session
         status: int = Status.SUCCESS
-        if result.stopped_by not in (None, "event"):
+        if result.stopped_by == "effects":
+            session.verdict = "unknown"
+            self.writer.write_warning(UNDECIDED, is_urgent=True)
+        elif result.stopped_by not in (None, "event"):
             status = self._write_stop(result)
         if failure:
             status = session.write_failure(failure)

@@ -21,7 +21,7 @@ from spectrace.core.report.tla.check import TlaReport
 from spectrace.core.report.tla.traces import ShownBehaviour
 from spectrace.core.report.units import format_count
 from spectrace.core.system.cores import count_cores
-from spectrace.core.tla.replay import Behaviour, Inspector, rehearse
+from spectrace.core.tla.replay import Behaviour, rehearse
 from spectrace.tlc_cli.failures import Status, is_initial
 from spectrace.tlc_cli.messages import Code, format_now
 from spectrace.tlc_cli.session import Session
@@ -113,8 +113,6 @@ class Walks:
             self.writer.write_error(Code.NO_INITIAL_STATE, text)
             return Status.ERROR
         self._write_initial()
-        if report.has_liveness and not failure:
-            self._warn_of_unchecked(report)
         for warning in (UNLISTED_START, TOO_WIDE):
             if warning in result.warnings:
                 self.writer.write_warning(warning)
@@ -141,14 +139,6 @@ class Walks:
             Code.SIMULATION_COUNTS, f"{text}Simulation using seed {self.seed} and aril 0"
         )
         return status
-
-    def _warn_of_unchecked(self, report: TlaReport) -> None:
-        if not report.caveats:
-            text = "The temporal properties were not checked: the spec may use chance or registers."
-            self.writer.write_warning(text, is_urgent=True)
-        elif not Inspector(report.model, report.evaluator).is_repeatable():
-            text = "The temporal properties were checked only on behaviours that end by stuttering"
-            self.writer.write_warning(f"{text}: the spec uses chance or registers.", is_urgent=True)
 
     def _write_files(self, simulation: Simulation) -> None:
         """Writes each behaviour as a module. The names have the numbers of a worker and a walk."""

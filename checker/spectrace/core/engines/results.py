@@ -237,8 +237,8 @@ class Result(LazilyReported):
     """Was symmetry reduction used?"""
     stopped_by: str | None = None
     """Why the search ended early: "event" (a violation, deadlock or evaluation error), "interrupt",
-    a limit ("states", "depth", "memory", "time", "disk", "size"), or "bound" or "view" if these
-    leave a property undecided.
+    a limit ("states", "depth", "memory", "time", "disk", "size"), or "bound", "view" or "effects"
+    if these leave a property undecided.
     """
     trace: Trace | None = None
     """The counterexample."""

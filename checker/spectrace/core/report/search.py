@@ -268,7 +268,7 @@ class SearchReport(CommandResult, ABC):
             estimate = None
             with recording_bugs(result.internal_errors, "hint"):
                 estimate = forecast(result.levels, result.bytes_per_state)
-            if estimate and result.stopped_by != "view":
+            if estimate and result.stopped_by not in ("view", "effects"):
                 yield str(estimate)
         yield from verdicts.format_origin(result)
         yield from self.list_conditions(verbose)

@@ -12,12 +12,13 @@ from itertools import pairwise
 from typing import Literal
 
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.tla.effects import list_effects, writes_file
 from spectrace.core.tla.semantics.errors import EvaluationError, SetTooLarge
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
 from spectrace.core.tla.semantics.terms import Kind, Term, string, walk
-from spectrace.core.tla.semantics.values import State, Value
+from spectrace.core.tla.semantics.values import State
 
 OUTPUT_OPERATORS = ("Print", "PrintT", "AssertEq", "TLCSet", "_Track")
 
@@ -82,35 +83,18 @@ def is_level(term: Term) -> bool:
     return is_get and term.operands[0] is string("level")
 
 
-def uses_register(effect: Term) -> bool:
-    """May it read or write a register, and not only a fact such as `TLCGet("duration")`?"""
-    if effect.data in ("TLC!TLCGet", "TLC!TLCSet"):
-        key = effect.operands[0]
-        return key.kind is not Kind.STRING or key.data.startswith(("s:", "-D", "all"))
-    return bool(effect.data.startswith(("TLCExt!TLCGet", "_Possible!")))
-
-
 def reads_history(effect: Term) -> bool:
     """May its value depend on more than the state and its level?"""
     name = effect.data.partition("!")[2]
-    return not (is_level(effect) or name in OUTPUT_OPERATORS or _writes_file(effect))
-
-
-def _writes_file(effect: Term) -> bool:
-    return "Serialize" in effect.data or "Write" in effect.data
+    return not (is_level(effect) or name in OUTPUT_OPERATORS or writes_file(effect))
 
 
 @contextmanager
-def rehearse(evaluator: Evaluator, first: dict[Value, Value] | None = None) -> Iterator[None]:
-    """Evaluates in a block without output, and then restores the registers of `TLCSet`.
-
-    first: the registers at the start of the block, if not the current ones.
-    """
+def rehearse(evaluator: Evaluator) -> Iterator[None]:
+    """Evaluates in a block without output, and then restores the registers of `TLCSet`."""
     context = evaluator.context
     options = context.options
     registers = dict(context.registers)
-    if first is not None:
-        context.registers = dict(first)
     context.options = replace(options, quiet=True)
     try:
         with evaluator.session():
@@ -135,22 +119,11 @@ class Inspector:
 
     def walk_terms(self) -> Iterator[Term]:
         """The terms that a search evaluates."""
-        model = self.model
-        formulas = (
-            *model.invariants,
-            *model.initial_properties,
-            *model.action_properties,
-            *model.constraints,
-            *model.action_constraints,
-            model.view,
-        )
-        roots = [model.init, model.next, *(formula.term for formula in formulas if formula)]
-        return walk(filter(None, roots))
+        return walk(self.model.list_searched_terms())
 
     def is_repeatable(self) -> bool:
         """Do a state and its level decide everything, and neither chance nor registers?"""
-        effects = (term for term in self.walk_terms() if term.kind is Kind.EFFECT)
-        return not any(map(reads_history, effects))
+        return not any(map(reads_history, list_effects(self.model.list_searched_terms())))
 
     def name_effect(self, endings: str | tuple[str, ...] = "") -> str | None:
         """The name and the place of an operator with an effect whose key has such an ending."""
@@ -160,12 +133,8 @@ class Inspector:
                 return f"`{term.data.partition('!')[2]}`{place}"
         return None
 
-    def name_draw(self) -> str | None:
-        """Likewise for an operator that draws at random."""
-        return self.name_effect(("RandomElement", "RandomSubset", "RandomSetOfSubsets"))
-
     def writes_files(self) -> bool:
-        return any(_writes_file(term) for term in self.walk_terms() if term.kind is Kind.EFFECT)
+        return any(map(writes_file, list_effects(self.model.list_searched_terms())))
 
     def list_initial(self) -> list[State]:
         """All initial states, also those outside the constraints. Raises EvaluationError."""

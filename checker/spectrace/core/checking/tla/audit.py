@@ -46,7 +46,7 @@ def audit_model(
     """Audits `holds`. Raises AuditError."""
     meter = Meter(budget.units(result.transitions * SECONDS_PER_TRANSITION))
     reference = TlaMachine(inspector.evaluator)
-    check_temporal = partial(confirm_liveness, inspector.evaluator, None, result.depth_first)
+    check_temporal = partial(confirm_liveness, inspector.evaluator, None)
     model = AuditedModel(
         reference,
         inspector.model.check_deadlock,

@@ -18,21 +18,21 @@ from spectrace.core.base.temporal.tableau import FormulaTooLarge
 from spectrace.core.checking.early_liveness import GRACE_SECONDS, OVERRUN, TimeShare, shorten_end
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.graphs import ModelGraph, PartialGraph, ReferenceGraph
-from spectrace.core.checking.tla.temporal import StepChooser, TemporalCheck, TemporalOutcome
+from spectrace.core.checking.tla.temporal import TemporalCheck, TemporalOutcome
 from spectrace.core.checking.walk_options import WalkOptions
 from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.core.engines.python.tla import TlaSearchResult
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.report.units import format_count
-from spectrace.core.tla.replay import OUTPUT_OPERATORS, Behaviour, Inspector, ReplayError
+from spectrace.core.tla.replay import Behaviour, ReplayError
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
-from spectrace.core.tla.semantics.terms import Kind, walk
 from spectrace.core.tla.semantics.values import State
 
 BATCH_STATES = 5_000  # of the walks that are joined into one graph
 LEAST_SECONDS = 3.0  # that the checks of walks may take in all, however short these are
 DUE_SECONDS = 0.5  # for less, walks are not paused
+FIRST_WALKS = 50  # of a simulation without an end; they are checked at once
 
 TakeWalk = Callable[[], Behaviour | None]  # returns a further walk, if any
 
@@ -52,11 +52,9 @@ class PartialCheck(TemporalCheck):
         self.end = end
         self._reports_errors = reports_errors
         self.is_possible = False
-        """Are the formulas valid, and do they and the steps depend only on the states?"""
-        self.has_pure_formulas = False
-        """The same, whatever the steps depend on."""
-        inspector = Inspector(self.model, self.evaluator)
-        self._has_effects = any(term.kind is Kind.EFFECT for term in inspector.walk_terms())
+        """Are there valid formulas for which a lasso can be confirmed?"""
+        if not self.model.temporal_properties:
+            return
         with (
             nullcontext() if reports_errors else suppress(BindError),
             suppress(EvaluationError, TimeLimitExceeded, MemoryLimitExceeded),
@@ -64,10 +62,7 @@ class PartialCheck(TemporalCheck):
             self.evaluator.session(),
         ):
             self._fairness, self._properties = self._translate_all()
-            atoms = walk([*self.translator.state_terms, *self.translator.action_terms])
-            effects = [term.data for term in atoms if term.kind is Kind.EFFECT]
-            self.has_pure_formulas = all(name.endswith(OUTPUT_OPERATORS) for name in effects)
-            self.is_possible = self.has_pure_formulas and inspector.is_repeatable()
+            self.is_possible = True
 
     def search_first_states(self, may_compile: bool) -> TlaConclusion | None:
         """A lasso within the limits on states and depth."""
@@ -80,16 +75,12 @@ class PartialCheck(TemporalCheck):
                     return self._find_lasso(self._build_native_graph(None))
             return self._find_lasso(self._build_reference_graph(None))
 
-        return self._conclude(search) if self.is_possible else None
+        return self._conclude(search) if self.is_possible and self.rule.has_fixed_graph else None
 
     def search_walks(self, walks: Sequence[Behaviour]) -> TlaConclusion | None:
         """A lasso that takes only steps of these walks."""
-        return self._conclude(
-            lambda: self._find_lasso(ReferenceGraph(self._connect(walks), self.translator))
-        )
-
-    def _connect(self, walks: Sequence[Behaviour]) -> TlaSearchResult:
-        return _join_walks([walk.states for walk in walks])
+        graph = ReferenceGraph(_join_walks([walk.states for walk in walks]), self.translator)
+        return self._conclude(lambda: self._find_lasso(graph))
 
     def _conclude(self, search: Callable[[], TemporalOutcome]) -> TlaConclusion | None:
         outcome = self.catch_stops(search)
@@ -118,32 +109,9 @@ class PartialCheck(TemporalCheck):
                     if outcome and self._is_reported(outcome):
                         return outcome
             except ReplayError as error:
-                if not (self.model.view or self._has_effects):  # such as reading the level
+                if not (self.model.view or each in self.rule.obstacles):
                     raise Disagreement(f"a lasso is wrong: {error}") from None
         return TemporalOutcome()
-
-
-class StutteringCheck(PartialCheck):
-    """Looks only for a start of one walk that is followed by stuttering.
-
-    Steps that depend on chance or registers cannot be replayed, repeated or joined to other walks.
-    """
-
-    def _connect(self, walks: Sequence[Behaviour]) -> TlaSearchResult:
-        self._walks = walks
-        graph = TlaSearchResult(states=[], parents=[], edges=[])
-        for each in walks:
-            first = len(graph.states)
-            graph.states += each.states
-            graph.parents += [-1, *range(first, first + len(each.steps))]
-            graph.edges += [[edge] for edge in enumerate(each.steps, first + 1)] + [[]]
-        return graph
-
-    def _replay(self, stored: list[State], loop: int | None, chooser: StepChooser) -> Behaviour:
-        for each in self._walks:
-            if each.states[: len(stored)] == stored:
-                return Behaviour(each.initial, each.steps[: len(stored) - 1], loop)
-        raise ReplayError("no walk takes its steps")
 
 
 def _join_walks(walks: Sequence[Sequence[State]]) -> TlaSearchResult:
@@ -152,12 +120,12 @@ def _join_walks(walks: Sequence[Sequence[State]]) -> TlaSearchResult:
     visited = list(initial | dict.fromkeys(state for states in walks for state in states))
     numbers = {state: number for number, state in enumerate(visited)}
     edges: list[list[tuple[int, Step]]] = [[] for _ in visited]
+    parents = dict.fromkeys(initial, -1)  # they give the levels
     for states in walks:
         for before, after in pairwise(states):
             edges[numbers[before]].append((numbers[after], Step(after)))
-    # Only `TLCGet` would read which the parents are.
-    parents = [-1 if state in initial else 0 for state in visited]
-    return TlaSearchResult(states=visited, parents=parents, edges=edges)
+            parents.setdefault(after, numbers[before])
+    return TlaSearchResult(states=visited, parents=list(parents.values()), edges=edges)
 
 
 class WalkLiveness:
@@ -171,15 +139,14 @@ class WalkLiveness:
         self.is_interrupted = False
         self._share = TimeShare()
         first_end = shorten_end(end, OVERRUN * LEAST_SECONDS)
-        is_repeatable = Inspector(evaluator.model, evaluator).is_repeatable()
-        kind = PartialCheck if is_repeatable else StutteringCheck
-        self._check = kind(evaluator, options.limits, first_end, options.full_liveness)
-        self._is_active = self._check.has_pure_formulas and (is_repeatable or options.full_liveness)
+        self._check = PartialCheck(evaluator, options.limits, first_end, options.full_liveness)
         self.checks_all = options.full_liveness and options.traces is not None
         self._checked = 0  # walks
+        self._first_walks = FIRST_WALKS if options.traces is None else 0
 
     def is_due(self) -> bool:
-        return self._is_active and self._share.available >= DUE_SECONDS
+        is_start = self._checked < self._first_walks and self._share.spent < LEAST_SECONDS
+        return self._check.is_possible and (is_start or self._share.available >= DUE_SECONDS)
 
     def pause(self, take: TakeWalk) -> bool:
         """Checks some of the walks so far. Returns whether the walks should end."""
@@ -188,7 +155,7 @@ class WalkLiveness:
 
     def conclude(self, conclusion: TlaConclusion, take: TakeWalk) -> None:
         """Adds a lasso to the conclusion of the walks, or says how many were checked."""
-        if conclusion.failure or not self._is_active:
+        if conclusion.failure or not self._check.is_possible:
             return
         result = conclusion.result
         if not self.is_interrupted:
@@ -210,7 +177,8 @@ class WalkLiveness:
         try:
             while not self.found:
                 seconds = max(share.available, LEAST_SECONDS - share.spent)
-                if seconds <= 0 and not (self.checks_all and is_last):
+                may_go_on = (seconds > 0 or self.checks_all) if is_last else self.is_due()
+                if not may_go_on:
                     return
                 batch_end = shorten_end(end, OVERRUN * max(seconds, LEAST_SECONDS))
                 self._check.end = end if self.checks_all else batch_end

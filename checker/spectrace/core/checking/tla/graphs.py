@@ -16,6 +16,7 @@ from spectrace.core.checking.tla.formulas import Translator
 from spectrace.core.engines.native.liveness.graph import Array, StateGraph
 from spectrace.core.engines.python.tla import TlaSearchResult
 from spectrace.core.spec.semantics.lasso import shortest_paths
+from spectrace.core.tla.effects import list_effects
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.values import State
 
@@ -52,14 +53,13 @@ class EvaluatedGraph(ABC):
     def _read_successor(self, edge: int) -> State: ...
 
     def state(self, number: int) -> State:
-        """Also lets `TLCGet` give what it does when TLC has just expanded the state.
+        """Also sets the level and the queue to what they are when TLC has just expanded the state.
 
         Trace specs ask for the length of the queue in a temporal property.
         """
         evaluator = self.translator.evaluator
         evaluator.level = self._levels[number]
-        evaluator.statistics.distinct = bisect_right(self._sorted_parents, number)
-        evaluator.statistics.queue = evaluator.statistics.distinct - number - 1
+        evaluator.statistics.queue = bisect_right(self._sorted_parents, number) - number - 1
         return self._read_state(number)
 
     def state_truth(self, atom: int, states: Array) -> Array:
@@ -103,7 +103,7 @@ class ReferenceGraph(EvaluatedGraph):
 
 
 class MixedGraph(EvaluatedGraph):
-    """The graph of a native search. Only atoms with effects are not compiled."""
+    """The graph of a native search. Atoms that read the level or the queue are not compiled."""
 
     def __init__(self, native: TlaGraph, translator: Translator) -> None:
         super().__init__(translator, native.list_parents())
@@ -119,12 +119,12 @@ class MixedGraph(EvaluatedGraph):
         return self._native.successor(edge)
 
     def state_truth(self, atom: int, states: Array) -> Array:
-        if self.translator.state_terms[atom].has_effects:
+        if list_effects([self.translator.state_terms[atom]]):
             return super().state_truth(atom, states)
         return self._native.state_truth(atom, states)
 
     def step_truth(self, atom: int, sources: Array, edges: Array) -> Array:
-        if self.translator.action_terms[atom].has_effects:
+        if list_effects([self.translator.action_terms[atom]]):
             return super().step_truth(atom, sources, edges)
         return self._native.step_truth(atom, sources, edges)
 

@@ -22,7 +22,7 @@ from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.paging import may_page
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.engines.results import AuditSummary
-from spectrace.core.tla.replay import Inspector, ReplayError, rehearse
+from spectrace.core.tla.replay import ReplayError, rehearse
 from spectrace.core.tla.semantics.evaluator import Evaluator
 
 if TYPE_CHECKING:
@@ -56,14 +56,14 @@ def check_liveness(
     conclusion.failure = outcome.failure
     conclusion.caveats = outcome.caveats
     conclusion.fairness = outcome.reasons
+    if outcome.failure and conclusion.result.stopped_by == "exit":
+        conclusion.result.stopped_by = "event"
     if outcome.stopped_by:
         conclusion.stop(outcome.stopped_by)
         conclusion.result.message = "while checking temporal properties"
 
 
-def confirm_liveness(
-    evaluator: Evaluator, searched: TlaSearchResult | None, depth_first: bool = False
-) -> bool:
+def confirm_liveness(evaluator: Evaluator, searched: TlaSearchResult | None) -> bool:
     """Whether plain Python finds that the temporal properties hold. Raises Refuted.
 
     A VIEW changes their meaning, so they are not compared then.
@@ -72,7 +72,7 @@ def confirm_liveness(
         return False
     from spectrace.core.checking.tla.temporal import confirm_temporal
 
-    return confirm_temporal(evaluator, searched, depth_first)
+    return confirm_temporal(evaluator, searched)
 
 
 def audit_liveness(
@@ -84,8 +84,6 @@ def audit_liveness(
 ) -> None:
     """Audits what was machine code after a reference search: the search for fair cycles."""
     if not (options.audit and conclusion.holds and evaluator.model.temporal_properties):
-        return
-    if not Inspector(evaluator.model, evaluator).is_repeatable():
         return
     with recording_bugs(conclusion.result.internal_errors, "audit"):
         _audit_cycles(evaluator, searched, conclusion, options, end)

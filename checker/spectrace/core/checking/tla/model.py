@@ -19,6 +19,7 @@ from spectrace.core.models.loading.tla import OpenModel, reject_unsupported
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.report.tla.check import TlaReport
 from spectrace.core.report.tla.traces import ShownBehaviour
+from spectrace.core.tla.effects import EffectRule
 from spectrace.core.tla.replay import Inspector, ReplayError, is_level, rehearse, silence
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Formula, Model
@@ -111,6 +112,8 @@ class TlaModel(CheckedModel[TlaConclusion]):
         result.omissions = [*model.omissions, *result.omissions]
         failure = conclusion.failure
         if failure is None:
+            if self.has_liveness:
+                result.omit(*EffectRule(model).list_not_checked())
             return result
         result.verdict = Verdict.DEADLOCK if failure.kind == "deadlock" else Verdict.VIOLATED
         result.audit = None

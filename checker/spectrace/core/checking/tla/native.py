@@ -145,9 +145,10 @@ class NativeModelSearch:
             conclusion.stop("memory")
             conclusion.result.message = f"{name} needs all states on one machine, without --ray"
         elif conclusion.holds:
-            self._check_liveness(exploration, conclusion)
-        elif conclusion.result.stopped_by == "exit" and self.model.temporal_properties:
-            self._check_liveness_at_exit(exploration, conclusion)
+            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
+        elif conclusion.result.stopped_by == "exit" and not self.model.symmetry:
+            # A trace spec that stops itself may still reject its log by a temporal property.
+            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
         budget = self.options.audit
         if conclusion.holds and budget and self.inspector.is_repeatable():
             errors = conclusion.result.internal_errors
@@ -155,25 +156,6 @@ class NativeModelSearch:
                 conclusion.result = audit_model(
                     self.inspector, exploration, conclusion.result, budget, self.options.limits
                 )
-
-    def _check_liveness(self, exploration: TlaExploration, conclusion: TlaConclusion) -> None:
-        try:
-            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
-        except Disagreement:
-            if exploration.is_sequential and not self.inspector.is_repeatable():
-                raise NotCompilable(NOT_REPEATABLE) from None
-            raise
-
-    def _check_liveness_at_exit(
-        self, exploration: TlaExploration, conclusion: TlaConclusion
-    ) -> None:
-        """A trace spec that stops itself may still reject its log by a temporal property."""
-        if not self.model.symmetry:
-            self._check_liveness(exploration, conclusion)
-        if conclusion.failure and self.inspector.is_repeatable() and not exploration.is_sequential:
-            raise NotCompilable(AFTER_EXIT)
-        if conclusion.failure:
-            conclusion.result.stopped_by = "event"
 
     def _replay(self, outcome: TlaOutcome, is_sequential: bool) -> Failure:
         try:

@@ -24,14 +24,8 @@ from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.models.search import Path
 from spectrace.core.models.tla.machine import TlaMachine
 from spectrace.core.system.memory import available_memory
-from spectrace.core.tla.replay import (
-    Behaviour,
-    Inspector,
-    ReplayError,
-    is_level,
-    rehearse,
-    uses_register,
-)
+from spectrace.core.tla.effects import list_effects, uses_register
+from spectrace.core.tla.replay import Behaviour, Inspector, ReplayError, is_level, rehearse
 from spectrace.core.tla.semantics import sets
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Step
@@ -70,7 +64,7 @@ class PlainWalks:
         self._replay = Replay(self._machine, options)
         self._first_registers = dict(self._evaluator.context.registers)
         self._is_repeatable = inspector.is_repeatable()
-        self._effects = [term for term in inspector.walk_terms() if term.kind is Kind.EFFECT]
+        self._effects = list_effects(inspector.model.list_searched_terms())
         self._simulator: Simulator | None = None
 
     @with_deep_stack
@@ -240,8 +234,7 @@ class PlainWalks:
         ):
             return None
         self._taken += 1
-        if not self._is_repeatable:
-            return self._machine.make_behaviour(self.replay(self._taken - 1))
         with rehearse(self._evaluator):
-            first, *others = (move.state or () for move in simulator.repeat(self._taken - 1)[1])
-        return Behaviour(first, tuple(map(Step, others)))
+            moves = simulator.repeat(self._taken - 1)[1]
+        states = [move.state for move in moves if move.state]
+        return Behaviour(states[0], tuple(map(Step, states[1:]))) if states else None

@@ -28,15 +28,18 @@ from spectrace.core.engines.results import Limits, Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
 from spectrace.core.system.clocks import perf_counter
+from spectrace.core.tla.effects import DRAWS, EffectRule, list_effects, list_terms, name_effect
 from spectrace.core.tla.replay import Behaviour, Failure, FailureKind, Inspector, rehearse
 from spectrace.core.tla.semantics.context import Statistics
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.model import Model
 
 if TYPE_CHECKING:
     from spectrace.core.engines.native.searching.checkpoint import SearchFolder
     from spectrace.core.engines.native.tla.run import TlaExploration
 
+ONLY_DRAWN = "only the values that were drawn are checked"
 TRIAL_SECONDS = 0.25  # of CPU time for the reference search: about what compiling costs at least
 TRIAL_TERMS = 8_000  # a model with more terms takes longer to compile, and gets a longer trial
 TRIAL_STATES = 5  # with fewer expanded states, its speed is not extrapolated
@@ -223,8 +226,6 @@ class ModelSearch:
             # A trace spec that stops itself may still reject its log by a temporal property.
             expanded = found.keep_expanded()
             check_liveness(self.evaluator, expanded, conclusion, self.options, self.end)
-            if conclusion.failure:
-                conclusion.result.stopped_by = "event"
         conclusion.result.seconds = {"explore": perf_counter() - started}
         conclusion.result.cpu_seconds = time.process_time() - cpu_started
         return conclusion
@@ -271,11 +272,10 @@ def complete_search(
     is_whole = result.stopped_by is None
     result.symmetry = model.symmetry is not None
     result.viewed = model.view is not None
-    draw = Inspector(model, evaluator).name_draw()
-    result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed or draw)
-    if is_whole and draw:
-        reason = f"{draw}: only the values that were drawn are checked"
-        _omit_states(result, reason, "choose among all values with \\E")
+    draws = _list_draws(model)
+    result.exhaustive = is_whole and not (result.cut or result.excluded or result.viewed or draws)
+    if conclusion.failure is None:
+        result.omit(*draws)
     if is_whole and not result.distinct_states:
         reason = "there is no initial state within the constraints, so nothing was explored"
         _omit_states(result, reason, "weaken them, or correct the initial predicate")
@@ -285,6 +285,22 @@ def complete_search(
     if has_passed and model.postconditions:
         with conclusion.catch_limits(), enforce_limits(end, memory_limit(limits.max_memory)):
             conclusion.failure = check_postconditions(evaluator)
+    if conclusion.holds and model.temporal_properties and EffectRule(model).obstacles:
+        conclusion.stop("effects")
+
+
+def _list_draws(model: Model) -> list[NotChecked]:
+    """An entry for each random operator, also in a constant or an assumption."""
+    constant = list_terms(*model.assumptions, *model.postconditions, model.symmetry)
+    entries: dict[str, NotChecked] = {}
+    for term in list_effects([*model.list_searched_terms(), *constant, *model.constant_draws]):
+        if (name := name_effect(term)) in DRAWS:
+            place = term.location.place if term.location else model.sources[0].name
+            warning = f"`{name}` at {place}: {ONLY_DRAWN}"
+            remedy = "choose with `\\E` to check them all"
+            entry = NotChecked(Unchecked.STATES, name, ONLY_DRAWN, remedy, place, warning=warning)
+            entries.setdefault(name, entry)
+    return list(entries.values())
 
 
 def check_postconditions(evaluator: Evaluator) -> Failure | None:

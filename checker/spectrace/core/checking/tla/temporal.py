@@ -2,7 +2,7 @@
 
 TLC looks for cycles in the graph that SYMMETRY has reduced, which can give a wrong verdict. Here
 the states are searched again without it. CONSTRAINT and VIEW are treated as by TLC, and the outcome
-says what that means for the verdict.
+says what that means for the verdict. Everything here evaluates the plain model of tla/effects.py.
 """
 
 from __future__ import annotations
@@ -41,26 +41,19 @@ from spectrace.core.checking.tla.prefixes import find_decisive_prefix, measure_n
 from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.core.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
 from spectrace.core.spec.semantics.lasso import Lasso
-from spectrace.core.tla.replay import (
-    Behaviour,
-    Failure,
-    Inspector,
-    ReplayError,
-    rehearse,
-    uses_register,
-)
+from spectrace.core.tla.effects import DRAWS, EffectRule, list_effects
+from spectrace.core.tla.replay import Behaviour, Failure, Inspector, ReplayError
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.model import Formula as Property
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
-from spectrace.core.tla.semantics.terms import TRUE, Kind, make, walk
 from spectrace.core.tla.semantics.values import State
 
 if TYPE_CHECKING:
     from spectrace.core.engines.native.tla.run import TlaExploration
 
 MAX_REFERENCE_STATES = 2_000  # for more, compiling the second search pays
-MAX_REPLAYS = 200  # of a lasso, if several steps lead to the same VIEW
+MAX_REPLAYS = 200  # of a lasso, if several steps lead to the same VIEW; of a step with chance
 
 CONSTRAINT_CAVEAT = (
     "Temporal properties were checked only on behaviours that never leave the constraints. "
@@ -81,7 +74,7 @@ SYMMETRY_CAVEAT = "Temporal properties were checked without SYMMETRY, on {:,} st
 
 @dataclass(frozen=True)
 class TemporalOutcome:
-    """With neither `failure` nor `stopped_by`, all temporal properties hold."""
+    """With neither `failure` nor `stopped_by`, the exact temporal properties hold."""
 
     failure: Failure | None = None
     """A violation that the reference evaluator has confirmed, or an evaluation error."""
@@ -106,14 +99,12 @@ def check_temporal(
 
     Raises BindError for a formula that is not valid, FormulaTooLarge, and ReplayError.
     """
-    check = TemporalCheck(evaluator, limits, threads)
+    check = TemporalCheck(evaluator, limits, threads, has_queue=not evaluator.model.symmetry)
     outcome = check.catch_stops(lambda: check.run(searched, may_compile))
     return replace(outcome, caveats=(*check.caveats, *outcome.caveats))
 
 
-def confirm_temporal(
-    evaluator: Evaluator, searched: TlaSearchResult | None, depth_first: bool = False
-) -> bool:
+def confirm_temporal(evaluator: Evaluator, searched: TlaSearchResult | None) -> bool:
     """Checks the temporal properties again without machine code, on the active meter.
 
     Returns whether they were decided. Raises Refuted if one is violated.
@@ -121,7 +112,7 @@ def confirm_temporal(
     check = TemporalCheck(evaluator, Limits(), threads=1)
     # The first check may not have needed an atom in a state in which it has no value.
     with suppress(EvaluationError, FormulaTooLarge), check.evaluator.session():
-        return check.confirm(searched, depth_first)
+        return not check.rule.obstacles and check.confirm(searched)
     return False
 
 
@@ -153,30 +144,21 @@ class TemporalCheck:
     accepted_stops: tuple[str, ...] = ()
     """What may end a second search without ending the check."""
 
-    def __init__(self, evaluator: Evaluator, limits: Limits, threads: int) -> None:
+    def __init__(
+        self, evaluator: Evaluator, limits: Limits, threads: int, has_queue: bool = False
+    ) -> None:
         self.has_symmetry = evaluator.model.symmetry is not None
         self.max_orbit = 1 + len(Canonicalizer(evaluator).permutations)
-        self.model = replace(
-            evaluator.model,
-            symmetry=None,
-            invariants=(),
-            initial_properties=(),
-            action_properties=(),
-            check_deadlock=False,
-        )
-        self._is_repeatable = Inspector(self.model, evaluator).is_repeatable()
-        if not self._is_repeatable:  # the steps may read a register that a property sets
-            self.model = replace(
-                self.model,
-                invariants=_keep_registers(evaluator.model.invariants),
-                initial_properties=_keep_registers(evaluator.model.initial_properties),
-                action_properties=_keep_registers(evaluator.model.action_properties),
-            )
-        self._recorded: TlaSearchResult | None = None  # the search behind a reference graph
+        self.rule = rule = EffectRule(evaluator.model)
+        refutable = rule.list_refutable(has_queue)
+        self.model = replace(rule.plain, symmetry=None, temporal_properties=refutable)
+        actions = zip(self.model.actions, evaluator.model.actions, strict=True)
+        self._written_actions = {plain.term: written.term for plain, written in actions}
         options = replace(evaluator.context.options, quiet=True)
         self.evaluator = Evaluator(self.model, options, evaluator.order)
         self.evaluator.context.registers = dict(evaluator.context.registers)
-        self._first_registers = evaluator.context.first_registers
+        self.evaluator.statistics.mode = evaluator.statistics.mode
+        self.evaluator.statistics.configuration = evaluator.statistics.configuration
         self.translator = Translator(self.evaluator)
         self.limits = limits
         self.threads = threads
@@ -202,6 +184,10 @@ class TemporalCheck:
             return TemporalOutcome(stopped_by="interrupt")
 
     def run(self, searched: TlaSearchResult | TlaExploration, may_compile: bool) -> TemporalOutcome:
+        is_reference = isinstance(searched, TlaSearchResult)
+        has_edges = not self.has_symmetry and (is_reference or searched.is_sequential)
+        if not (self.model.temporal_properties and (has_edges or self.rule.has_fixed_graph)):
+            return TemporalOutcome()
         fairness, properties = self._translate_all()
         is_native = True
         if isinstance(searched, TlaSearchResult):
@@ -210,18 +196,14 @@ class TemporalCheck:
         if is_native:
             from spectrace.core.engines.native.tla.heap import NotCompilable
 
-            # Only the reference search records the actions of steps that cannot be replayed.
-            tolerated = [ReplayError] if self.has_symmetry and not self._is_repeatable else []
-            with suppress(NotCompilable, *tolerated):
+            with suppress(NotCompilable):
                 return self._check_all(self._build_native_graph(searched), fairness, properties)
         return self._check_all(self._build_reference_graph(searched), fairness, properties)
 
-    def confirm(self, searched: TlaSearchResult | None, depth_first: bool) -> bool:
+    def confirm(self, searched: TlaSearchResult | None) -> bool:
         fairness, properties = self._translate_all()
         if searched is None or self.has_symmetry:
-            depth_first &= not self.has_symmetry  # as in the check; `TLCGet` depends on the order
-            options = TlaSearchOptions(keep_graph=True, depth_first=depth_first)
-            searched = search(self.evaluator, options)
+            searched = search(self.evaluator, TlaSearchOptions(keep_graph=True))
         if searched.stopped_by == "interrupt":
             raise KeyboardInterrupt
         if searched.outcome != "complete":
@@ -265,8 +247,10 @@ class TemporalCheck:
             try:
                 with name_formula(self.current.name), self._within_limits():
                     outcome = self._check(graph, formula_search, fairness, formula)
-            except ReplayError:
-                if model.view is None:
+            except (ReplayError, EvaluationError) as error:
+                if self.current in self.rule.obstacles:
+                    continue
+                if model.view is None or isinstance(error, EvaluationError):
                     raise
                 unconfirmed.append(VIEW_UNKNOWN_CAVEAT.format(self.current.name))
                 continue
@@ -312,9 +296,7 @@ class TemporalCheck:
 
     def _build_native_graph(self, searched: TlaSearchResult | TlaExploration | None) -> ModelGraph:
         translator = self.translator
-        has_effects = any(
-            term.has_effects for term in (*translator.state_terms, *translator.action_terms)
-        )
+        has_effects = list_effects([*translator.state_terms, *translator.action_terms])
         if self.has_symmetry or searched is None or isinstance(searched, TlaSearchResult):
             searched = self._explore_natively()
         assert searched.search
@@ -327,8 +309,7 @@ class TemporalCheck:
         exploration = TlaExploration(self.model, self.evaluator, deadlock=False)
         self.resources.callback(exploration.close)
         limits = replace(self.limits, time_limit=cap_timeout(self.end, None))
-        with rehearse(self.evaluator, self._first_registers):
-            outcome = exploration.run(limits, self.threads)
+        outcome = exploration.run(limits, self.threads)
         if outcome.kind is not None:  # an error that a symmetric state does not have
             failure = Inspector(self.model, self.evaluator).find_failure(outcome.states)
             raise _SearchStopped(TemporalOutcome(failure))
@@ -341,18 +322,15 @@ class TemporalCheck:
     ) -> ModelGraph:
         with self._within_limits():
             if isinstance(searched, TlaSearchResult) and searched.edges and not self.has_symmetry:
-                self._recorded = searched
                 return ReferenceGraph(searched, self.translator)
             options = TlaSearchOptions(
                 self.limits.max_states, self.limits.max_depth, keep_graph=True
             )
-            with rehearse(self.evaluator, self._first_registers):
-                searched = search(self.evaluator, options)
+            searched = search(self.evaluator, options)
             if searched.error:
                 raise searched.error
             if searched.stopped_by not in (None, *self.accepted_stops):
                 raise _SearchStopped(TemporalOutcome(stopped_by=searched.stopped_by))
-            self._recorded = searched
             return ReferenceGraph(searched, self.translator)
 
     # ── counterexamples ──
@@ -405,48 +383,37 @@ class TemporalCheck:
 
     def _replay(self, stored: list[State], loop: int | None, chooser: StepChooser) -> Behaviour:
         """A behaviour whose states have the same VIEW as these. Raises ReplayError."""
-        inspector = Inspector(self.model, self.evaluator)
+        model = self.model
+        if not self.rule.has_fixed_graph:  # the constraints have allowed the stored steps
+            model = replace(model, constraints=(), action_constraints=())
+        inspector = Inspector(model, self.evaluator)
         canonicalizer = Canonicalizer(self.evaluator)
 
         def key(state: State, level: int) -> object:
             self.evaluator.level = level
             return canonicalizer.key(state)
 
-        # Constraints have allowed the stored steps, and may now see other registers or statistics.
-        is_allowed = self.model.view is None and not self._is_repeatable
-        if is_allowed and self._recorded:
-            return Behaviour(stored[0], tuple(_follow_edges(self._recorded, stored)), loop)
-        state = inspector.replay(stored[:1]).initial
+        def match(state: State, level: int) -> Iterator[Step]:
+            for step in inspector.list_steps(state, level):
+                is_same = key(step.state, level + 1) == key(stored[level], level + 1)
+                if is_same and inspector.allows_step(state, step.state, level):
+                    yield replace(step, term=step.term and self._written_actions[step.term])
+
+        # What any draw gives is a step.
+        has_chance = self.rule.name_remaining(model.init, model.next) & DRAWS
+        tries = range(MAX_REPLAYS if has_chance else 1)
+        state = stored[0]
+        if not any(state in self.evaluator.initial_states() for _ in tries):
+            raise ReplayError("its first state is not initial")
         steps: list[Step] = []
         for level, wanted in enumerate(stored[1:], 1):
-            matches = [
-                step
-                for step in inspector.list_steps(state, level)
-                if key(step.state, level + 1) == key(wanted, level + 1)
-                and (is_allowed or inspector.allows_step(state, step.state, level))
-            ]
+            matches = next(filter(None, (list(match(state, level)) for _ in tries)), None)
             if not matches:
                 raise ReplayError(f"no action takes its step {level}")
             changing = [step for step in matches if step.state != state] or matches
             steps.append(chooser.choose(changing, wanted))
             state = steps[-1].state
         return Behaviour(stored[0], tuple(steps), loop)
-
-
-def _keep_registers(formulas: tuple[Property, ...]) -> tuple[Property, ...]:
-    """Those that use a register, changed so that they are always true."""
-    return tuple(
-        replace(formula, term=make(Kind.OR, formula.term, TRUE))
-        for formula in formulas
-        if any(uses_register(term) for term in walk([formula.term]) if term.kind is Kind.EFFECT)
-    )
-
-
-def _follow_edges(searched: TlaSearchResult, states: list[State]) -> Iterator[Step]:
-    number = searched.states.index(states[0])
-    for wanted in states[1:]:
-        number, step = next(edge for edge in searched.edges[number] if edge[1].state == wanted)
-        yield step
 
 
 class _JudgedLasso:
@@ -493,6 +460,7 @@ class _JudgedLasso:
     def _truth(self, atom: Atom, position: int) -> bool:
         evaluator = self.translator.evaluator
         self.enter(position)
+        evaluator.level = position + 1
         following = self.states[position + 1] if atom.is_action else None
         return evaluator.holds(self.translator.term_of(atom), self.states[position], following)
 

@@ -79,6 +79,8 @@ def describe_stop(result: Result) -> str:
     """Why a search ended without a verdict."""
     if result.stopped_by is None:
         return f"nothing was explored: {result.message}"
+    if result.stopped_by == "effects":
+        return "an effect leaves a temporal property undecided"
     return f"stopped by {STOPS.get(result.stopped_by, result.stopped_by)}, not exhaustive"
 
 

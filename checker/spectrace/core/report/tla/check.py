@@ -279,7 +279,7 @@ class TlaReport(SearchReport):
             text.format_count(result.distinct_states, "distinct state"),
             f"depth {result.depth}",
         ]
-        if result.stopped_by:
+        if result.stopped_by not in (None, "effects"):
             counts[1] += " so far"
         if result.cut:
             counts.append(f"{text.format_count(result.cut, 'transition')} cut")

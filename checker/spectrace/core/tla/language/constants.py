@@ -51,6 +51,7 @@ class ConstantFolder:
         self._evaluator = self._evaluator or Evaluator(self._declarations)
         try:
             value = self._evaluator.evaluate(self._finish(body))
+            self._declarations.constant_draws.append(body)
             return quote_value(value, self._evaluator, body.location)
         except EvaluationError:
             return body  # it is an error only where it is used

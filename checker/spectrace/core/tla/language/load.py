@@ -225,6 +225,7 @@ class LoadedSpec:
         self._strings = order_strings(config, root, loader.modules)
         declarations = Model(root.name, tuple(loader.sources), self._variables, self._strings)
         self._data_hashes = declarations.data_hashes
+        self._constant_draws = declarations.constant_draws
         folder = ConstantFolder(declarations, self._finish)
         fold = folder.fold if folds else lambda body: body
         self._expander = Expander(values, collect_overrides(config, root, loader), fold)
@@ -541,6 +542,7 @@ class LoadedSpec:
             warnings=tuple(self._loader.warnings),
             intended=tuple(config.intended),
             data_hashes=self._data_hashes,
+            constant_draws=self._constant_draws,
         )
         unused = list_unused_entries(self._expander)
         return replace(model, omissions=(*self._loader.omissions, *unused, *skipped))

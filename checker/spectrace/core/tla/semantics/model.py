@@ -141,6 +141,8 @@ class Model:
     algorithms: tuple[Algorithm, ...] = ()
     data_hashes: dict[str, str] = field(default_factory=dict, compare=False)
     """Of the files and environment variables that have been read so far. Copies share it."""
+    constant_draws: list[Term] = field(default_factory=list, compare=False)
+    """The random definitions that were replaced by one value while it was loaded."""
     mark_definitions: Callable[[], Term] = lambda: FALSE
     """Gives `next` with an ACTION term for every `Definition`. In place of each leaf of `next`, it
     has an ACTION term whose data is that leaf."""
@@ -157,6 +159,18 @@ class Model:
             above = [each for each in here if each.location.span.line <= location.span.line]
             here = sorted(above, key=lambda each: -each.location.span.line)
         return here[0].labels.get(location.definition) if here else None
+
+    def list_searched_terms(self) -> list[Term]:
+        """The terms that a search evaluates."""
+        formulas = (
+            *self.invariants,
+            *self.initial_properties,
+            *self.action_properties,
+            *self.constraints,
+            *self.action_constraints,
+            self.view,
+        )
+        return list(filter(None, [self.init, self.next, *(x.term for x in formulas if x)]))
 
     @property
     def texts(self) -> list[str]:

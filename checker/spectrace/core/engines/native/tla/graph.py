@@ -24,6 +24,7 @@ from spectrace.core.engines.native.tla.heap import STEPS, NotCompilable, reserve
 from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.engines.native.tla.search import TlaMemorySearch
 from spectrace.core.engines.native.tla.sequential import SequentialSearch
+from spectrace.core.tla.effects import list_effects
 from spectrace.core.tla.semantics.terms import Term
 from spectrace.core.tla.semantics.values import State
 
@@ -104,7 +105,7 @@ class TlaGraph:
         return self._evaluate(self._first_action + atom, sources, edges)
 
     def _compile(self, atoms: Sequence[Term]) -> None:
-        pure = [atom for atom in atoms if not atom.has_effects]
+        pure = [atom for atom in atoms if not list_effects([atom])]
         self._units.update(zip(pure, self._machine.add_formulas(pure), strict=True))
 
     def _locate_successors(self, edges: Edges) -> NDArray[np.int64]:

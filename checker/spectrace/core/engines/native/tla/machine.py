@@ -38,13 +38,12 @@ from spectrace.core.engines.native.tla.rewriting import Rewriter
 from spectrace.core.engines.native.tla.units import ACTION_NUMBER, Goal, Mode, Units
 from spectrace.core.system.cores import count_cores
 from spectrace.core.system.memory import UNLIMITED, address_space_left
-from spectrace.core.tla.semantics.builtins import GET_RECENT
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.expressions import literal_value
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
-from spectrace.core.tla.semantics.terms import LITERALS, Kind, Term, Variable, make, number, walk
+from spectrace.core.tla.semantics.terms import LITERALS, Kind, Term, Variable, make, number
 from spectrace.core.tla.semantics.values import Function, LazySet, State
 
 FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
@@ -131,10 +130,6 @@ class Machine:
         self.may_exit = self._rewriter.may_exit or for_init.may_exit
         self._rewriters = for_init, self._rewriter
         self.has_effects = any(term.has_effects for term in self._roots.values())
-        self.has_varying_steps = self.sets_registers or any(
-            map(_reads_clock_or_chance, walk(self._roots.values()) if self.has_effects else ())
-        )
-        """May a state have other steps when it is expanded again?"""
         self.canonicalizer = Canonicalizer(evaluator)
         self._group = self.canonicalizer.permutations
         self.layout = plan_layout(
@@ -159,7 +154,7 @@ class Machine:
         # With more threads than cores, one more would hardly get to run.
         in_background = 1 < threads <= count_cores()
         self.units.is_stateful = self._rewriter.is_stateful or for_init.is_stateful
-        self._first_registers = dict(evaluator.context.registers)
+        self.first_registers = dict(evaluator.context.registers)
         self.bank = bank = Bank(self.heap) if self.units.is_stateful else None
         if bank is not None:
             bank.words[RANDOM] = evaluator.context.options.seed % 2**64
@@ -266,7 +261,7 @@ class Machine:
         shared[h.ACTIONS] = self._counters
         shared[h.SKIPS_STUTTERING] = int(self._can_skip_stuttering())
         if self.bank is not None:
-            self.bank.update(self._first_registers)
+            self.bank.update(self.first_registers)
         self._linker.compile_pending()
 
     def stop_naming_actions(self) -> None:
@@ -504,11 +499,6 @@ class Machine:
             status = STEPS.complete_row(context.address, address_of(row))
         self.raise_error()
         return None if status else row
-
-
-def _reads_clock_or_chance(term: Term) -> bool:
-    is_effect = term.kind is Kind.EFFECT
-    return is_effect and (term.data in (GET_RECENT, "TLC!JavaTime") or "!Random" in term.data)
 
 
 def _flatten(view: Term) -> list[Term]:

@@ -14,7 +14,7 @@ from itertools import count
 from spectrace.core.engines.native.kernels.heap.sequential_fields import STATISTICS
 from spectrace.core.engines.native.tla.analysis import Analysis, list_updates, operator_of
 from spectrace.core.engines.native.tla.heap import NotCompilable
-from spectrace.core.tla.replay import uses_register
+from spectrace.core.tla.effects import uses_register
 from spectrace.core.tla.semantics.builtins import FACTORIAL_AT, GET_RECENT
 from spectrace.core.tla.semantics.terms import (
     BINDERS,

@@ -37,6 +37,7 @@ from spectrace.core.engines.native.tla.search import ActionTally, TlaMemorySearc
 from spectrace.core.engines.native.tla.sequential import SequentialMachine, SequentialSearch
 from spectrace.core.engines.profiles import ActionCounts
 from spectrace.core.system.clocks import perf_counter
+from spectrace.core.tla.effects import EffectRule
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Model
 from spectrace.core.tla.semantics.terms import Term
@@ -132,9 +133,10 @@ class TlaExploration(SearchRunner):
         tally = ActionTally(machine)
         if machine.has_effects or self.is_sequential:  # the order of evaluation matters
             threads = 1
-        if folder and machine.sets_registers:
+        if folder and machine.sets_registers and not EffectRule(self.model).is_resumable():
             raise UsageError(
-                "a search that uses TLCSet or _POSSIBLE cannot be saved", "leave out --save"
+                "a search whose verdict may depend on TLCSet or _POSSIBLE cannot be saved",
+                "leave out --save",
             )
         if folder and self.is_sequential:
             raise NotCompilable("it goes depth first, or the spec reads statistics")
@@ -172,12 +174,11 @@ class TlaExploration(SearchRunner):
 
     def _make_machine(self, threads: int, is_saved: bool) -> Machine:
         start = self.model, self.evaluator, self._memory
-        if not (self.depth_first or self.continues):
+        # Otherwise the graph is made by taking the steps again.
+        records_edges = self.model.temporal_properties and EffectRule(self.model).needs_order
+        if not (self.depth_first or self.continues or (records_edges and not is_saved)):
             with suppress(NotCompilable):  # the spec may need exact statistics
-                machine = Machine(*start, threads, self._tuning, bool(self.on_actions))
-                # Its graph would take the steps again.
-                if is_saved or not (machine.has_varying_steps and self.model.temporal_properties):
-                    return machine
+                return Machine(*start, threads, self._tuning, bool(self.on_actions))
         return SequentialMachine(*start, 1, self._tuning, bool(self.on_actions))
 
     @property
@@ -376,7 +377,5 @@ class TlaExploration(SearchRunner):
     def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> TlaGraph:
         """The graph of a search in memory."""
         assert isinstance(self.search, TlaMemorySearch)
-        if self.machine.has_varying_steps and not self.is_sequential:
-            raise NotCompilable("the steps from a state are not the same each time")
         make_graph = RecordedGraph if self.is_sequential else TlaGraph
         return make_graph(self.machine, self.search, state_atoms, action_atoms, self._searched)

@@ -83,6 +83,13 @@ def list_atoms(machine: Machine) -> Atoms:
     return atoms, machine.fallback.evaluator.order.list_texts()
 
 
+def list_registers(machine: Machine) -> list[tuple[Value, int]]:
+    """The key of each register that a search may set, and the id of its value."""
+    bank = machine.bank if machine.sets_registers else None
+    pairs = [(key, bank.words[bank.locate(key)]) for key in bank] if bank else []
+    return [pair for pair in pairs if pair[1]]  # the search may just have undone a write
+
+
 def adopt_atoms(machine: Machine, listed: Atoms) -> bool:
     """Gives ids to the atoms of another machine. Returns whether they are the same as there."""
     atoms, texts = listed
@@ -136,10 +143,15 @@ class FolderWithHeap(SearchFolder):
             self.heap_file.machine.heap.words[h.FUNCTIONS_BY_ID] = values.get("by_id", 1)
             if saved[0] not in WITHOUT_HEAP:
                 self.heap_file.load(self, values)
+            machine = self.heap_file.machine
+            for key, value in values.get("registers", []):
+                machine.first_registers[key] = machine.heap.decode(value)
         return saved
 
     def write(self, version: int, layout_hash: str, search: dict[str, Any]) -> None:
+        registers = list_registers(self.heap_file.machine)  # first, so their values are saved
         values = {} if version in WITHOUT_HEAP else self.heap_file.save(self)
+        values["registers"] = registers
         values["atoms"], values["texts"] = list_atoms(self.heap_file.machine)
         values["initial"] = self.heap_file.machine.initial_generated
         values["by_id"] = self.heap_file.machine.heap.words[h.FUNCTIONS_BY_ID]

@@ -1,0 +1,231 @@
+"""The one rule that says with which effects temporal properties are checked exactly.
+
+A temporal check evaluates steps and formulas again, in another order than the search. So it gets a
+*plain* model: each effect whose value is known beforehand is replaced by that value, and a
+condition that then decides nothing is dropped. A property is exact if no effect remains in it, in
+the fairness, or in what makes the graph. An operator that is not listed here always remains.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from functools import cached_property
+
+from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.tla.semantics.model import Formula, Model
+from spectrace.core.tla.semantics.terms import TRUE, Function, Kind, Term, make, walk
+
+GET = "TLC!TLCGet"
+LEVEL = 'TLCGet("level")'
+QUEUE = 'TLCGet("queue")'
+DRAWS = frozenset({"RandomElement", "RandomSubset", "RandomSetOfSubsets"})
+
+_ALWAYS_TRUE = frozenset(
+    {
+        *("TLC!PrintT", "TLC!TLCSet", "TLCExt!TLCDefer", "_Possible!_Track"),
+        *("CSV!CSVWrite", "CSV!CSVWriteRecord", "Json!JsonSerialize", "Json!ndJsonSerialize"),
+    }
+)
+_SETTERS = ("TLC!TLCSet", "TLCExt!TLCGetAndSet")
+_GETTERS = (GET, "TLCExt!TLCGetOrDefault")
+_SETTINGS = ("config", "revision", "-D")
+_FILE_READERS = ("CSV!CSVRead", "CSV!CSVRecords", "IOUtils!Deserialize")
+_JSON_READERS = ("Json!JsonDeserialize", "Json!ndJsonDeserialize")  # these count as constants
+
+
+def name_effect(effect: Term) -> str:
+    """Such as `RandomElement` or `TLCGet("level")`."""
+    name: str = effect.data.partition("!")[2]
+    if effect.data == GET and effect.operands[0].kind is Kind.STRING:
+        return f'{name}("{effect.operands[0].data}")'
+    return name
+
+
+def uses_register(effect: Term) -> bool:
+    """May it read or write a register, and not only a fact such as `TLCGet("duration")`?"""
+    if effect.data in ("TLC!TLCGet", "TLC!TLCSet"):
+        key = effect.operands[0]
+        return key.kind is not Kind.STRING or key.data.startswith(("s:", "-D", "all"))
+    return bool(effect.data.startswith(("TLCExt!TLCGet", "_Possible!")))
+
+
+def writes_file(effect: Term) -> bool:
+    return "Serialize" in effect.data or "Write" in effect.data
+
+
+def list_effects(roots: Iterable[Term | None]) -> list[Term]:
+    terms = walk(root for root in roots if root and root.has_effects)
+    return [term for term in terms if term.kind is Kind.EFFECT]
+
+
+def list_terms(*formulas: Formula | None) -> list[Term]:
+    return [formula.term for formula in formulas if formula]
+
+
+class EffectRule:
+    """Its methods take the formulas of `plain`."""
+
+    def __init__(self, model: Model) -> None:
+        self._model = model
+        self._temporal = list_effects(list_terms(*model.fairness, *model.temporal_properties))
+        searched = [*model.list_searched_terms(), *list_terms(model.periodic)]
+        effects = list_effects(searched) + self._temporal
+        self._set_keys = {term.operands[0] for term in effects if term.data in _SETTERS}
+        self._writes_files = any(map(writes_file, effects))
+        self._erased: dict[Term, Term] = {}
+        self._functions: dict[Function, Function] = {}
+
+    @cached_property
+    def plain(self) -> Model:
+        """The model with the same graph and temporal properties, and without other properties."""
+        model = self._model
+        return replace(
+            model,
+            init=model.init and self._erase(model.init),
+            next=model.next and self._erase(model.next),
+            actions=tuple(replace(each, term=self._erase(each.term)) for each in model.actions),
+            fairness=self._erase_all(*model.fairness),
+            temporal_properties=self._erase_all(*model.temporal_properties),
+            constraints=self._erase_all(*model.constraints),
+            action_constraints=self._erase_all(*model.action_constraints),
+            view=model.view and self._erase_all(model.view)[0],
+            invariants=(),
+            initial_properties=(),
+            action_properties=(),
+            check_deadlock=False,
+        )
+
+    def _list_remaining(self, *roots: Term | None) -> list[Term]:
+        terms = walk(filter(None, roots)) if self._writes_files else ()
+        return list_effects(roots) + [term for term in terms if term.data in _JSON_READERS]
+
+    def name_remaining(self, *roots: Term | None) -> set[str]:
+        return set(map(name_effect, self._list_remaining(*roots)))
+
+    @cached_property
+    def has_fixed_graph(self) -> bool:
+        """Does every breadth-first search find the same states and edges?"""
+        return self.name_remaining(*self.plain.list_searched_terms()) <= {LEVEL}
+
+    @property
+    def needs_order(self) -> bool:
+        """Can a lasso be found only in a graph that is recorded in the order of TLC?"""
+        refutable = self.list_refutable(has_queue=True)
+        reads_queue = refutable != self.list_refutable(has_queue=False)
+        return bool(refutable) and (reads_queue or not self.has_fixed_graph)
+
+    @cached_property
+    def obstacles(self) -> dict[Formula, Term]:
+        """Each temporal property that is not exact, with the first effect that prevents it."""
+        plain = self.plain
+        shared = self._list_remaining(*plain.list_searched_terms(), *list_terms(*plain.fairness))
+        # TLC evaluates temporal formulas during its search, so other properties see their writes.
+        if any(uses_register(term) or writes_file(term) for term in self._temporal):
+            shared += [
+                term for term in self._list_read() if term.data != GET or uses_register(term)
+            ]
+        return {
+            each: effects[0]
+            for each in plain.temporal_properties
+            if (effects := self._list_remaining(each.term) + shared)
+        }
+
+    def list_refutable(self, has_queue: bool) -> tuple[Formula, ...]:
+        """The temporal properties for which a lasso can be confirmed, exact or not.
+
+        A replay knows its level, and can draw again. has_queue: is the graph that of the search?
+        """
+        plain = self.plain
+        if not self.name_remaining(plain.init, plain.next) <= {LEVEL, *DRAWS}:
+            return ()
+        known = {LEVEL, QUEUE} if has_queue else {LEVEL}
+        return tuple(
+            each
+            for each in plain.temporal_properties
+            if self.name_remaining(*list_terms(each, *plain.fairness)) <= known
+        )
+
+    def is_resumable(self) -> bool:
+        """Is it harmless for every verdict if a search takes some steps twice?"""
+        return set(map(name_effect, self._list_read())) <= {LEVEL, *DRAWS}
+
+    def _list_read(self) -> list[Term]:
+        """The effects that the verdict on safety may depend on."""
+        model = self._model
+        terms = [*model.list_searched_terms(), *list_terms(*model.postconditions, model.periodic)]
+        return self._list_remaining(*map(self._erase, terms))
+
+    def list_not_checked(self) -> list[NotChecked]:
+        entries: dict[str, NotChecked] = {}
+        for formula, effect in self.obstacles.items():
+            name = name_effect(effect)
+            remedy = "choose with `\\E`" if name in DRAWS else "keep that value in a variable"
+            if effect.data == GET and not uses_register(effect):
+                remedy += ', or let it decide only about `TLCSet("exit", TRUE)`'
+            reason = f"behaviours cannot be checked exactly with `{name}`"
+            place = (effect.location or formula.location).place
+            entry = NotChecked(Unchecked.PROPERTY, formula.name, reason, remedy, place)
+            entries.setdefault(formula.name, entry)
+        return list(entries.values())
+
+    # ── erasing ──
+
+    def _erase_all(self, *formulas: Formula) -> tuple[Formula, ...]:
+        return tuple(replace(formula, term=self._erase(formula.term)) for formula in formulas)
+
+    def _erase(self, term: Term) -> Term:
+        if not term.has_effects:
+            return term
+        if term not in self._erased:
+            data = self._erase_function(term.data) if term.kind is Kind.CALL else term.data
+            operands = map(self._erase, term.operands)
+            plain = make(term.kind, *operands, data=data, location=term.location)
+            self._erased[term] = self._evaluate(plain) if term.kind is Kind.EFFECT else _fold(plain)
+        return self._erased[term]
+
+    def _erase_function(self, old: Function) -> Function:
+        if old not in self._functions:
+            new = Function(old.name, old.parameters, old.free, old.level, old.has_effects)
+            self._functions[old] = new
+            new.body = self._erase(old.body)
+        return self._functions[old]
+
+    def _evaluate(self, effect: Term) -> Term:
+        """Its value as a term without the effect, if that is known."""
+        if effect.data in _ALWAYS_TRUE:
+            return TRUE
+        if effect.data == "TLC!Print":
+            return _as_value(effect.operands[1])
+        if effect.data == "TLCExt!AssertEq":
+            return _as_value(make(Kind.EQUAL, *effect.operands, location=effect.location))
+        if self._is_constant(effect):
+            return make(Kind.BUILTIN, *effect.operands, data=effect.data, location=effect.location)
+        return effect
+
+    def _is_constant(self, effect: Term) -> bool:
+        """Does it read a file, a setting or a register that the search leaves alone?"""
+        if effect.data in _FILE_READERS:
+            return not self._writes_files
+        if effect.data not in _GETTERS:
+            return False
+        key = effect.operands[0]
+        is_setting = key.kind is Kind.STRING and key.data.startswith(_SETTINGS)
+        are_keys_known = all(other.kind in (Kind.NUMBER, Kind.STRING) for other in self._set_keys)
+        is_never_set = are_keys_known and key not in self._set_keys
+        return is_never_set and (is_setting or key.kind is Kind.NUMBER)
+
+
+def _as_value(term: Term) -> Term:
+    """An action only tests the argument of an operator: that neither branches nor assigns."""
+    return term if term is TRUE else make(Kind.BUILTIN, term, data="TLCExt!TLCNoOp")
+
+
+def _fold(term: Term) -> Term:
+    """TRUE, if the term is true whatever its other operands are."""
+    are_true = [operand is TRUE for operand in term.operands]
+    if term.kind in (Kind.IF, Kind.IMPLIES, Kind.FORALL):
+        return TRUE if all(are_true[1:]) else term
+    if term.kind in (Kind.AND, Kind.OR):
+        return TRUE if (all if term.kind is Kind.AND else any)(are_true) else term
+    return term
