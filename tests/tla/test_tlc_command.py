@@ -378,7 +378,8 @@ def test_an_endless_search_is_stopped_and_recovered() -> None:
 @pytest.mark.slow
 def test_a_finished_search_leaves_no_checkpoint() -> None:
     assert run(BEHAVIOUR, "-checkpoint 5").verdict == "holds"
-    Path("Test.tla").write_text(module_text(BODY.partition("Prints")[0] + "Notes == TLCSet(1, n)"))
+    notes = "Notes == TLCSet(1, n) /\\ TLCGet(1) = n"
+    Path("Test.tla").write_text(module_text(BODY.partition("Prints")[0] + notes))
     result = run(BEHAVIOUR + "CONSTRAINT Notes", "-checkpoint 5")
     assert result.verdict == "holds" and "Warning: No checkpoints are made" in str(result)
     assert not Path("states").exists()
