@@ -44,7 +44,7 @@ from spectrace.core.tla.semantics.expressions import literal_value
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
 from spectrace.core.tla.semantics.terms import LITERALS, Kind, Term, Variable, make, number
-from spectrace.core.tla.semantics.values import Function, LazySet, State
+from spectrace.core.tla.semantics.values import Function, LazySet, State, Value
 
 FORMAT_VERSION = 3  # of ids, objects and rows; saved searches are valid only under the same one
 ADDRESS_SHARE = 10  # under `ulimit -v`; the heap reserves three times what it may use
@@ -154,7 +154,9 @@ class Machine:
         # With more threads than cores, one more would hardly get to run.
         in_background = 1 < threads <= count_cores()
         self.units.is_stateful = self._rewriter.is_stateful or for_init.is_stateful
-        self.first_registers = dict(evaluator.context.registers)
+        self._first_registers = dict(evaluator.context.registers)
+        self.saved_registers: dict[Value, Value] = {}
+        """Those of the search that is resumed."""
         self.bank = bank = Bank(self.heap) if self.units.is_stateful else None
         if bank is not None:
             bank.words[RANDOM] = evaluator.context.options.seed % 2**64
@@ -261,7 +263,7 @@ class Machine:
         shared[h.ACTIONS] = self._counters
         shared[h.SKIPS_STUTTERING] = int(self._can_skip_stuttering())
         if self.bank is not None:
-            self.bank.update(self.first_registers)
+            self.bank.update(self._first_registers)
         self._linker.compile_pending()
 
     def stop_naming_actions(self) -> None:

@@ -145,7 +145,7 @@ class FolderWithHeap(SearchFolder):
                 self.heap_file.load(self, values)
             machine = self.heap_file.machine
             for key, value in values.get("registers", []):
-                machine.first_registers[key] = machine.heap.decode(value)
+                machine.saved_registers[key] = machine.heap.decode(value)
         return saved
 
     def write(self, version: int, layout_hash: str, search: dict[str, Any]) -> None:

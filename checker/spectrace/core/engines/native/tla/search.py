@@ -11,6 +11,7 @@ import numpy as np
 from spectrace.core.engines.native.kernels import fields as k
 from spectrace.core.engines.native.kernels.event_fields import CUT
 from spectrace.core.engines.native.kernels.heap import heap_fields as h
+from spectrace.core.engines.native.searching.checkpoint import SavedLevels
 from spectrace.core.engines.native.searching.search import MemorySearch, SearchOutcome
 from spectrace.core.engines.native.searching.states import StateStore
 from spectrace.core.engines.native.searching.worker import Rows
@@ -40,6 +41,11 @@ class TlaMemorySearch(MemorySearch):
             return super().run()
         finally:
             fallback.synchronise = outer
+
+    def _resume(self, saved: SavedLevels) -> str | None:
+        if self._machine.bank is not None:  # the initial predicate has been evaluated again
+            self._machine.bank.update(self._machine.saved_registers)
+        return super()._resume(saved)
 
     def _synchronise(self) -> None:
         """Tells the running kernel whether to exit."""
