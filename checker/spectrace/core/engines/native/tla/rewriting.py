@@ -164,7 +164,7 @@ class Rewriter:
         if _has_register(term, GET, string("duration")):
             return make(Kind.EFFECT, register, data=GET_RECENT)
         if register.kind is not Kind.STRING:
-            self.uses_level = True  # it might be that
+            self.uses_level |= term.data == GET  # it might be that
             return term
         if register.data in self.refused or (term.data == SET and register.data in STATISTICS):
             raise NotCompilable(f'the register "{register.data}" needs the reference search')
