@@ -137,7 +137,9 @@ class Session(TlaLoader):
                     "stale: use `spectrace tlc --translate`"
                 )
                 self.writer.write_warning(text, is_urgent=True)
-        for warning in model.warnings:
+        entries = mark_intended(model.omissions, model.intended)
+        intended = {entry.warning for entry in entries if entry.intended}
+        for warning in (each for each in model.warnings if each not in intended):
             text = warning.replace(CHOICES, f"{CHOICES}, or use `spectrace tlc --translate`")
             self.writer.write_warning(text, is_urgent=warning.startswith(urgent))
 

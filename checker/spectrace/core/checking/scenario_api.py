@@ -22,6 +22,7 @@ from spectrace.core.models.outcomes import ScenarioOutcome
 from spectrace.core.models.presenter import Presenter
 from spectrace.core.report import text as report
 from spectrace.core.report.account import intend
+from spectrace.core.report.text.traces import LOOP_HEADING, STUTTERING
 from spectrace.core.system.clocks import perf_counter
 
 if TYPE_CHECKING:
@@ -242,11 +243,12 @@ def scenario(
 
 
 def _list_dropped(steps: str | Sequence[str], kept: str) -> list[str]:
-    """The lines beside numbered steps that a trace would not have: it indents all but its steps."""
+    """The lines beside numbered steps that are neither steps nor a part of a printed trace."""
     paragraphs = re.split(r"\n\s*\n", steps if isinstance(steps, str) else "\n".join(steps))
     blocks = [paragraph.split("\n") for paragraph in paragraphs]
     lines = [line for block in blocks if any(map(NUMBERED.fullmatch, block)) for line in block]
-    return [line for line in lines if line[:1].isalpha() and line not in kept.split("\n")]
+    known = {"initially", LOOP_HEADING, STUTTERING, *kept.split("\n")}
+    return [line for line in lines if line[:1].isalpha() and line not in known]
 
 
 def join_steps(steps: str | Sequence[str]) -> str:

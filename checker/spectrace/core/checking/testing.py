@@ -27,6 +27,7 @@ from spectrace.core.checking.search import check_model
 from spectrace.core.engines.results import Limits, Progress, Result, Verdict
 from spectrace.core.models.loading.tla_options import LoadOptions
 from spectrace.core.report import text as report
+from spectrace.core.report.account import ASKED_ELSEWHERE
 from spectrace.core.report.expectations import find_mismatches, get_count, verdict_of
 from spectrace.core.report.failures import failure_from
 from spectrace.core.report.search import SearchReport
@@ -243,7 +244,8 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     case.bound = checked.bound
     case.view = checked.view
     case.caveat = checked.caveat
-    case.not_checked = list(checked.not_checked)
+    # The other instances are tested too.
+    case.not_checked = [entry for entry in checked.not_checked if entry.reason != ASKED_ELSEWHERE]
     if result.reduced:
         case.orbits = None
     elif result.symmetry:

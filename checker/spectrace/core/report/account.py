@@ -16,6 +16,7 @@ from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import InstanceDecl, Model
 from spectrace.core.spec.typed.view import ignored_variables
 
+ASKED_ELSEWHERE = "left to the instances that ask for it"
 USE_CHECK = "use `spectrace check`"
 NOT_IN_WALKS = "not evaluated by random walks"
 WALK_MORE = "walk more, or use `spectrace check`"
@@ -93,7 +94,7 @@ def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str,
     declared = model.instances.get(instance.name, InstanceDecl(instance.name))
     others = [other for other in model.instances.values() if other is not declared]
     if any(name in other.asks for other in others):
-        return "left to the instances that ask for it", "choose one of them with -i", True
+        return ASKED_ELSEWHERE, "choose one of them with -i", True
     if name not in _find_properties(instance.model):
         is_covered = any(not set(declared.hidden) & set(other.hidden) for other in others)
         return "it reads a hidden ghost", "check an instance without `hide`", is_covered

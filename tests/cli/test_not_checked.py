@@ -1,0 +1,143 @@
+"""What the commands of the checker list as not checked, and what `--strict` makes of it."""
+
+import json
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+from xml.etree import ElementTree
+
+import pytest
+from called import Command
+
+import spectrace
+
+DIAL = """protocol dial
+param resets: bool = true
+var turns: 0..2 = 0
+action Turn
+    turns := (turns + 1) % 3
+action Reset
+    require resets
+    require turns > 2
+    turns := 0
+invariant Small: turns < 3
+instance plain: expect holds
+instance declared: not_checked "action:Re*"
+instance off: resets = false
+"""
+BEHAVIOUR = """CONSTANT N
+VARIABLE x
+Up == x < 2 /\\ x' = x + 1
+Back == x = 2 /\\ x' = 0
+Skip == N > 1 /\\ x' = 2
+Spec == x = 0 /\\ [][Up \\/ Back \\/ Skip]_x
+"""
+
+
+@pytest.fixture(autouse=True)
+def dial(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    Path("dial.spec").write_text(DIAL)
+
+
+def write_module(config: str, body: str = "") -> str:
+    Path("M.tla").write_text(f"---- MODULE M ----\nEXTENDS Integers\n{BEHAVIOUR}{body}\n====\n")
+    Path("M.cfg").write_text(config)
+    return "M.tla"
+
+
+def summarise(result) -> list[tuple[str, str, bool]]:
+    return [(entry.kind, entry.subject, entry.intended) for entry in result.not_checked]
+
+
+@pytest.mark.parametrize("engine", ["native", "python"])
+@pytest.mark.parametrize(("instance", "code"), [("plain", 20), ("declared", 0), ("off", 0)])
+def test_an_action_that_never_happens(instance: str, code: int, engine) -> None:
+    result = spectrace.check("dial.spec", instance, engine=engine, strict=True)
+    assert summarise(result) == [("action", "Reset", code == 0)]
+    assert (result.verdict, result.exit) == ("holds", code)
+    assert str(result).count("Reset") == 1 and ("--strict" in str(result)) == bool(code)
+
+
+def test_the_item_of_an_instance_is_formatted(cli: Command, tmp_path: Path) -> None:
+    file = tmp_path / "dial.spec"
+    file.write_text(DIAL.replace('not_checked "', 'not_checked    "'))
+    assert cli("fmt", file).code == 0
+    assert 'instance declared: not_checked "action:Re*"' in file.read_text()
+
+
+@pytest.mark.parametrize(
+    ("config", "body", "entries"),
+    [
+        ("N = 2", "", []),
+        ("N = 1", "", [("action", "Skip", True)]),
+        ("N = 2 Back <- No", "No == 1 > 2 /\\ x' = 0", [("action", "No", False)]),
+        ("N = 2 N <- Three", "Three == 3", [("configuration", "N", False)]),
+        ("N = 2 Nat <- Three", "Three == 0..3", [("configuration", "Nat", False)]),
+        ("N = 2 M = 1 \\* not_checked: a, M", "", [("configuration", "M", True)]),
+        ("N = 2", "AXIOM N > 5", [("assumption", "M!ASSUME", False)]),
+        (
+            "N = 2 CONSTRAINT Low",
+            "Low == x < 2",
+            [("states", "states", True), ("action", "Back", False)],
+        ),
+        ("N = 2 CHECK_DEADLOCK FALSE", "", [("deadlock", "deadlock", True)]),
+    ],
+)
+def test_a_configuration(config: str, body: str, entries: list) -> None:
+    module = write_module(f"SPECIFICATION Spec CONSTANT {config}", body)
+    assert summarise(spectrace.check(module)) == entries
+    run = spectrace.tlc([module])
+    assert run.exit == 0 and summarise(run) == entries
+    assert ("Warning:" in str(run)) == any(not is_intended for *_, is_intended in entries)
+
+
+def test_a_value_from_the_command_line_that_nothing_reads() -> None:
+    module = write_module("SPECIFICATION Spec CONSTANT N = 2 K = 1", "CONSTANT K")
+    result = spectrace.check(module, sizes={"K": 5}, strict=True)
+    assert summarise(result) == [("configuration", "K", False)] and result.exit == 20
+
+
+def test_a_configuration_without_a_behaviour_uses_no_postcondition() -> None:
+    Path("M.tla").write_text("---- MODULE M ----\nNo == FALSE\n====\n")
+    Path("M.cfg").write_text("POSTCONDITION No")
+    assert summarise(spectrace.check("M.tla")) == [("property", "No", False)]
+
+
+def test_a_step_that_a_numbered_scenario_drops() -> None:
+    result = spectrace.scenario("dial.spec", ["1  Turn", "Reset"], strict=True)
+    assert summarise(result) == [("event", "Reset", False)] and result.exit == 20
+    Path("low.spec").write_text(DIAL.replace("turns < 3", "turns < 2"))
+    printed = str(spectrace.check("low.spec", engine="python"))
+    assert spectrace.scenario("low.spec", printed, strict=True).exit == 0
+
+
+@pytest.mark.parametrize("strict", [False, True])
+def test_the_reports_for_ci(strict: bool) -> None:
+    tests = spectrace.test("dial.spec", strict=strict)
+    assert (tests.verdict, tests.exit) == ("as_expected", 20 if strict else 0)
+    level = "error" if strict else "warning"
+    (annotation,) = tests.github().splitlines()
+    assert annotation.startswith(f"::{level} file=dial.spec,line=6,") and "Reset" in annotation
+    (finding,) = json.loads(tests.sarif())["runs"][0]["results"]
+    assert (finding["ruleId"], finding["level"]) == ("not-checked", level)
+    junit = ElementTree.fromstring(tests.junit())
+    assert len(junit.findall(".//error")) == strict and len(junit.findall(".//system-out")) == 3
+
+
+def test_a_count_that_is_never_compared() -> None:
+    Path("dial.spec").write_text(f"{DIAL}    expect holds\n    length 7\n")
+    assert ("configuration", "length", False) in summarise(spectrace.test("dial.spec").cases[-1])
+
+
+@pytest.mark.slow
+def test_a_sweep_stores_its_entries() -> None:
+    plan = {"run": {"spec": "dial.spec"}}
+    for ran in (1, 0):
+        result = spectrace.sweep(plan, jobs=1, store="runs.sqlite", strict=True)
+        assert (result.ran, result.exit) == (ran, 20)
+        assert [entry["subject"] for entry in result.data()["runs"][0]["not_checked"]] == ["Reset"]
+    with closing(sqlite3.connect("runs.sqlite")) as store, store:  # as an earlier release wrote it
+        store.execute("UPDATE runs SET figures = json_remove(figures, '$.not_checked')")
+    result = spectrace.sweep(plan, jobs=1, store="runs.sqlite")
+    assert (result.ran, result.exit) == (0, 0) and summarise(result) == [("result", "dial", False)]
