@@ -312,4 +312,4 @@ def test_warnings(check: Any, tmp_path: Path, capsys: pytest.CaptureFixture[str]
     ]:
         assert warning in check(content).data()["warnings"][0]
     assert run(["linearizable", str(tmp_path / "h")]) == 0
-    assert "warning: " in capsys.readouterr().out
+    assert "not checked: event truncated" in capsys.readouterr().out

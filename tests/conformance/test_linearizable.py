@@ -413,7 +413,7 @@ def test_any_spec_of_operations_is_an_object(write: Any, tmp_path: Path) -> None
 
 
 def test_a_recorded_history_and_one_with_a_stale_read(capsys: Any, snapshot: Any) -> None:
-    assert run(["linearizable", str(TRACES / "etcd.ndjson")]) == 0
+    assert run(["linearizable", str(TRACES / "etcd.ndjson"), "--strict"]) == 0
     report = linearizable(str(TRACES / "stale_read.ndjson"), "register")
     line = json.loads((TRACES / "stale_read.ndjson").read_text().split("\n")[0])["line"]
     assert report.witness and report.witness.operation["return"] == line

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Unpack
@@ -43,6 +43,7 @@ def linearizable(
     uncertainty: float | str = 0.0,
     time_limit: float | None = None,
     isolation: str | None = None,
+    not_checked: Sequence[str] = (),
     strict: bool = False,
     **tla: Unpack[TlaKeywords],
 ) -> HistoryResult | IsolationResult:
@@ -64,6 +65,7 @@ def linearizable(
         isolation: check transactions for "serializable", "snapshot-isolation" or "read-committed"
             instead of strict serializability.
         config, library: for an object in TLA+, as for `check`.
+        not_checked: the entries of the result's `not_checked` that are intended.
         strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises UsageError for a history that cannot be read, whatever `bind` raises, and NoReplyError
@@ -85,7 +87,9 @@ def linearizable(
         logs = [Log(name) for name in names]
         recorded = read_history(logs, whole, skew, first_values.values)
     if level:
-        return check_isolation(recorded, level, whole, first_values, started, deadline)
+        isolated = check_isolation(recorded, level, whole, first_values, started, deadline)
+        isolated.intended = not_checked
+        return isolated
 
     def check(reading: History) -> HistoryResult:
         parts: dict[str, Subhistory] = {}
@@ -108,7 +112,7 @@ def linearizable(
         now = perf_counter()
         limit = None if deadline is not None and now >= deadline else max_states
         first_object, _ = objects[0]
-        return HistoryResult(
+        result = HistoryResult(
             reading,
             first_object,
             parts,
@@ -119,6 +123,8 @@ def linearizable(
             interrupted,
             accepted,
         )
+        result.intended = not_checked
+        return result
 
     result = check(recorded)
     if not recorded.questions or result.verdict == "inconclusive":

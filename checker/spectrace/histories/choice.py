@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
 from pathlib import Path
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
 from spectrace.core.models.loading.api import load, model_of
 from spectrace.core.models.loading.instances import locating_errors
 from spectrace.core.models.loading.tla_options import TlaOptions
@@ -22,7 +23,12 @@ from spectrace.histories.objects.json_values import format_key, format_value, id
 from spectrace.histories.objects.linearize import (
     Subhistory,
 )
-from spectrace.histories.objects.operations import ClientOperation, History, select_named
+from spectrace.histories.objects.operations import (
+    DECLARE,
+    ClientOperation,
+    History,
+    select_named,
+)
 from spectrace.histories.objects.plain_register import ACTIONS, AcceptedKey, PlainRegister
 from spectrace.histories.objects.queue import Queue, Stack, without_unobserved
 from spectrace.histories.objects.replies import resolve_outer_keys
@@ -114,7 +120,7 @@ def choose_objects(
     if spec is None and (spec := _find_matching_object(operations)) == STACK:
         spec = _choose_container(history, operations)
     if spec == NAME:
-        history.warnings += resolve_outer_keys(operations, whole)
+        history.omissions += resolve_outer_keys(operations, whole)
         store = StoreObject(operations, initial)
         operations = list(filter(store.matters, operations))
         connected = [operations] if whole else components(store, operations)
@@ -124,6 +130,8 @@ def choose_objects(
         from spectrace.histories.tla import TlaObject
 
         obj = TlaObject(tla, operations, initial.values)
+        places = {prop.name: prop.place for prop in obj.machine.properties}
+        _omit_properties(history, {**places, **obj.machine.liveness}, obj.machine.intended)
         return [(obj, {"": operations} if obj.has_keys else groups)]
     is_long = len(operations) >= quick_search.MIN_OPERATIONS
     if is_long and spec in tuple(ACTIONS) and not instance:
@@ -135,7 +143,15 @@ def choose_objects(
         remaining = set(map(id, chain.from_iterable(groups.values())))
         operations = [op for op in operations if id(op) in remaining] if remaining else []
     if spec is not None or not operations:
-        return [(_load_object(spec or OBJECTS[0], operations, instance, initial), groups)]
+        typed = _load_object(spec or OBJECTS[0], operations, instance, initial)
+        if spec not in (None, *OBJECTS):
+            model = typed.model
+            claims = (*model.properties, *model.temporal, *model.refinements)
+            places = {
+                x.name: model.place(x) for x in claims if getattr(x, "kind", "") != "reachable"
+            }
+            _omit_properties(history, places, typed.instance.intended)
+        return [(typed, groups)]
     # each key is an object of its own, perhaps of another kind
     by_object: dict[str, dict[str, list[ClientOperation]]] = {}
     for k, group in groups.items():
@@ -148,6 +164,13 @@ def choose_objects(
             name = _choose_container(history, own_operations)
         objects.append((_load_object(name, own_operations, instance, initial), own_groups))
     return objects
+
+
+def _omit_properties(history: History, places: dict[str, str], intended: Sequence[str]) -> None:
+    reason = "only the actions of the object are used"
+    remedy = f"leave it to `spectrace check`, and {DECLARE}"
+    entries = (NotChecked(Unchecked.PROPERTY, x, reason, remedy, places[x]) for x in places)
+    history.omissions += mark_intended(entries, intended)
 
 
 def _group_by_key(operations: list[ClientOperation]) -> dict[str, list[ClientOperation]]:
@@ -166,7 +189,7 @@ def _load_object(
     operations: list[ClientOperation],
     instance: str | None,
     initial: InitialValues,
-) -> SpecObject:
+) -> TypedObject:
     model = model_of(spec)
     with locating_errors(model, given=True):
         obj = TypedObject(model, operations, instance, initial.values)

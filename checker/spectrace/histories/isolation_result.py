@@ -10,8 +10,10 @@ from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.not_checked import Unchecked
 from spectrace.core.report.units import format_count, format_seconds
 from spectrace.core.system.clocks import perf_counter
+from spectrace.histories.accounted import AccountedResult
 from spectrace.histories.isolation.anomalies import (
     LEVELS,
     READ_COMMITTED,
@@ -24,10 +26,9 @@ from spectrace.histories.isolation.any_initial import find_anomaly_from_any_star
 from spectrace.histories.isolation.check import find_anomaly
 from spectrace.histories.isolation.runs import TooManyOrders
 from spectrace.histories.isolation.transactions import Transaction, key_text, read_transactions
-from spectrace.histories.objects.caveats import reading_warnings
 from spectrace.histories.objects.initial_values import InitialValues
-from spectrace.histories.objects.operations import History
-from spectrace.logs.api.text import Report, ReportedResult, section
+from spectrace.histories.objects.operations import History, doubt
+from spectrace.logs.api.text import Report, section
 
 if TYPE_CHECKING:
     from spectrace.core.report.diagrams.diagram import Diagram
@@ -65,7 +66,7 @@ def parse_level(text: str | None) -> str | None:
     return None if name == STRICT else name
 
 
-class IsolationResult(ReportedResult):
+class IsolationResult(AccountedResult):
     """The result of `linearizable` with an isolation level.
 
     Attributes:
@@ -83,7 +84,6 @@ class IsolationResult(ReportedResult):
         self.outcomes = Counter(transaction.status for transaction in transactions)
         self.anomaly: Anomaly | None = None
         self.reason: str | None = None
-        self.warnings: list[str] = []
         self.seconds = 0.0
 
     def _names(self) -> dict[Transaction, str]:
@@ -134,10 +134,7 @@ class IsolationResult(ReportedResult):
         return lines
 
     def report(self, verbose: bool = False) -> Report:
-        details = self._list_details()
-        report = Report(
-            self.isolation, self.history.name, self.verdict, self._claim(), details, self.warnings
-        )
+        report = self._make_report(self.isolation, self._claim(), self._list_details())
         if anomaly := self.anomaly:
             rows = []
             for transaction, name in self._names().items():
@@ -166,6 +163,7 @@ class IsolationResult(ReportedResult):
             "ignored": self.history.ignored,
             "seconds": round(self.seconds, 3),
             "warnings": self.warnings,
+            "not_checked": self.not_checked_data(),
             "anomaly": self.anomaly and self._anomaly_data(self.anomaly),
         }
 
@@ -251,11 +249,12 @@ def check_isolation(
     """Checks a history that has been read. Raises UsageError."""
     transactions = read_transactions(history, whole)
     result = IsolationResult(history, transactions, level)
+    assumptions: list[str] = []
     try:
         with enforce_deadline(deadline):
             if initial.anything:
                 found = find_anomaly_from_any_start(transactions, level, initial, deadline)
-                result.anomaly, result.reason, result.warnings = found
+                result.anomaly, result.reason, assumptions = found
             else:
                 result.anomaly = find_anomaly(transactions, level, initial, deadline)
     except TimeLimitExceeded:
@@ -271,7 +270,6 @@ def check_isolation(
     elif result.reason:
         result.verdict = "inconclusive"
     keys = [access.key for t in transactions for access in t.accesses]
-    result.warnings += initial.warn_of_unused(keys)
-    result.warnings += reading_warnings(history, result.verdict, keys)
+    result._settle(keys, initial, [doubt(Unchecked.ASSUMPTION, "initial", x) for x in assumptions])
     result.seconds = perf_counter() - started
     return result

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
 from spectrace.core.report.units import format_count, format_seconds
+from spectrace.histories.accounted import AccountedResult
 from spectrace.histories.objects import caveats
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.json_values import VALUE_ROWS, format_key, format_value
@@ -24,7 +25,7 @@ from spectrace.histories.objects.spec_object import (
 )
 from spectrace.histories.objects.store import StoreObject
 from spectrace.histories.objects.transactions import kind
-from spectrace.logs.api.text import Report, ReportedResult, section
+from spectrace.logs.api.text import Report, section
 from spectrace.logs.events.expressions import MISSING
 
 if TYPE_CHECKING:
@@ -59,7 +60,7 @@ class Witness:
     reads: list[dict[str, Any]] = field(default_factory=list)
 
 
-class HistoryResult(ReportedResult):
+class HistoryResult(AccountedResult):
     """The result of `linearizable`.
 
     Attributes:
@@ -109,11 +110,10 @@ class HistoryResult(ReportedResult):
             self.reason = "interrupted"
         keys = [op.key for op in history.operations]
         keys += obj.spellings if isinstance(obj, StoreObject) else []
-        self.warnings = [
-            *caveats.reading_warnings(history, self.verdict, keys),
-            *self.initial.warn_of_unused(keys),
-            *caveats.warnings(history, self.verdict),
-        ]
+        doubts = caveats.list_doubts(history.operations) if self.verdict == "accept" else ()
+        self._settle(keys, self.initial, doubts)
+        if self.verdict == "reject":
+            self.warnings += caveats.list_hints(history.operations)
 
     @property
     def verdict_exit(self) -> int:
@@ -295,6 +295,7 @@ class HistoryResult(ReportedResult):
             ],
             "reason": self.reason,
             "warnings": self.warnings,
+            "not_checked": self.not_checked_data(),
             "seconds": round(self.seconds, 3),
             "witness": dict(vars(self.witness)) if self.witness else None,
         }
@@ -312,9 +313,7 @@ class HistoryResult(ReportedResult):
             configurations = sum(found.configurations for found in self.found.values())
             size += f", {format_count(configurations, 'configuration')}"
         details.append(f"{size}, {format_seconds(self.seconds)}")
-        report = Report(
-            self.names, history.name, self.verdict, self._claim(), details, self.warnings
-        )
+        report = self._make_report(self.names, self._claim(), details)
         if witness := self.witness:
             report.place = (
                 f"{witness.operation.get('file', history.name)}:{witness.operation['return']}"

@@ -78,7 +78,7 @@ def read_transactions(history: History, whole: bool) -> list[Transaction]:
         for operation in operations:
             operation.f = "txn"
     read_deletes(history, check_results=False)
-    history.warnings += resolve_outer_keys(operations, whole)
+    history.omissions += resolve_outer_keys(operations, whole)
     written = list_written(history.operations)
     return [_read(number, operation, written) for number, operation in enumerate(operations)]
 

@@ -5,10 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.histories.objects.fields import is_read, possible_actions
 from spectrace.histories.objects.json_values import objects_in, value_text
-from spectrace.histories.objects.operations import ClientOperation, History, select_named
-from spectrace.histories.objects.unread import list_unread_fields
+from spectrace.histories.objects.operations import (
+    ClientOperation,
+    History,
+    doubt,
+    select_named,
+)
 from spectrace.logs.look_alikes import find_look_alikes
 
 KEY_TYPES = {str, int, float}
@@ -29,11 +34,9 @@ def why_vacuous(history: History) -> str | None:
     return None
 
 
-def reading_warnings(history: History, verdict: str, keys: Iterable[Any]) -> Iterator[str]:
+def reading_warnings(history: History, keys: Iterable[Any]) -> Iterator[str]:
     """The warnings about how a history with these keys was read."""
     yield from history.warnings
-    yield from list_unread_fields(history, verdict)
-
     keys = dict.fromkeys([key for key in keys if type(key) in KEY_TYPES])
     if pair := _find_look_alikes(keys):
         yield f"{pair} are different keys"
@@ -41,29 +44,33 @@ def reading_warnings(history: History, verdict: str, keys: Iterable[Any]) -> Ite
         yield f'{key} and "{key}" are taken for one key'
 
 
-def warnings(history: History, verdict: str) -> Iterator[str]:
-    """The warnings about a verdict on linearizability."""
-    operations = history.operations
-    if verdict == "accept":
-        if _all_overlap(operations):
-            yield "all operations overlap in time, so their order was not checked"
-        reads = select_named(operations, is_read)
-        if reads and not any(operation.known for operation in reads):
-            yield "no read has a known outcome, so no value was checked"
-        answers = [operation.answer for operation in reads if operation.known]
-        if "" in answers and None in answers and all(op.given != "" for op in operations):
-            yield 'reads return both "" and null, which may both count as no value'
-    if verdict == "reject":
-        values = (x for operation in operations for x in (operation.given, operation.answer))
-        if pair := _find_look_alikes(values):
-            yield f"{pair} are different values"
-        returned = next(filter(_reads_object, operations), None)
-        written = [x for operation in operations for x in objects_in(operation.given)]
-        if returned and not written:
-            yield (
-                f"`{returned.f}` returns objects, but none is written; "
-                "if one of their fields holds the result, name it `value`"
-            )
+def list_doubts(operations: list[ClientOperation]) -> Iterator[NotChecked]:
+    """What a linearization does not show."""
+    if _all_overlap(operations):
+        reason = "all operations overlap in time, so their order was not checked"
+        yield doubt(Unchecked.ORDER, "order", reason)
+    reads = select_named(operations, is_read)
+    answers = [operation.answer for operation in reads if operation.known]
+    if reads and not answers:
+        reason = "no read has a known outcome, so no value was checked"
+        yield doubt(Unchecked.RESULT, reads[0].title, reason)
+    if "" in answers and None in answers and all(op.given != "" for op in operations):
+        reason = 'reads return both "" and null, which may both count as no value'
+        yield doubt(Unchecked.RESULT, reads[0].title, reason)
+
+
+def list_hints(operations: list[ClientOperation]) -> Iterator[str]:
+    """What may be the cause of a rejection."""
+    values = (x for operation in operations for x in (operation.given, operation.answer))
+    if pair := _find_look_alikes(values):
+        yield f"{pair} are different values"
+    returned = next(filter(_reads_object, operations), None)
+    written = [x for operation in operations for x in objects_in(operation.given)]
+    if returned and not written:
+        yield (
+            f"`{returned.f}` returns objects, but none is written; "
+            "if one of their fields holds the result, name it `value`"
+        )
 
 
 def _reads_object(operation: ClientOperation) -> bool:

@@ -8,10 +8,16 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.not_checked import Unchecked
 from spectrace.core.models.plain.scalars import normalize
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.json_values import canonical, identity_name, value_text
-from spectrace.histories.objects.operations import ClientOperation, History, select_named
+from spectrace.histories.objects.operations import (
+    ClientOperation,
+    History,
+    doubt,
+    select_named,
+)
 from spectrace.histories.objects.transactions import is_delete, kind
 from spectrace.logs.events.expressions import MISSING
 
@@ -43,13 +49,16 @@ def read_deletes(history: History, check_results: bool | None) -> None:
     if replies:
         first = next(op for op in deletes if id(op) in replies)
         example = f"{value_text(replies[id(first)]):.40}"
-        what = f"{results.place_of(first)}: the results of `{first.f}`, such as {example},"
+        place = results.place_of(first)
+        subject = f"the results of `{first.f}`, such as {example},"
+        what = f"{place}: {subject}"
         is_register = not any(kind(op.f) in ("txn", "append") for op in operations)
         can_check = is_register and (are_flags or bool(distinct & written))
         # Replies that are all true, or all 0, may only acknowledge; 0 and 1 may be deleted values.
         is_evident = "false" in distinct or (distinct == {"0", "1"} and "0" not in written)
         if check_results is False:
-            history.warnings.append(f"{what} are not checked; each counts as done")
+            reason = f"{subject} are not checked; each counts as done"
+            history.omissions.append(doubt(Unchecked.RESULT, first.f, reason, place=place))
         elif (
             check_results or history.is_second_reading or (is_register and are_flags and is_evident)
         ):
@@ -60,9 +69,9 @@ def read_deletes(history: History, check_results: bool | None) -> None:
             check = "--object deletable_register checks them, and " if can_check else ""
             history.questions.append(f"{what} may say what was there: {check}{IGNORE_DELETES}")
         if are_flags and (bare := [op for op in deletes if op.known and id(op) not in replies]):
-            history.warnings.append(
-                f"{results.place_of(bare[0])}: this `{bare[0].f}` does not say if there was a value"
-            )
+            reason = f"this `{bare[0].f}` does not say if there was a value"
+            place = results.place_of(bare[0])
+            history.omissions.append(doubt(Unchecked.RESULT, bare[0].f, reason, place=place))
     for operation in deletes:
         reply = replies.get(id(operation), MISSING)
         if not are_flags and operation.known and operation.answer is None and reply is MISSING:

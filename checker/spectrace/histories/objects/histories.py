@@ -20,11 +20,12 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from itertools import chain, compress, repeat
-from operator import attrgetter
+from operator import attrgetter, not_
 from typing import Any
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.models.plain.scalars import is_same
 from spectrace.histories.objects.calls import read_calls, read_responses, split_call
 from spectrace.histories.objects.clock import (
@@ -61,9 +62,11 @@ from spectrace.histories.objects.history_files import HINT, read_lines
 from spectrace.histories.objects.history_values import read_values, split_keys
 from spectrace.histories.objects.json_values import value_text
 from spectrace.histories.objects.operations import (
+    DECLARE,
     ClientOperation,
     History,
     TimedOperation,
+    doubt,
 )
 from spectrace.logs.events.expressions import MISSING, key_of
 from spectrace.logs.files.lines import Log, LogLine
@@ -101,18 +104,25 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         file_lines = list(read_lines(log))
         if not file_lines:
             raise UsageError(f"{log.name}: there are no lines to read", HINT)
-        history.warnings += log.warnings.values()
+        history.omissions += [doubt(Unchecked.FIELD, "field", x) for x in log.warnings.values()]
         if log.truncated_line:
-            history.warnings.append(f"{log.name}:{log.truncated_line} is cut off, and was left out")
+            reason = f"{log.name}:{log.truncated_line} is cut off, and was left out"
+            history.omissions.append(doubt(Unchecked.EVENT, "truncated", reason))
         for key in dict.fromkeys(chain.from_iterable([line.data for line in file_lines])):
             written_names.add(key)
+            history.spellings.setdefault(field_name(key), key)
             units[log.name] |= unit_of(key)
+        history.intended += _read_declarations(file_lines[0])
         lines += file_lines
     columns = Columns(lines, written_names)
     if not _is_normalized(columns):
-        history.warnings += _normalize_lines(lines)
+        history.omissions += _normalize_lines(lines)
         columns = Columns(lines)
     history.fields = set(columns.names)
+    if _is_record(history):
+        history.read_fields |= history.fields
+    elif {"i", "at"} <= history.fields:  # `spectrace extract` says where each line comes from
+        history.read_fields |= {"i", "at", "ts"}
     clock = HistoryClock(units, uncertainty)
     names = find_interval_fields(columns)
     if names:
@@ -144,9 +154,9 @@ def _is_normalized(columns: Columns) -> bool:
     return all(word == word.strip().removeprefix(":") for word in words)
 
 
-def _normalize_lines(lines: list[LogLine]) -> list[str]:
-    """Gives the fields their usual names. Returns a warning for each that hides another."""
-    warnings: dict[str, str] = {}
+def _normalize_lines(lines: list[LogLine]) -> list[NotChecked]:
+    """Gives the fields their usual names. Returns an entry for each that hides another."""
+    hidden: dict[str, NotChecked] = {}
     for line in lines:
         written = line.data
         line.data = normalize_fields(written)
@@ -157,8 +167,31 @@ def _normalize_lines(lines: list[LogLine]) -> list[str]:
             other = last[field_name(key)]
             if key != other and not is_blank(value) and not is_same(value, written[other]):
                 what = f"`{key}` and `{other}` are one field with two values"
-                warnings.setdefault(key, f"{line.place}: {what}, and only the last is read")
-    return list(warnings.values())
+                what += ", and only the last is read"
+                hidden.setdefault(key, doubt(Unchecked.FIELD, key, what, place=line.place))
+    return list(hidden.values())
+
+
+def _is_record(history: History) -> bool:
+    """Has `spectrace run` written it?"""
+    return {"event", "spec", "sizes", "nodes"} <= history.fields
+
+
+def _read_declarations(header: LogLine) -> list[str]:
+    names = header.data.get("not_checked", []) if "header" in header.data else []
+    if not isinstance(names, list) or not all(isinstance(name, str) for name in names):
+        raise UsageError(f"{header.place}: `not_checked` must be a list of names")
+    return names
+
+
+def _ignore(history: History, lines: list[LogLine]) -> None:
+    """Counts lines that belong to no operation. Headers, faults and steps of nodes are expected."""
+    history.ignored += len(lines)
+    others = (x for x in lines if first(x.data, CLIENTS) != "nemesis" and "header" not in x.data)
+    if not _is_record(history) and (line := next(others, None)):
+        remedy = f"give it a kind or its times, or {DECLARE}"
+        reason = "lines that belong to no operation"
+        history.omissions.append(NotChecked(Unchecked.EVENT, "other", reason, remedy, line.place))
 
 
 # ── events ──
@@ -187,28 +220,37 @@ def _real_time_positions(history: History, columns: Columns, clock: HistoryClock
         check_not_rounded(columns, stamp)
         if not stamp and (partial := next((s for s in STAMPS for x in events if s in x.data), "")):
             line = next(x for x in events if not is_time(x.data.get(partial)))
-            history.warnings.append(
-                f"{line.place}: `{partial}` is not a time, so the order of the lines was used"
-            )
+            reason = f"`{partial}` is not a time, so the order of the lines was used"
+            history.omissions.append(doubt(Unchecked.CLOCK, partial, reason, place=line.place))
+            history.read_fields.add(partial)
     times = [time or 0 for time in clock.read_all(columns, stamp)]
+    history.read_fields |= {stamp, "index", "number"}
     if clock.uncertainty and events:
         clock.check_unit(events[0], stamp)
     elif not history.several and (is_numbered or times == sorted(times)):
+        indexes = columns.first(["index"]) if is_numbered else []
+        for name, values in ((stamp, times), ("index", [x for x in indexes if x is not None])):
+            if is_numbered and not (have_types(values, int) and values == sorted(values)):
+                reason = "it disagrees with the order of the lines, which was used"
+                remedy = f"sort the lines, remove `index` to go by the time, or {DECLARE}"
+                history.omissions.append(NotChecked(Unchecked.CLOCK, name, reason, remedy))
         return list(range(len(events)))
     return times
 
 
-def _list_call_ids(events: Columns) -> list[Any]:
+def _list_call_ids(history: History, events: Columns) -> list[Any]:
     """What says which response belongs to which call."""
     for name in filter(events.names.__contains__, CALL_IDS):
         ids = events.first([name])
         calls = Counter(x for x in ids if isinstance(x, str | int))
         if ids and calls.total() == len(ids) and max(calls.values()) == 2:
+            history.read_fields.add(name)
             return ids
     ids = events.first(PROCESSES)
     for index, data in enumerate(events.rows if events.has_any(("id", "number")) else ()):
         if "id" in data and "type" not in data:
             ids[index] = data["id"]
+            history.read_fields.add("id")
         elif "number" in data:
             ids[index] = (str(ids[index]), str(data["number"]))
     return ids
@@ -220,7 +262,8 @@ def _read_events(history: History, columns: Columns, clock: HistoryClock) -> lis
     is_of_client = _find_client_events(history, columns, kinds, has_kind)
     events = columns.select(has_kind)
     positions = _real_time_positions(history, events, clock)
-    ids = _list_call_ids(events)
+    ids = _list_call_ids(history, events)
+    history.read_fields.add(first_name(dict.fromkeys(columns.names), KINDS) or "")
     if not have_types(ids, int):
         ids = list(map(key_of, ids))
     if history.several:
@@ -248,7 +291,7 @@ def _read_events(history: History, columns: Columns, clock: HistoryClock) -> lis
             answered.append(span)
             responses.append(line)
         elif END[kind] == "info":  # Jepsen reports other things as `info`, too
-            history.ignored += 1
+            _ignore(history, [line])
         else:
             raise UsageError(
                 f"{line.place}: process {call_id} gets a response without a call", HINT
@@ -272,7 +315,7 @@ def _find_client_events(
         called.discard(MISSING)
         for index in others:
             _check_not_an_operation(columns.lines[index], processes[index], called)
-    history.ignored += len(others)
+    _ignore(history, [columns.lines[index] for index in others])
     return is_of_client
 
 
@@ -343,7 +386,7 @@ def _read_complete(
         (time_field in data or _looks_like_a_call(data, names)) and client != "nemesis"
         for data, client in zip(columns.rows, columns.first(CLIENTS), strict=True)
     ]
-    history.ignored += is_call.count(False)
+    _ignore(history, list(compress(columns.lines, map(not_, is_call))))
     columns = columns.select(is_call)
     check_not_rounded(columns, time_field)
     begins = clock.read_all(columns, start_field)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.histories.objects.json_values import NestedKey, canonical, identity_name
 from spectrace.logs.events.expressions import MISSING
 
@@ -50,11 +51,13 @@ class InitialValues:
     def _by_name(self) -> dict[str, Any]:
         return {identity_name(key): value for key, value in reversed(self.keys)}
 
-    def warn_of_unused(self, keys: Iterable[Any]) -> list[str]:
-        """A warning if a value is given for none of these keys, perhaps by a misspelling."""
+    def list_unused(self, keys: Iterable[Any]) -> list[NotChecked]:
+        """An entry if a value is given for none of these keys, perhaps by a misspelling."""
         used = {name for key in keys for name in _list_spellings(key)} if self.keys else set()
         unused = ", ".join(name for name in self._by_name if name not in used)
-        return [f"--initial: no operation has the key {unused}"] if unused else []
+        text = f"--initial: no operation has the key {unused}"
+        entry = NotChecked(Unchecked.CONFIGURATION, "initial", text, "correct it", warning=text)
+        return [entry] if unused else []
 
     def of(self, key: Any) -> Any:
         """The value under a key. On the command line, a key that is a list is given as its text."""

@@ -6,12 +6,24 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.models.plain.scalars import is_same
 from spectrace.histories.objects.fields import is_blank
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.files.lines import LogLine
 
 NEVER = 1 << 62
+DECLARE = "name it in --not-checked"
+
+
+def doubt(
+    kind: Unchecked, subject: str, reason: str, remedy: str = "", place: str | None = None
+) -> NotChecked:
+    """An entry of `not_checked` that is also among the result's `warnings`."""
+    warning = (f"{place}: " if place else "") + reason + (f"; {remedy}" if remedy else "")
+    return NotChecked(
+        kind, subject, reason, remedy or f"if that is right, {DECLARE}", place, warning=warning
+    )
 
 
 @dataclass(slots=True)
@@ -35,6 +47,9 @@ class ClientOperation:
     has_paired_key: bool = False  # its key is from Jepsen's [key, value], and not from a field
     parameters: tuple[str, ...] = ()  # of its action in a spec, with `result` if it is checked
     written_as: str = ""  # its name in the history, if that is not `f`
+    # the fields that a spec has read of its argument, line and envelope; None without a spec
+    taken: tuple[str, ...] | None = None
+    is_echo_dropped: bool = False  # its action has a result, but the reply was taken for an echo
 
     @property
     def known(self) -> bool:
@@ -86,6 +101,10 @@ class History:
     time_fields: tuple[str, ...] = ()  # of operations with two times
     order_lost: bool = False  # only the uncertainty of the clocks makes all operations overlap
     warnings: list[str] = field(default_factory=list)
+    omissions: list[NotChecked] = field(default_factory=list)  # noticed while it was read
+    read_fields: set[str] = field(default_factory=set)  # that have ordered or paired the events
+    intended: list[str] = field(default_factory=list)  # the `not_checked` of its headers
+    spellings: dict[str, str] = field(default_factory=dict)  # how each field is written
     aborted: list[ClientOperation] = field(default_factory=list)  # those that `failed` counts
     # An ambiguous history is checked twice; if the verdicts differ, the user is asked.
     questions: list[str] = field(default_factory=list)

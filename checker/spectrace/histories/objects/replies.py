@@ -6,12 +6,13 @@ from collections.abc import Sequence
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.models.plain.scalars import is_same
 from spectrace.histories.objects import results
 from spectrace.histories.objects.envelopes import content
 from spectrace.histories.objects.fields import find_flag, old_and_new, parse_bool
 from spectrace.histories.objects.json_values import NestedKey, format_value, identity_name
-from spectrace.histories.objects.operations import ClientOperation
+from spectrace.histories.objects.operations import ClientOperation, doubt
 from spectrace.histories.objects.transactions import Txn, from_micro_operations, kind, transaction
 from spectrace.logs.events.expressions import MISSING
 
@@ -21,8 +22,8 @@ FORMS_HINT = (
 )
 
 
-def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> list[str]:
-    """Removes the keys of whole transactions unless they separate stores, and returns warnings.
+def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> list[NotChecked]:
+    """Removes the keys of whole transactions unless they separate stores, and returns doubts.
 
     Only Jepsen's [key, steps] names a store: a field may also be a shard, or the id of a
     transaction. Raises UsageError.
@@ -44,7 +45,7 @@ def resolve_outer_keys(operations: Sequence[ClientOperation], whole: bool) -> li
     return warnings
 
 
-def _warn_of_shared_keys(transactions: Sequence[ClientOperation]) -> list[str]:
+def _warn_of_shared_keys(transactions: Sequence[ClientOperation]) -> list[NotChecked]:
     """A warning if the verdict could change if the keys of whole transactions named stores."""
     first_users: dict[str, ClientOperation] = {}
     for operation in transactions:
@@ -52,10 +53,9 @@ def _warn_of_shared_keys(transactions: Sequence[ClientOperation]) -> list[str]:
             first = first_users.setdefault(identity_name(key), operation)
             if not is_same(first.key, operation.key):
                 pair = f"{format_value(first.key)} and {format_value(operation.key)}"
-                return [
-                    f"the transactions with the keys {pair} are taken to be on one store; "
-                    "write [key, micro-operations] for separate stores, or confirm with --whole"
-                ]
+                reason = f"the transactions with the keys {pair} are taken to be on one store"
+                hint = "write [key, micro-operations] for separate stores, or confirm with --whole"
+                return [doubt(Unchecked.FIELD, "key", reason, hint)]
     return []
 
 

@@ -76,6 +76,7 @@ class CallReader(ABC):
         types = action.types
         parameters = [(n, types[n]) for n in action.parameters if n not in ("process", "result")]
         values = {}
+        operation.taken = ()
         if "process" in action.parameters:
             values["process"] = self._read(operation, types["process"], operation.process)
         values |= self._arguments(operation, parameters)
@@ -83,6 +84,8 @@ class CallReader(ABC):
             answer = self._decode_result(operation, action, bool(parameters))
             if answer is not MISSING:
                 values["result"] = self._read(operation, types["result"], answer)
+            elif operation.done is not operation.at:
+                operation.is_echo_dropped = results.is_echo(operation) and operation.has_argument
         elif operation.known:
             results.check_acknowledged(operation, self.written)
         operation.parameters = tuple(values)
@@ -126,11 +129,13 @@ class CallReader(ABC):
                     f"{operation.at.place}: the argument of `{operation.f}` ({names}) is missing",
                     f"{ARGUMENT_HINT}; the line has {fields}",
                 )
+            operation.taken = tuple(given)
             given = list(given.values())
         elif len(parameters) == 1:
-            given = [self._sole_argument(given, *parameters[0])]
+            given = [self._sole_argument(operation, *parameters[0])]
         elif isinstance(given, dict):
-            given = _by_position(operation, [n for n, _ in parameters])
+            operation.taken = _order_fields(operation, [n for n, _ in parameters])
+            given = [given[name] for name in operation.taken]
         if not isinstance(given, list) or len(given) != len(parameters):
             names = ", ".join(n for n, _ in parameters)
             raise UsageError(
@@ -140,13 +145,16 @@ class CallReader(ABC):
             )
         return {n: self._read(operation, t, x) for (n, t), x in zip(parameters, given, strict=True)}
 
-    def _sole_argument(self, given: Any, name: str, t: Type) -> Any:
+    def _sole_argument(self, operation: ClientOperation, name: str, t: Type) -> Any:
         """The argument of an action with one parameter: an object may be it, or name it."""
+        given = operation.given
+        operation.taken = tuple(given) if isinstance(given, dict) else ()
         if not isinstance(given, dict) or not self.has_named_arguments:
             return given
         field = next((k for k in given if action_key(k) == action_key(name)), None)
         if field is None or field in self.result_fields or self._is_structure(t, given):
             return given
+        operation.taken = (field,)
         return given[field]
 
     def _decode_result(
@@ -160,6 +168,7 @@ class CallReader(ABC):
         if operation.envelope is not None and self._is_structure(
             action.types["result"], operation.envelope
         ):
+            operation.taken = (*(operation.taken or ()), *operation.envelope)
             return operation.envelope
         is_update = not self.changes_nothing(action)
         is_echo = has_parameters and results.is_echo(operation)
@@ -197,19 +206,19 @@ def _has_implicit_result(operation: ClientOperation) -> bool:
     )
 
 
-def _by_position(operation: ClientOperation, names: list[str]) -> list[Any]:
+def _order_fields(operation: ClientOperation, names: list[str]) -> tuple[str, ...]:
     """The fields of an argument in the order of the parameters. Raises UsageError."""
-    fields = {action_key(k): v for k, v in operation.given.items()}
+    fields = {action_key(k): k for k in operation.given}
     keys = [action_key(name) for name in names]
     if all(key in fields for key in keys):
-        return [fields[key] for key in keys]
-    pair = old_and_new(operation.given)
+        return tuple(fields[key] for key in keys)
+    pair = old_and_new({name: name for name in operation.given})
     if "cas" in possible_actions(operation.f) and isinstance(pair, list):
-        return pair
+        return tuple(pair)
     for position, key in enumerate(fields):
         if key in keys and keys.index(key) != position:
             what = (
                 f"`{operation.f}` takes {', '.join(names)}, not {value_text(operation.given):.60}"
             )
             raise UsageError(f"{operation.at.place}: {what}", "name each field after its parameter")
-    return list(operation.given.values())
+    return tuple(operation.given)

@@ -6,11 +6,18 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.models.plain.scalars import is_same
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.columns import Columns
 from spectrace.histories.objects.json_values import identity_name, value_text
-from spectrace.histories.objects.operations import NEVER, ClientOperation, History, select_named
+from spectrace.histories.objects.operations import (
+    NEVER,
+    ClientOperation,
+    History,
+    doubt,
+    select_named,
+)
 from spectrace.histories.objects.transactions import from_micro_operations, kind, transaction
 from spectrace.logs.events.expressions import MISSING
 
@@ -25,8 +32,8 @@ WITHOUT_REPLY |= {"type", "ok", "index", "number"}
 WITHOUT_KEY = {*fields.KNOWN, *fields.OTHER_FIELDS, *PLACES, "ok", "index", "number"}
 
 
-def list_unread_fields(history: History, verdict: str) -> Iterator[str]:
-    """A warning for each such field."""
+def list_unread_fields(history: History, verdict: str) -> Iterator[NotChecked]:
+    """An entry for each such field."""
     operations = history.operations
     answered = [op for op in operations if op.ret != NEVER and op.done]
     replies = Columns([op.done for op in answered if op.done], history.fields)
@@ -35,12 +42,18 @@ def list_unread_fields(history: History, verdict: str) -> Iterator[str]:
         for operation, value in _list_unused(answered, replies, name):
             if _is_unread(operation, name, has_values):
                 what = f"`{name}` is {value_text(value):.40} and is not read"
-                yield f"{results.place_of(operation)}: {what}; {_suggest_place(name, operation)}"
+                remedy = _suggest_place(name, operation)
+                item = Unchecked.FIELD, name
+                if _is_answer(name, operation):
+                    item = Unchecked.RESULT, operation.title
+                yield doubt(*item, what, remedy, results.place_of(operation))
                 break
     others = select_named(operations, lambda f: not kind(f))  # reads have a warning of their own
-    if unread := next(filter(_has_unread_argument, others), None):
+    unread_by_name = {op.f: op for op in filter(has_unread_argument, reversed(others))}
+    for unread in unread_by_name.values():
         what = f"the argument {value_text(unread.given):.40} of `{unread.f}` is not read"
-        yield f"{unread.at.place}: {what}; if it tells objects apart, name it `key`"
+        remedy = "if it tells objects apart, name it `key`"
+        yield doubt(Unchecked.ARGUMENT, unread.title, what, remedy, unread.at.place)
     if verdict == "accept":  # a rejection shows the keys, and names the likely fields itself
         yield from _list_unread_keys(operations, history.fields)
 
@@ -62,7 +75,7 @@ def _list_unused(
     ]
 
 
-def _has_unread_argument(operation: ClientOperation) -> bool:
+def has_unread_argument(operation: ClientOperation) -> bool:
     """Has it an argument, although its action takes none?"""
     if not set(operation.parameters) <= {"process", "result"}:
         return False
@@ -133,17 +146,17 @@ def _has_unchecked_result(operation: ClientOperation, reply: dict[str, Any]) -> 
         txn := from_micro_operations(given) or transaction("txn", given)
     ):
         if not isinstance(answer, list):  # a failure in another form than a number is an error
-            return type(answer) is int and not _only_acknowledges(answer)
+            return type(answer) is int and not only_acknowledges(answer)
         steps = () if from_micro_operations(answer) else zip(txn.steps, answer)
-        return any(k != "r" and not _only_acknowledges(x, value) for (k, _, value), x in steps)
+        return any(k != "r" and not only_acknowledges(x, value) for (k, _, value), x in steps)
     if operation.explicit:
-        return not _only_acknowledges(operation.envelope or answer, given)
+        return not only_acknowledges(operation.envelope or answer, given)
     # Jepsen's reply repeats the value, so another one contradicts the call.
     is_write = kind(operation.f) in ("w", "append")
     return is_write and "f" in reply and answer is not None and not results.is_echo(operation)
 
 
-def _only_acknowledges(result: Any, written: Any = None) -> bool:
+def only_acknowledges(result: Any, written: Any = None) -> bool:
     """Is it empty, a word or status of success, or a copy of what was written?"""
     if fields.is_blank(result) or result in ([], {}) or is_same(result, written):
         return True
@@ -152,18 +165,21 @@ def _only_acknowledges(result: Any, written: Any = None) -> bool:
         if flag is not MISSING:
             return fields.parse_bool(flag) is not False
         return any(map(results.is_acknowledgement, result.values())) or all(
-            _only_acknowledges(part, written) for part in result.values()
+            only_acknowledges(part, written) for part in result.values()
         )
     is_success = fields.parse_bool(result) or fields.parse_outcome(result) == "ok"
     return is_success or results.is_acknowledgement(result)
 
 
-def _list_unread_keys(operations: list[ClientOperation], all_names: set[str]) -> Iterator[str]:
-    """The warnings about what may tell the objects of one key apart."""
+def _list_unread_keys(
+    operations: list[ClientOperation], all_names: set[str]
+) -> Iterator[NotChecked]:
+    """What may tell the objects of one key apart."""
     keyless = [op for op in operations if op.key is None and kind(op.f) != "txn"]
     has_keys = any(op.key is not None for op in operations)
     if keyless and has_keys:
-        yield f"{keyless[0].at.place}: the operations without a key are on an object of their own"
+        what = "the operations without a key are on an object of their own"
+        yield doubt(Unchecked.ARGUMENT, "key", what, place=keyless[0].at.place)
     names = all_names.intersection((*fields.KEYS, *SCOPES)) if has_keys else all_names
     names = {name for name in names if any(name in op.at.data for op in operations)}
     for synonyms in (fields.KEYS, fields.NAMES):  # only the first is read
@@ -172,13 +188,17 @@ def _list_unread_keys(operations: list[ClientOperation], all_names: set[str]) ->
     for name in sorted(likely if has_keys else likely | (names - WITHOUT_KEY)):
         values = [(op.key, op.at.data.get(name)) for op in operations if name not in op.parameters]
         if _divides_keys(values, must_recur=name not in likely):
-            yield f"`{name}` is not read; if it tells objects apart, make it a part of `key`"
+            remedy = "if it tells objects apart, make it a part of `key`"
+            yield doubt(Unchecked.FIELD, name, f"`{name}` is not read", remedy)
     reads = [op for op in operations if op.given is not MISSING and op.given is not None]
     reads = select_named(reads, lambda f: kind(f) == "r")
     reads = [op for op in reads if op.known and set(op.parameters) <= {"result"}]
     arguments = [(op.key, op.given) for op in reads if not is_same(op.given, op.answer)]
     if _divides_keys(arguments, must_recur=False):
-        yield "the arguments of reads are not read; if they tell objects apart, name them `key`"
+        remedy = "if they tell objects apart, name them `key`"
+        yield doubt(
+            Unchecked.ARGUMENT, reads[0].title, "the arguments of reads are not read", remedy
+        )
 
 
 def _divides_keys(pairs: list[tuple[Any, Any]], must_recur: bool) -> bool:

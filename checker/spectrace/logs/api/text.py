@@ -30,6 +30,7 @@ class Report:
     warnings: Sequence[str] = ()
     body: list[str] = field(default_factory=list)
     place: str | None = None  # file:line of a rejection
+    not_checked: Sequence[str] = ()  # as lines of text
 
     @property
     def headline(self) -> Text:
@@ -41,11 +42,16 @@ class Report:
     @property
     def facts(self) -> list[str]:
         """The details and warnings, for a diagram."""
-        return [*self.details, *(f"warning: {warning}" for warning in self.warnings)]
+        return [
+            *self.details,
+            *self.not_checked,
+            *(f"warning: {warning}" for warning in self.warnings),
+        ]
 
     def lines(self) -> list[str]:
         lines: list[Text | str] = [text.make_title(self.spec, self.files, ""), self.headline]
         lines += [truncate(line, MAX_WIDTH) for line in indent(self.details)]
+        lines += [truncate(line, 2 * MAX_WIDTH) for line in indent([*self.not_checked])]
         lines += text.format_warnings(truncate(warning, MAX_WIDTH) for warning in self.warnings)
         lines += [truncate(line, MAX_WIDTH) for line in self.body]
         if self.place:

@@ -1,0 +1,57 @@
+"""What the results for linearizability and for isolation levels have in common."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import Any
+
+from spectrace.core.base.not_checked import Account, NotChecked, Unchecked, mark_intended
+from spectrace.histories.objects.account import list_unused
+from spectrace.histories.objects.caveats import reading_warnings
+from spectrace.histories.objects.initial_values import InitialValues
+from spectrace.histories.objects.operations import History
+from spectrace.histories.objects.unread import list_unread_fields
+from spectrace.logs.api.text import Report, ReportedResult
+
+
+class AccountedResult(ReportedResult):
+    """The result for a history, with what it has not checked."""
+
+    history: History
+    warnings: list[str]
+    intended: Sequence[str] = ()
+    """The argument `not_checked`."""
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        """What the history and the object have, and the check has not used."""
+        return mark_intended(self._entries, [*self.intended, *self.history.intended])
+
+    def _settle(
+        self, keys: list[Any], initial: InitialValues, doubts: Iterable[NotChecked] = ()
+    ) -> None:
+        """Makes the account and the warnings, once the verdict is known."""
+        history = self.history
+        entries = [*history.omissions, *list_unread_fields(history, self.verdict)]
+        entries += [*initial.list_unused(keys), *doubts]
+        self.warnings = [entry.warning for entry in entries if entry.warning]
+        self.warnings += reading_warnings(history, keys)
+        account = Account()
+        for entry in list_unused(history) if self.verdict != "reject" else ():
+            account.supply(entry)
+        for entry in entries:  # these say more
+            account.use(entry.kind, entry.subject)
+        self._entries = [
+            replace(x, subject=history.spellings.get(x.subject, x.subject))
+            if x.kind in (Unchecked.FIELD, Unchecked.CLOCK)
+            else x
+            for x in dict.fromkeys([*entries, *account.list_unused()])
+        ]
+
+    def _make_report(self, spec: str, claim: str, details: list[str]) -> Report:
+        repeated = {entry.warning for entry in self._entries}
+        warnings = [warning for warning in self.warnings if warning not in repeated]
+        report = Report(spec, self.history.name, self.verdict, claim, details, warnings)
+        report.not_checked = self.format_not_checked()
+        return report

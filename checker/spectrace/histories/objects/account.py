@@ -1,0 +1,137 @@
+"""What a history has and its check has not read: all fields, arguments and results, minus the used.
+
+`unread` says more about those that look like a reply or a key.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cache
+from typing import Any
+
+from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.models.plain.scalars import is_same
+from spectrace.histories.objects import fields, results
+from spectrace.histories.objects.conventions import EXISTED
+from spectrace.histories.objects.envelopes import CONTENTS, PRESENCE
+from spectrace.histories.objects.operations import DECLARE, ClientOperation, History, select_named
+from spectrace.histories.objects.transactions import is_delete, kind
+from spectrace.histories.objects.unread import has_unread_argument, only_acknowledges
+from spectrace.logs.events.expressions import MISSING
+
+STATUS_FIELDS = (*fields.OUTCOMES, "ok", *fields.ERRORS, *fields.CHANGED)
+VALUE_FIELDS = {*fields.KEYS, *fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
+UNREAD = "no operation reads it"
+REMEDY = f"make it a part of `key`, the argument or the result, or {DECLARE}"
+
+
+def list_unused(history: History) -> Iterator[NotChecked]:
+    """An item may come several times."""
+    for name in sorted(history.fields - _list_always_read(history)):
+        if place := _find_unread(history.operations, name):
+            yield NotChecked(Unchecked.FIELD, name, UNREAD, REMEDY, place)
+    yield from _list_unused_parts(history.operations)
+    yield from _list_unused_values(history.operations)
+
+
+def _list_always_read(history: History) -> set[str]:
+    """Of several names for one thing, the first is read in each line that has it."""
+    groups: list[tuple[str, ...]] = [fields.NAMES, fields.CLIENTS, fields.KEYS]
+    if history.time_fields:
+        groups += [fields.ARGUMENTS, fields.ANSWERS]
+    elif history.fields.isdisjoint({*fields.ARGUMENTS, *fields.ANSWERS} - {"value"}):
+        groups.append(("value",))
+    first_names = (next(filter(history.fields.__contains__, group), "") for group in groups)
+    return {*first_names, *STATUS_FIELDS, *history.time_fields, *history.read_fields}
+
+
+def _find_unread(operations: list[ClientOperation], name: str) -> str | None:
+    """The first line in which a field has a value that its operation has not taken."""
+    is_value = name in VALUE_FIELDS
+    for op in operations:
+        x = op.at.data.get(name)
+        if not (x is None or (is_value and x is op.given) or _is_read(op, op.at.data, name)):
+            return op.at.place
+        y = op.done.data.get(name) if op.done else None
+        if y is None or y is x or (is_value and y is op.answer) or not op.known:
+            continue
+        if op.done and not is_same(x, y) and not _is_read(op, op.done.data, name):
+            return op.done.place
+    return None
+
+
+def _is_read(op: ClientOperation, data: dict[str, Any], name: str) -> bool:
+    copies = [op.key, op.title, op.process]
+    copies += [op.given, op.answer] if name in VALUE_FIELDS else []
+    if fields.is_blank(data[name]) or any(is_same(data[name], value) for value in copies):
+        return True
+    is_reply = op.done is not None and data is op.done.data
+    if is_reply and name == (fields.find_answer(data) or "value"):
+        return True
+    if is_reply and name in EXISTED and is_delete(op.title):
+        return True
+    if data is not op.at.data:
+        return False
+    if kind(op.f) == "cas" and name in _list_old_and_new(data):
+        return True
+    argument = next((n for n in fields.ARGUMENTS if data.get(n) is not None), None)
+    return name == argument or name in (op.taken or ())
+
+
+def _list_old_and_new(data: dict[str, Any]) -> list[str | None]:
+    if isinstance(fields.first(data, fields.ARGUMENTS), list):
+        return []
+    return [fields.first_name(data, names) for names in (fields.OLD, fields.NEW)]
+
+
+def _list_unused_parts(operations: list[ClientOperation]) -> Iterator[NotChecked]:
+    """The fields of arguments, and of the envelopes around results."""
+    list_spare = cache(_list_spare)
+    for op in [op for op in operations if op.envelope or type(op.given) is dict]:
+        for is_reply, part in ((False, op.given), (True, op.envelope)):
+            if type(part) is not dict or part is op.answer:
+                continue
+            spare = list_spare(op.f, op.taken or (), is_reply, *part)
+            for name in spare and [name for name in spare if not fields.is_blank(part[name])]:
+                spare.remove(name)  # once is enough
+                line = op.done if is_reply and op.done else op.at
+                outer = fields.ANSWERS if is_reply else fields.ARGUMENTS
+                path = f"{fields.first_name(line.data, outer) or 'value'}.{name}"
+                yield NotChecked(Unchecked.FIELD, path, UNREAD, REMEDY, line.place)
+
+
+def _list_spare(f: str, taken: tuple[str, ...], is_reply: bool, *names: str) -> list[str]:
+    parts = dict.fromkeys(map(fields.field_name, names))
+    read: list[str | None] = list(map(fields.field_name, taken))
+    if is_reply:
+        read += [fields.first_name(parts, CONTENTS), *PRESENCE, *STATUS_FIELDS, *EXISTED, "unknown"]
+    elif not taken and kind(f) == "cas":
+        read += _list_old_and_new(parts)
+    elif not taken:  # it is one value, or else an argument that is not read at all
+        return []
+    return [name for name in names if fields.field_name(name) not in read]
+
+
+def _list_unused_values(operations: list[ClientOperation]) -> Iterator[NotChecked]:
+    """The arguments that no action has taken, and the results that were not compared."""
+    plain = select_named(operations, lambda f: kind(f) not in ("cas", "txn"))
+    reads = {f for f in {op.f for op in plain} if kind(f) == "r"}
+    for op in plain:
+        given, answer = op.given, op.answer
+        if op.is_echo_dropped:
+            reason = "it repeats the argument, so it was taken for no result"
+            remedy = f"if it is one, call its field `result`, or else {DECLARE}"
+            yield NotChecked(Unchecked.RESULT, op.title, reason, remedy, results.place_of(op))
+        if given == answer:
+            continue
+        is_shipped_read = op.taken is None and op.f in reads
+        has_given = given is not None and given is not MISSING
+        may_be_unread = has_given and (is_shipped_read or op.taken is not None)
+        if may_be_unread and has_unread_argument(op) and not is_same(given, answer):
+            yield NotChecked(Unchecked.ARGUMENT, op.title, UNREAD, REMEDY, op.at.place)
+        if answer is None or answer is MISSING or is_shipped_read or "result" in op.parameters:
+            continue
+        if answer not in results.DONE and op.known and not only_acknowledges(answer, given):
+            place = results.place_of(op)
+            remedy = f"use an object whose action has a `result`, or {DECLARE}"
+            yield NotChecked(Unchecked.RESULT, op.title, "not compared", remedy, place)
