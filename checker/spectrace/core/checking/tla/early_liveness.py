@@ -14,6 +14,7 @@ from itertools import pairwise
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, raise_if_stopped
 from spectrace.core.base.errors import BindError, Disagreement
 from spectrace.core.base.limits import Limits
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.temporal.tableau import FormulaTooLarge
 from spectrace.core.checking.early_liveness import GRACE_SECONDS, OVERRUN, TimeShare, shorten_end
 from spectrace.core.checking.tla.conclusion import TlaConclusion
@@ -141,6 +142,7 @@ class WalkLiveness:
         first_end = shorten_end(end, OVERRUN * LEAST_SECONDS)
         self._check = PartialCheck(evaluator, options.limits, first_end, options.full_liveness)
         self.checks_all = options.full_liveness and options.traces is not None
+        self._is_sample = not options.full_liveness
         self._checked = 0  # walks
         self._first_walks = FIRST_WALKS if options.traces is None else 0
 
@@ -168,7 +170,12 @@ class WalkLiveness:
             return
         if self.is_interrupted:
             result.stopped_by = "interrupt"
-        names = dict.fromkeys(each.name for each in self._check.model.temporal_properties)
+        formulas = self._check.model.temporal_properties
+        names = {each.name: each.location.place for each in formulas}
+        if self._is_sample:
+            reason, remedy = "checked only on some of the walks", "use `spectrace check`"
+            for name, place in names.items():
+                result.omit(NotChecked(Unchecked.PROPERTY, name, reason, remedy, place))
         walks = format_count(self._checked, "walk")
         conclusion.caveats = (f"{', '.join(names)}: no lasso in {walks}",)
 
