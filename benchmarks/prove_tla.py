@@ -141,8 +141,13 @@ def run_translation(model: Model, options: argparse.Namespace) -> Row:
         (options.keep / f"{model.name}.spec").write_text(attempt.translation.text, "utf-8")
     if not options.audit:
         return "translated", ""
-    audit = with_deep_stack(audit_translation)(attempt.bridge, attempt.model, Budget(), None)
-    return "translated", f"{audit.states} states agree at {len(audit.sizes)} sizes"
+    parts = attempt.bridge, attempt.model, attempt.witnesses
+    audit = with_deep_stack(audit_translation)(*parts, Budget(), None)
+    actions = {action.name for action in attempt.constants.model.actions}
+    covered = f"{len(audit.actions)} of {len(actions)} actions"
+    covered += "" if audit.includes_configured else ", not as configured"
+    covered += "" if audit.includes_theorem else ", not as stated"
+    return "translated", f"{audit.states} states agree at {len(audit.sizes)} sizes, {covered}"
 
 
 def run_proof(model: Model, options: argparse.Namespace) -> Row:
