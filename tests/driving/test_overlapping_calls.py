@@ -1,6 +1,7 @@
 """Drivers whose calls overlap: planted races and their fixes, reports, and what is left behind."""
 
 import asyncio
+import ctypes
 import json
 import os
 import queue
@@ -652,7 +653,7 @@ def test_an_endless_loop_is_reported_with_its_stack(drive):
 def test_blocking_outside_the_scheduler_is_reported(drive):
     reader, writer = os.pipe()
     members = {
-        "pause": lambda self: os.readv(reader, [bytearray(1)]),
+        "pause": lambda self: ctypes.CDLL(None).read(reader, ctypes.create_string_buffer(1), 1),
         "guard": lambda self: self.lock,
     }
     result = drive(Tickets, {**members, "lock": threading.Lock()}, step_timeout=0.2)
@@ -661,7 +662,7 @@ def test_blocking_outside_the_scheduler_is_reported(drive):
         if thread.name.startswith("caller"):
             thread.join()
     os.close(reader)
-    assert result.verdict == "inconclusive" and "os.readv(reader" in str(result)
+    assert result.verdict == "inconclusive" and ".read(reader" in str(result)
     assert "cannot be stopped" in result.warnings[0]
 
 

@@ -8,22 +8,24 @@ from __future__ import annotations
 
 import _thread
 import gc
-import os
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, suppress
-from importlib import import_module
 from types import BuiltinFunctionType, CellType, FunctionType
 from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext
+from spectrace.races.children import SYSTEM_FUNCTIONS
 from spectrace.races.clocks import wrap_clocks
-from spectrace.races.files import lock_file
+from spectrace.races.files import list_functions
 from spectrace.races.patching import Replacement, wrap_for_tasks
 from spectrace.races.primitives import start_raw_thread
 
 # They need the originals, or have patches of their own.
-EXEMPT_MODULES = ("spectrace", "time", "fcntl", "_thread", "threading")
+EXEMPT_MODULES = {
+    *("spectrace", "time", "fcntl", "_thread", "threading"),
+    *("builtins", "io", "_io", "os", "posix"),
+}
 
 
 def _find_holders(functions: list[Any]) -> Iterator[Any]:
@@ -62,9 +64,17 @@ def _replace(holder: Any, new_by_id: dict[int, Any]) -> None:
 
 
 def _patch() -> ExitStack:
-    others: list[Any] = [(_thread, "start_new_thread", start_raw_thread)]
-    if os.name == "posix":
-        others += [(import_module("fcntl"), name, lock_file) for name in ("flock", "lockf")]
+    patches = [
+        (_thread, "start_new_thread", start_raw_thread),
+        *list_functions(),
+        *SYSTEM_FUNCTIONS,
+    ]
+    others = [
+        (module, name, wrapper)
+        for module, names, wrapper in patches
+        for name in names.split()
+        if hasattr(module, name)
+    ]
     functions = [getattr(time, name) for name in wrap_clocks()]
     functions += [getattr(module, name) for module, name, _ in others]
     # The wrappers are made after the search, which would find their own references.

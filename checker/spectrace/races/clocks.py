@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import os
 import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
 from datetime import UTC, date, datetime
 from functools import partial
-from typing import Any
+from stat import ST_CTIME, ST_MTIME
+from typing import Any, cast
 
 from spectrace.drivers.aio.patches import SharedContext
 from spectrace.races.patching import Replacement, replacing_builtin
@@ -19,7 +21,16 @@ from spectrace.races.tasks import local
 class _Skipped:
     monotonic = 0.0
     wall = 0.0
-    """Each run starts at the real date, with which fixtures and servers agree."""
+    """Each schedule starts at the real date, with which fixtures, files and servers agree."""
+
+    def __init__(self) -> None:
+        self.files: dict[object, float] = {}
+        """By device and inode: how far the date was ahead when the file was last changed."""
+
+    def set_date(self, ahead: float) -> None:
+        self.wall = ahead
+        if not ahead:
+            self.files.clear()
 
     def add(self, seconds: float) -> None:
         self.monotonic += seconds
@@ -70,6 +81,20 @@ def _shift_date(original: Any) -> object:
     return classmethod(read)
 
 
+def shift_file_times(status: os.stat_result) -> os.stat_result:
+    """Otherwise a file would look old as soon as it is written."""
+    ahead = SKIPPED.files.get((status.st_dev, status.st_ino))
+    if not ahead:
+        return status
+    _, (fields, named) = cast(Any, status.__reduce__())
+    numbers = list(fields)
+    for index, name in ((ST_MTIME, "st_mtime"), (ST_CTIME, "st_ctime")):
+        named[name] += ahead
+        named[f"{name}_ns"] += int(ahead * 10**9)
+        numbers[index] = int(named[name])
+    return os.stat_result(numbers, named)
+
+
 def wrap_clocks() -> dict[str, Replacement]:
     wrappers: dict[str, Callable[..., Any]] = {"sleep": _sleep, "strftime": _format}
     wrappers |= dict.fromkeys(("gmtime", "localtime", "ctime"), _convert)
@@ -86,7 +111,6 @@ def wrap_clocks() -> dict[str, Replacement]:
 
 @contextmanager
 def _wrapping_time() -> Iterator[None]:
-    SKIPPED.wall = 0.0
     wrappers = wrap_clocks()
     originals, patched = [getattr(time, name) for name in wrappers], wrappers.values()
     aliases = {*wrappers, *(f"_{name}" for name in wrappers)}

@@ -28,7 +28,14 @@ class CallContext:
     events: list[Event]
     """Those of the whole schedule."""
     thread: int
+    action: str = ""
     has_request: bool = False
+    responded_at: int = 0
+    """The position in `events` at which its last response was complete."""
+    served_at: int = 0
+    """The position at which work after a response has ended."""
+    is_late: bool = False
+    """Is such work expected now, and not yet held back?"""
     attributes: dict[tuple[object, str], object] = field(default_factory=dict)
     """Its own values for the attributes of test clients."""
     opened: ExitStack = field(default_factory=ExitStack)
@@ -45,8 +52,10 @@ FRAMEWORKS = {
     *("httpx", "httpx2", "httpcore", "requests", "urllib3", "sqlalchemy", "flask_sqlalchemy"),
     *("sqlmodel", "psycopg", "psycopg2", "psycopg_pool", "asyncpg", "aiosqlite", "redis"),
 }
+# The frames outside this module have called `drive`: a test, pytest, coverage.py or a debugger.
+RUNNER = f"{__package__}.threads"
 # The frames outside these modules have started a request or a job, and are not a part of it.
-BOUNDARIES = (f"{__package__}.clients.web_requests", "asgiref.sync")
+BOUNDARIES = (f"{__package__}.clients.web_requests", "asgiref.sync", RUNNER)
 OWN_PACKAGE = os.path.join(sys.modules["spectrace"].__path__[0], "")
 
 

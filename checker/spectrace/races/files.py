@@ -1,70 +1,44 @@
-"""Switches at files that the code changes, at their locks, and around child processes.
+"""Switches at files that the code changes, and at the locks of the operating system.
 
-A child process runs in real time and as one step. So the run is inconclusive if two calls could
-have had one at once.
+The functions are patched one by one. An audit hook would see more of them, but it cannot be
+removed, and would slow the process down for good.
 """
 
 from __future__ import annotations
 
+import builtins
 import errno
 import io
 import mmap
 import os
 import stat
-import subprocess
 import sys
-import textwrap
-from collections.abc import Callable
-from concurrent.futures import ProcessPoolExecutor, wait
+from collections.abc import Callable, Iterable
 from contextlib import ExitStack, suppress
 from functools import cache, partial
 from importlib import import_module
-from multiprocessing.connection import Connection
-from multiprocessing.process import BaseProcess
 from multiprocessing.synchronize import SemLock
 from operator import attrgetter
 from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext
-from spectrace.races.events import CALL
-from spectrace.races.findings import AS_ONE_STEP, Limit
-from spectrace.races.patching import wrapping_all
-from spectrace.races.sockets import (
-    ANSWER_SECONDS,
-    is_readable,
-    is_unscheduled,
-    wait_for_input,
-)
+from spectrace.races.children import identify, is_pipe, note_reading, switch_at_pipe
+from spectrace.races.clocks import SKIPPED, shift_file_times
+from spectrace.races.findings import Limit
+from spectrace.races.native_writes import as_known
+from spectrace.races.patching import Patch, wrapping_all
+from spectrace.races.sockets import is_readable, is_unscheduled, wait_for_input
 from spectrace.races.tasks import Task, local, uncontrolled
 
-# For each audit event that changes files, how many of its arguments are paths.
-CHANGES = {"os.remove": 1, "os.mkdir": 1, "os.rmdir": 1, "os.truncate": 1, "os.utime": 1}
-CHANGES |= {"os.rename": 2, "os.link": 2, "os.symlink": 2}
-CHILDREN = {"os.system", "os.fork", "os.posix_spawn", "os.spawn"}
-AUDITED = {"open", "os.listdir", "os.scandir", "mmap.__new__", *CHANGES, *CHILDREN}
 WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT
+RENEWING = os.O_TRUNC | os.O_EXCL  # the file gets the current time
+PATH_KEYWORDS = ("path", "src", "dst")
 POLL_SECONDS = 0.01
-CHILD_SECONDS = 1.0
-FILE_METHODS = "read readline readinto write seek truncate flush close"
+FILE_METHODS = "read readline readinto readall write seek truncate flush close"
 
 
-def _audit(event: str, args: tuple[Any, ...]) -> None:
-    if not (AUDITED and local):  # Python has cleared this module, and is about to exit
-        return
-    if event not in AUDITED or (task := local.task) is None:
-        return
-    if event in CHILDREN:
-        _switch_at_child(task, event)
-        return
-    if event == "mmap.__new__":
-        if args[0] >= 0 and args[2] in (mmap.ACCESS_DEFAULT, mmap.ACCESS_WRITE):
-            task.scheduler.findings.note_shared_memory()
-        return
-    changes = event in CHANGES or (event == "open" and args[2] & WRITING)
-    _switch_at_paths(task, event.removeprefix("os."), args[: CHANGES.get(event, 1)], changes)
-
-
-def _switch_at_paths(task: Task, verb: str, names: Any, changes: object = False) -> bool:
+def _switch_at_paths(task: Task, verb: str, names: Iterable[Any], changes: object = False) -> bool:
+    """No race can involve a file that the code never changes, so reading it is no switch."""
     written = task.scheduler.findings.written
     if task.is_in_client or not (written or changes):
         return False
@@ -78,6 +52,70 @@ def _switch_at_paths(task: Task, verb: str, names: Any, changes: object = False)
     return True
 
 
+def _note_change(file: Any) -> None:
+    if SKIPPED.wall:
+        SKIPPED.files[identify(file)] = SKIPPED.wall
+
+
+# paths
+
+
+def _list_paths(args: tuple[Any, ...], kwargs: dict[str, Any]) -> list[Any]:
+    return [*args, *map(kwargs.get, PATH_KEYWORDS)]
+
+
+def _change_path(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    _switch_at_paths(task, original.__name__, _list_paths(args, kwargs), changes=True)
+    return original(*args, **kwargs)
+
+
+def _read_path(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    operation = partial(original, *args, **kwargs)
+    if _switch_at_paths(task, original.__name__, _list_paths(args, kwargs)):
+        return task.switch_after(operation)
+    return operation()
+
+
+def _stat(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+    return shift_file_times(_read_path(task, original, *args, **kwargs))
+
+
+def _stat_descriptor(task: Task, original: Callable[..., Any], fd: int) -> Any:
+    return shift_file_times(original(fd))
+
+
+def _set_times(task: Task, original: Any, path: Any, times: Any = None, **kwargs: Any) -> None:
+    _change_path(task, original, path, times, **kwargs)
+    with uncontrolled(), suppress(OSError):
+        status = os.stat(path, dir_fd=kwargs.get("dir_fd"))
+        is_given = times or "ns" in kwargs
+        SKIPPED.files[status.st_dev, status.st_ino] = 0.0 if is_given else SKIPPED.wall
+
+
+def _open_file(
+    task: Task, original: Callable[..., Any], file: Any, mode: str = "r", *args: Any, **kwargs: Any
+) -> Any:
+    _switch_at_paths(task, "open", [file], set(mode) & set("wxa+"))
+    opened = original(file, mode, *args, **kwargs)
+    if set(mode) & set("wx"):
+        _note_change(opened)
+    return opened
+
+
+def _open_descriptor(
+    task: Task, original: Callable[..., int], path: Any, flags: int, *args: Any, **kwargs: Any
+) -> int:
+    _switch_at_paths(task, "open", [path], flags & WRITING)
+    fd = original(path, flags, *args, **kwargs)
+    task.scheduler.findings.descriptors[identify(fd)] = path
+    if flags & RENEWING:
+        _note_change(fd)
+    return fd
+
+
+# open files
+
+
 def _use_file(
     task: Task, original: Callable[..., Any], file: Any, /, *args: Any, **kwargs: Any
 ) -> Any:
@@ -86,61 +124,55 @@ def _use_file(
     name, verb = None, original.__name__
     with suppress(AttributeError, ValueError):  # it is no file, or detached
         name = file.name
+    if isinstance(name, int) and is_pipe(name, or_socket=False):  # a socket switches below
+        if verb == "write":
+            switch_at_pipe(task, name, "write to a pipe")
+        elif verb.startswith("read"):
+            note_reading(task, name)
+        return uncontrolled()(operation)()
     if isinstance(name, int):
         name = _name_descriptor(task, name)
     changes = verb in ("write", "truncate") and not str(name).startswith("<")  # as in <stdout>
     if name and _switch_at_paths(task, verb, [name], changes):
+        if changes:
+            _note_change(file)
         return task.switch_after(uncontrolled()(operation))
     return operation()
 
 
-def _identify(file: Any) -> object:
-    with suppress(OSError):
-        status = os.fstat(file if isinstance(file, int) else file.fileno())
-        return status.st_dev, status.st_ino
-    return None
-
-
 def _name_descriptor(task: Task, fd: int) -> Any:
     """None for a pipe, and for output that pytest captures."""
-    key = _identify(fd)
-    is_file = key and stat.S_ISREG(os.fstat(fd).st_mode) and key not in map(_identify, (1, 2))
+    key = identify(fd)
+    is_file = key and stat.S_ISREG(os.fstat(fd).st_mode) and key not in map(identify, (1, 2))
     return task.scheduler.findings.descriptors.get(key, "a file") if is_file else None
 
 
-def _stat(task: Task, original: Callable[..., Any], path: Any, **kwargs: Any) -> Any:
-    operation = partial(original, path, **kwargs)
-    return task.switch_after(operation) if _switch_at_paths(task, "stat", [path]) else operation()
-
-
-def _open(task: Task, original: Callable[..., int], path: Any, *args: Any, **kwargs: Any) -> int:
-    fd = original(path, *args, **kwargs)
-    task.scheduler.findings.descriptors[_identify(fd)] = path
-    return fd
-
-
-def _use_descriptor(task: Task, original: Callable[..., Any], fd: int, /, *args: Any) -> Any:
-    verb = original.__name__
-    if _switch_at_paths(task, verb, [_name_descriptor(task, fd)], "write" in verb):
+def _read_descriptor(task: Task, original: Callable[..., Any], fd: int, /, *args: Any) -> Any:
+    if _switch_at_paths(task, original.__name__, [_name_descriptor(task, fd)]):
         return task.switch_after(partial(original, fd, *args))
-    if verb == "read" and stat.S_ISFIFO(os.fstat(fd).st_mode) and os.get_blocking(fd):
-        wait_for_input(task, [fd], partial(is_readable, fd), None)
+    if is_pipe(fd):
+        note_reading(task, fd)
+        if os.get_blocking(fd):
+            wait_for_input(task, [fd], partial(is_readable, fd), None)
     return original(fd, *args)
 
 
-def _send_message(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    if CALL.get(None) and not task.is_in_client:
-        task.switch("send (multiprocessing)")
-    return original(*args, **kwargs)
+def _write_descriptor(task: Task, original: Any, /, *args: Any, **kwargs: Any) -> Any:
+    operation = partial(original, *args, **kwargs)
+    for fd in args[1:2] if original.__name__ == "copy_file_range" else args[:1]:
+        if is_pipe(fd):
+            switch_at_pipe(task, fd, "write to a pipe")
+        elif _switch_at_paths(task, original.__name__, [_name_descriptor(task, fd)], changes=True):
+            _note_change(fd)
+            return task.switch_after(operation)
+    return operation()
 
 
-def _receive_message(task: Task, original: Any, pipe: Any, /, *args: Any, **kwargs: Any) -> Any:
-    receive = partial(original, pipe, *args, **kwargs)
-    if not CALL.get(None) or task.is_in_client:
-        return receive()
-    if not is_readable(pipe, ANSWER_SECONDS):
-        wait_for_input(task, [pipe.fileno()], partial(is_readable, pipe), None)
-    return task.switch_after(receive)
+def _use_memory(task: Task, original: Any, memory: mmap.mmap, /, *args: Any) -> Any:
+    """A map that is closed in the function that makes it is gone when the profiler looks."""
+    if not memory.closed and not memoryview(memory).readonly:
+        task.scheduler.findings.note_shared_memory()
+    return original(memory, *args)
 
 
 # locks
@@ -168,7 +200,7 @@ def _retry(task: Task, key: object, attempt: Callable[[], object], text: str, ti
     return True
 
 
-def lock_file(task: Task, original: Callable[..., Any], file: Any, mode: int, *args: Any) -> Any:
+def _lock_file(task: Task, original: Callable[..., Any], file: Any, mode: int, *args: Any) -> Any:
     fcntl, name = sys.modules["fcntl"], original.__name__
     if mode & fcntl.LOCK_UN:
         return task.switch_around(partial(original, file, mode, *args), f"{name} (unlock)")
@@ -183,7 +215,7 @@ def lock_file(task: Task, original: Callable[..., Any], file: Any, mode: int, *a
             return True
         return False
 
-    if not _retry(task, _identify(file), attempt, name, 0 if mode & fcntl.LOCK_NB else None):
+    if not _retry(task, identify(file), attempt, name, 0 if mode & fcntl.LOCK_NB else None):
         raise BlockingIOError(errno.EAGAIN, os.strerror(errno.EAGAIN))
     return None
 
@@ -203,88 +235,43 @@ def _keep_method(name: str, lock: Any, method: object) -> None:
     vars(lock)[name] = method
 
 
-# child processes
-
-
-def _switch_at_child(task: Task, command: str) -> None:
-    scheduler = task.scheduler
-    if task.is_in_client:
-        return
-    callers = scheduler.starting_children
-    if callers or any(
-        call is not CALL.get(None) and x.returncode is None for call, x in scheduler.children
-    ):
-        scheduler.findings.add_limit(
-            f"runs `{command}` in a child process, which is not scheduled",
-            f"races between child processes stay hidden: call their code directly; {AS_ONE_STEP}",
-        )
-    callers.add(task)
-    try:
-        task.switch(f"run {command}")
-    finally:
-        callers.remove(task)
-
-
-def _start_child(task: Task, original: Any, owner: Any, /, *args: Any, **kwargs: Any) -> Any:
-    command = next(iter(args), kwargs.get("args", type(owner)))
-    words = (
-        command if isinstance(command, list | tuple) else [getattr(command, "__name__", command)]
-    )
-    _switch_at_child(task, textwrap.shorten(" ".join(map(str, words)), 80))
-    with uncontrolled():
-        result = original(owner, *args, **kwargs)
-        if isinstance(owner, ProcessPoolExecutor):
-            wait([result])
-            task.scheduler.jobs[result] = None
-    if isinstance(owner, subprocess.Popen) and CALL.get(None) is not None and not task.is_in_client:
-        task.scheduler.children.append((CALL.get(), owner))
-    else:
-        task.switch(None)
-    return result
-
-
-def _await_child(task: Task, original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
-    return task.switch_after(partial(uncontrolled()(original), *args, **kwargs))
-
-
-def _poll_child(task: Task, original: Callable[..., Any], child: Any) -> Any:
-    """The sleeps between two polls are skipped, so the child gets its real time here."""
-    with uncontrolled():
-        with suppress(subprocess.TimeoutExpired):
-            child.wait(CHILD_SECONDS if task.scheduler.now else 0)
-        return original(child)
+def list_functions() -> list[Patch]:
+    """The patched functions of modules, which the code may also know by other names."""
+    locks = import_module("fcntl") if os.name == "posix" else object
+    changes = "remove unlink mkdir rmdir truncate chmod rename replace link symlink"
+    writes = "write pwrite writev pwritev ftruncate sendfile copy_file_range"
+    return [
+        (builtins, "open", _open_file),
+        (os, "open", _open_descriptor),
+        (os, changes, _change_path),
+        (os, "listdir scandir access readlink", _read_path),
+        (os, "stat lstat", _stat),
+        (os, "fstat", _stat_descriptor),
+        (os, "utime", _set_times),
+        (os, "read pread readv preadv", _read_descriptor),
+        (os, writes, as_known(_write_descriptor)),
+        (locks, "flock lockf", _lock_file),
+    ]
 
 
 @cache
-def _install_hooks() -> None:
-    """Python cannot remove them. They do nothing outside scheduled threads."""
-    sys.addaudithook(_audit)
+def _leave_forks_alone() -> None:
+    """Python cannot undo this, but it costs nothing except at a fork."""
     if hasattr(os, "register_at_fork"):
         os.register_at_fork(after_in_child=partial(setattr, local, "task", None))
 
 
 def _patch() -> ExitStack:
-    _install_hooks()
-    locks = import_module("fcntl") if os.name == "posix" else object
+    _leave_forks_alone()
     files = (io.TextIOWrapper, io.BufferedReader, io.BufferedWriter, io.BufferedRandom, io.FileIO)
     semaphore = import_module("_multiprocessing").SemLock
-    wrappers: list[tuple[Any, str, Callable[..., Any]]] = [
-        *((kind, FILE_METHODS, _use_file) for kind in files),
-        (os, "open", _open),
-        (os, "stat", _stat),
-        (Connection.__base__, "send send_bytes", _send_message),
-        (Connection.__base__, "recv recv_bytes", _receive_message),
-        (os, "read pread write pwrite", _use_descriptor),
-        (locks, "flock lockf", lock_file),
+    wrappers: list[Patch] = [
+        *list_functions(),
+        (io, "open", _open_file),
+        *((kind, FILE_METHODS, as_known(_use_file)) for kind in files),
+        (mmap.mmap, "close __exit__", _use_memory),
         (semaphore, "acquire __enter__", partial(_acquire_semaphore, semaphore.acquire)),
         (semaphore, "release __exit__", _release_semaphore),
-        (subprocess.Popen, "__init__", _start_child),
-        (subprocess.Popen, "wait communicate", _await_child),
-        (subprocess.Popen, "poll", _poll_child),
-        (ProcessPoolExecutor, "submit", _start_child),
-        (ProcessPoolExecutor, "shutdown", _await_child),
-        (BaseProcess, "start", _start_child),
-        (BaseProcess, "join", _await_child),
     ]
     stack = wrapping_all(wrappers)
     for name in ("acquire", "release"):  # a lock keeps them bound, which bypasses the patches

@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-import inspect
-import mmap
 import os
 import re
-import sys
 from collections.abc import Iterable, Sequence
 from functools import cache
-from importlib.machinery import EXTENSION_SUFFIXES
-from types import FrameType
+from types import CodeType
 from typing import Any, NamedTuple
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.drivers.result import STANDARD_FOLDER
-from spectrace.races.events import CALL, OWN_PACKAGE, classify_file
+from spectrace.races.events import CALL, classify_file
 from spectrace.races.schedules import Event, Kind, Place
 from spectrace.races.tasks import Task, local
 
@@ -22,14 +19,6 @@ from spectrace.races.tasks import Task, local
 RELAYS = {"asyncio", "anyio", "asgiref", "starlette", "fastapi", "aiosqlite", "http"}
 # Below a web request, their locks guard only their own pools and caches.
 BELOW_REQUESTS = {"sqlalchemy", "psycopg_pool", "flask", "werkzeug", "jinja2", "httpx", "httpx2"}
-# Native extensions that have an adapter, or that share nothing between calls.
-KNOWN_EXTENSIONS = {"psycopg2", "psycopg_binary", "psycopg_c", "asyncpg", "greenlet", "coverage"}
-NATIVE_CLIENTS = {
-    *("apsw", "MySQLdb", "_mysql_connector", "mariadb", "pyodbc", "cx_Oracle", "_duckdb"),
-    *("duckdb", "lmdb", "pycurl", "_pylibmc", "cimpl", "pysqlite3", "sqlcipher3", "_gdbm", "_dbm"),
-}
-# A profiler is not told of calls into Cython, but it sees the Python around them.
-CYTHON_CLIENTS = {"grpc", "zmq", "oracledb"}
 SERVER_TIMEOUT = re.compile(r"(lock|lock_wait|statement|transaction|session)_timeout", re.I)
 NOW = r"(now\(|(current|clock|statement)_timestamp|unixepoch\(|\w+\('now')"
 # An expiry in Redis, or SQL that computes with the time. To store it alone is harmless.
@@ -62,7 +51,8 @@ class Findings:
         """Those that are older than the run."""
         self.limits: dict[str, str] = {}
         """Why the run is inconclusive: for each remedy, the first reason."""
-        self.warnings: dict[str, None] = {}
+        self.not_checked: dict[tuple[Unchecked, str], NotChecked] = {}
+        """What was not scheduled, although a pass still says something."""
         self.written: set[object] = set()
         """The files that the code changes. All others are resources."""
         self.descriptors: dict[object, Any] = {}
@@ -73,6 +63,10 @@ class Findings:
         """The actions that take several steps in one callback of the driver's event loop."""
         self.extensions: set[str] = set()
         self.is_profiling = False
+        self.inspected: set[CodeType] = set()
+        """The functions in which the profiler has looked for native objects."""
+        self.modules: set[str] = set()
+        """Those of the project of which a call has run a function."""
         self.server_clock: str | None = None
         """A statement that depends on a server's clock."""
         self.has_server_timeout = False
@@ -92,6 +86,13 @@ class Findings:
             reason += next((f", in `{event.text}`" for event in begun), "")
         self.limits.setdefault(remedy, reason)
 
+    def omit(
+        self, kind: Unchecked, subject: str, reason: str, remedy: str, place: str | None = None
+    ) -> None:
+        """Adds an entry that is also a warning. The first one of each subject counts."""
+        entry = NotChecked(kind, subject, reason, remedy, place, warning=f"{reason}; {remedy}")
+        self.not_checked.setdefault((kind, subject), entry)
+
     def note_statement(self, text: str) -> None:
         self.has_server_timeout |= "_timeout" in text.lower() and bool(SERVER_TIMEOUT.search(text))
         if not self.server_clock and (self.has_server_timeout or SERVER_CLOCK.search(text)):
@@ -108,58 +109,6 @@ class Findings:
         if CALL.get(None) and local.task and not (self._traced or local.task.is_in_client):
             remedy = "name the modules that use it in `switch_in`"
             self.add_limit("uses `mmap`, whose reads and writes are no switch", remedy)
-
-    def watch_native_calls(self) -> None:
-        """Profiles this thread in the first schedules of each action."""
-        if self.is_profiling and sys.getprofile() is None:
-            sys.setprofile(self._note_native_call)
-
-    def _note_native_call(self, frame: FrameType, event: str, function: Any) -> None:
-        if not self.is_profiling:
-            sys.setprofile(None)
-        if event == "call" and CALL.get(None) is not None and _names_shared_memory(frame):
-            self.note_shared_memory()
-        if event == "c_call":
-            name = _find_extension(function.__module__ or type(function.__self__).__module__)
-        elif event == "call" and find_package(frame.f_code.co_filename) in CYTHON_CLIENTS:
-            name = find_package(frame.f_code.co_filename)
-        else:
-            return
-        if name and local.task and not local.task.is_in_client and CALL.get(None):
-            self.extensions.add(name)
-            if name in NATIVE_CLIENTS | CYTHON_CLIENTS and not _is_below_orm(frame):
-                self.add_limit(f"uses `{name}`, whose native I/O is no switch", AS_ONE_STEP)
-
-
-def _names_shared_memory(frame: FrameType) -> bool:
-    """Does a function of the user name a writable `mmap`, as a global or an attribute of `self`?"""
-    code = frame.f_code
-    if find_package(code.co_filename) or code.co_filename.startswith(OWN_PACKAGE):
-        return code.co_qualname == "SharedMemory.buf"
-    owner = frame.f_locals.get("self")
-    for name in code.co_names:
-        for value in (frame.f_globals.get(name), inspect.getattr_static(owner, name, None)):
-            if type(value) is mmap.mmap and not (value.closed or memoryview(value).readonly):
-                return True
-    return False
-
-
-def _is_below_orm(frame: FrameType | None) -> bool:
-    while frame and find_package(frame.f_code.co_filename) not in ("django", "sqlalchemy", None):
-        frame = frame.f_back
-    return bool(frame and find_package(frame.f_code.co_filename))
-
-
-@cache
-def _find_extension(module: str) -> str | None:
-    package = module.partition(".")[0]
-    if package in NATIVE_CLIENTS:
-        return package
-    if package in sys.stdlib_module_names or package in KNOWN_EXTENSIONS:
-        return None
-    parts = [each for name, each in list(sys.modules.items()) if name.startswith(module)]
-    files = (str(getattr(part, "__file__", "")) for part in parts)
-    return package if any(file.endswith(tuple(EXTENSION_SUFFIXES)) for file in files) else None
 
 
 @cache

@@ -2,16 +2,37 @@
 
 from __future__ import annotations
 
+import random
 from dataclasses import replace
 
-from spectrace.drivers.errors import DriverError
+from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.drivers.errors import DriverError, describe_exception
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Scenario
-from spectrace.races.searching import Searcher
+from spectrace.races.searching import REPEATS, Searcher
+
+FIRST_USE = NotChecked(
+    Unchecked.ORDER,
+    "first_use",
+    "even calls that do not overlap fail unless `observe` runs before them, so races at the "
+    "first use were not tested",
+    "move what `observe` prepares to `setup`",
+)
+DATE_STAYS_AHEAD = NotChecked(
+    Unchecked.CLOCK,
+    "date",
+    "even calls that do not overlap fail when a schedule starts at the real date again, so skipped "
+    "time adds up, and whatever is older than the run may have expired",
+    "let `setup` make whatever remembers the time",
+)
 
 
 def confirm_failure(searcher: Searcher, run: Run) -> Run:
-    """The run that counts in place of a failed one. Raises DriverError for an open transaction."""
+    """The run that counts in place of a failed one. Raises DriverError if the driver is at fault.
+
+    A failure stands unless repeated experiments show another cause, and that is then reported.
+    """
+    name = searcher.methods.driver.__name__
     sequence = replace(run.scenario, prefix=len(run.scenario.calls))
 
     def fails(scenario: Scenario) -> bool:
@@ -19,17 +40,46 @@ def confirm_failure(searcher: Searcher, run: Run) -> Run:
 
     problem = run.transactions.describe() if run.calls else None
     if problem and (run.transactions.is_shared or run.is_hanging or fails(sequence)):
-        raise DriverError(f"{searcher.methods.driver.__name__}: {problem[0]}", problem[1])
-    if run.scenario.observes_start or run.is_hanging:
+        raise DriverError(f"{name}: {problem[0]}", problem[1])
+    if run.is_hanging:
+        return run
+    if run.error and _has_drawn(run.scenario.seed) and _fails_on_reuse(searcher, sequence):
+        raise DriverError(
+            f"{name}: `random` gives the same values in several schedules, and the second one "
+            f"fails with {describe_exception(run.error)}",
+            "make keys with `uuid.uuid4()`, or let `setup` delete the rows of earlier schedules",
+        )
+    if searcher.most_skipped and not searcher.stays_ahead and _needs_later_date(searcher, sequence):
+        searcher.stays_ahead = True
+        run = searcher.repeat(run.scenario, run.schedule.taken)
+        run.not_checked.append(DATE_STAYS_AHEAD)
+        return run
+    if run.scenario.observes_start:
         return run
     observed = searcher.repeat(replace(run.scenario, observes_start=True), run.schedule.taken)
     if observed.error is not None:  # this also shows if the initial state is wrong
         return observed
-    if not fails(sequence) or fails(replace(sequence, observes_start=True)):
-        return run
+    for _ in range(REPEATS):
+        if not fails(sequence) or fails(replace(sequence, observes_start=True)):
+            return run
     searcher.scenarios.may_skip_observe = False
-    observed.warnings.append(
-        "even calls that do not overlap fail unless `observe` runs before them, so races at the "
-        "first use were not tested; move what `observe` prepares to `setup`"
-    )
+    observed.not_checked.append(FIRST_USE)
     return observed
+
+
+def _has_drawn(seed: int) -> bool:
+    """Has the last schedule used the module `random`?"""
+    return random.getstate() != random.Random(seed).getstate()
+
+
+def _fails_on_reuse(searcher: Searcher, sequence: Scenario) -> bool:
+    """Does a seed pass once, and then fail? It has to be new, since a database outlives a run."""
+    fresh = [replace(sequence, seed=random.SystemRandom().getrandbits(32)) for _ in range(REPEATS)]
+    return not any(map(searcher.fails, fresh)) and all(map(searcher.fails, fresh))
+
+
+def _needs_later_date(searcher: Searcher, sequence: Scenario) -> bool:
+    return all(
+        searcher.fails(sequence) and not searcher.fails(sequence, is_ahead=True)
+        for _ in range(REPEATS)
+    )

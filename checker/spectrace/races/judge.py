@@ -21,7 +21,7 @@ from spectrace.races.scenarios import MAX_CONFIGURATIONS, list_next
 
 @dataclass(eq=False)
 class Call:
-    """One call of the code. Its times are those of a counter."""
+    """One call of the code. Its times are positions among the events of the schedule."""
 
     thread: int
     input: AbstractInput

@@ -37,14 +37,18 @@ class LineTracer:
         self._modules = modules
         self._points: dict[int, _Points | None] = {}  # by id, since the hash of code is slow
         self._codes: list[CodeType] = []  # so that no other one gets their ids
+        self._is_active = False
         self.unused = set(modules)
         """The modules of which no line has run."""
+
+    def list_matches(self, module: str) -> list[str]:
+        return [name for name in self._modules if f"{module}.".startswith(f"{name}.")]
 
     def _find_points(self, frame: FrameType) -> _Points | None:
         code = frame.f_code
         if id(code) not in self._points:
             module = f"{frame.f_globals.get('__name__')}."
-            names = [name for name in self._modules if module.startswith(f"{name}.")]
+            names = self.list_matches(module)
             is_named = names and code.co_name != "<module>" and not module.startswith("spectrace.")
             self._codes.append(code)
             self._points[id(code)] = _Points(code, names) if is_named else None
@@ -68,6 +72,9 @@ class LineTracer:
 
     def _trace_call(self, other: Any, frame: FrameType, event: str, argument: object) -> Any:
         """other: the thread's previous tracer, such as that of coverage.py."""
+        if not self._is_active:  # the thread has outlived the run
+            sys.settrace(other)
+            return other and other(frame, event, argument)
         if other:
             own = sys.gettrace()
             other = other(frame, event, argument)
@@ -87,7 +94,11 @@ class LineTracer:
     @contextmanager
     def monitoring(self) -> Iterator[None]:
         if not MONITORING:
-            yield
+            self._is_active = True
+            try:
+                yield
+            finally:
+                self._is_active = False
             return
         tool = next((number for number in TOOL_IDS if not MONITORING.get_tool(number)), None)
         if tool is None:

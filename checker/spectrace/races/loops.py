@@ -24,6 +24,7 @@ from time import monotonic
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
+from spectrace.core.base.not_checked import Unchecked
 from spectrace.core.system.clocks import perf_counter
 from spectrace.drivers.aio.loop import INCARNATION, without_running_loop
 from spectrace.drivers.aio.patches import SharedContext
@@ -31,7 +32,7 @@ from spectrace.races.adoption import adopt
 from spectrace.races.clocks import SKIPPED
 from spectrace.races.events import CALL, OWN_PACKAGE
 from spectrace.races.findings import find_package
-from spectrace.races.patching import require_members, wrapping_all
+from spectrace.races.patching import Patch, require_members, wrapping_all
 from spectrace.races.schedules import Kind, Place
 from spectrace.races.sockets import await_answer, is_readable
 from spectrace.races.tasks import MAIN, MAX_STOPS, Scheduler, Stuck, Task, uncontrolled
@@ -44,8 +45,9 @@ TIMEOUT_CALLBACK = re.compile(r"(?i)timed?_?out|cancel|exception|_release_waiter
 IMPLIED_ENDS = ("commit", "rollback")
 ONE_WORKER = (
     "blocking statements cannot overlap on the event loop that the calls share, so races between "
-    "workers were not tested; give each call its own loop, as a `TestClient` without `with` does"
+    "workers were not tested"
 )
+OWN_LOOPS = "give each call its own loop, as a `TestClient` without `with` does"
 
 ACTION: ContextVar[str] = ContextVar("action")
 """The name of the action for which the driver's loop works."""
@@ -85,7 +87,7 @@ class Loops:
         if task.number == MAIN:
             self.blocking.add(ACTION.get(""))
         elif not task.is_of_call:
-            task.scheduler.findings.warnings[ONE_WORKER] = None
+            task.scheduler.findings.omit(Unchecked.SWITCH, "workers", ONE_WORKER, OWN_LOOPS)
 
     def select(self, task: Task, loop: Any, poll: Callable[..., Any], timeout: float | None) -> Any:
         scheduler = task.scheduler
@@ -353,7 +355,7 @@ def _patch() -> ExitStack:
         require_members(loop, "_selector", "_ssock", "_read_from_self", "_write_to_self")
         require_members(loop, "_run_once", "_thread_id", "_default_executor")
     base = asyncio.BaseEventLoop
-    wrappers: list[tuple[Any, str, Callable[..., Any]]] = [
+    wrappers: list[Patch] = [
         (base, "time", _read_time),
         (base, "call_at", _call_at),
         (base, "call_soon_threadsafe", _post),

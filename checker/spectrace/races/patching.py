@@ -16,6 +16,8 @@ from spectrace.drivers.errors import DriverError
 from spectrace.races.adoption import INVITED, accept_invitation
 from spectrace.races.tasks import Released, local
 
+# A class or module, the names of its functions on any platform, and their wrapper.
+Patch = tuple[Any, str, Callable[..., Any]]
 # For a function that a wrapper calls: it, the wrapper and `call` below are the innermost frames,
 # and the frame at this depth has called the patched function.
 WRAPPER_DEPTH = 3
@@ -122,8 +124,7 @@ def replacing_builtin(kind: type, name: str, replacement: object) -> Iterator[No
         install(original)
 
 
-def wrapping_all(wrappers: list[tuple[Any, str, Callable[..., Any]]]) -> ExitStack:
-    """Each row has an owner, the names of its functions on any platform, and their wrapper."""
+def wrapping_all(wrappers: list[Patch]) -> ExitStack:
     with ExitStack() as stack:
         for owner, names, wrapper in wrappers:
             for name in vars(owner).keys() & names.split():

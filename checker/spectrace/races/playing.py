@@ -9,6 +9,7 @@ from contextlib import contextmanager
 from functools import partial
 from typing import Any
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.models.plain.scalars import show_plain
 from spectrace.drivers.driver import Driver, Input, Session
 from spectrace.drivers.errors import DriverError, describe_exception
@@ -20,6 +21,7 @@ from spectrace.drivers.values import snapshot
 from spectrace.races.events import CALL, CallContext
 from spectrace.races.findings import Limit
 from spectrace.races.judge import Call, OrderJudge
+from spectrace.races.responses import ends_with_response
 from spectrace.races.scenarios import Scenario
 from spectrace.races.schedules import Event, Kind, Schedule
 from spectrace.races.transactions import TRANSACTIONS, OpenTransactions
@@ -44,6 +46,8 @@ class Run(ABC):
         self.order: Link | None = None
         """The end of an order that explains the calls."""
         self.has_overlap = False
+        self.has_threads = False
+        """Has work been done outside the event loop of async actions?"""
         self.has_parallel_jobs = False
         """Would threads of an event loop's executor have run at once?"""
         self.limit: Limit | None = None
@@ -54,8 +58,10 @@ class Run(ABC):
         self.was_helped = False
         """Has a thread outside the scheduler ended a wait?"""
         self.warnings: list[str] = []
+        self.not_checked: list[NotChecked] = []
+        self.has_late_work = False
+        """Has a call ended with its response, while its request was still being served?"""
         self.transactions = OpenTransactions()
-        self._clock = 0
         self._ended = 0
 
     def play(self) -> None:
@@ -96,8 +102,10 @@ class Run(ABC):
         driver = self.driver
         player = self.player
         self._evaluate(driver.__init__)  # type: ignore[misc]
-        self._evaluate(partial(driver.setup, **player.fixtures))
-        self.transactions.end_setup()
+        try:
+            self._evaluate(partial(driver.setup, **player.fixtures))
+        finally:
+            self.transactions.end_setup()
         self._refuse_network()
         starts = player.list_starts(self.starts[0].key, driver._session.dictated)
         observation = self._observe() if self.scenario.observes_start else {}
@@ -149,22 +157,24 @@ class Run(ABC):
 
     def _begin(self, position: int) -> Input:
         thread, input = self.scenario.calls[position]
-        CALL.set(CallContext(self.schedule.events, thread))
+        CALL.set(CallContext(self.schedule.events, thread, input.name))
         TRANSACTIONS.set(self.transactions)
         self.has_overlap |= len(self.calls) > self._ended
-        self._clock += 1
-        self.calls[position] = Call(thread, input, self._clock)
+        self.calls[position] = Call(thread, input, len(self.schedule.events))
         self.schedule.events.append(Event(thread, Kind.CALL, input.text))
         assert input.label
         return make_input(self.graph.methods, self.driver._session, input, input.label)
 
     def _end(self, position: int, result: Any = None, error: BaseException | None = None) -> bool:
         """False if the error is a failure."""
-        CALL.get().opened.close()
+        context = CALL.get()
+        context.opened.close()
         call = self.calls[position]
-        self._clock += 1
         self._ended += 1
-        call.end = self._clock
+        call.end = len(self.schedule.events)
+        if ends_with_response(context):
+            call.end = context.responded_at
+            self.has_late_work = True
         text = "returns"
         if error is not None:
             call.is_aborted = _is_caused_by(error, self.driver.aborts)
@@ -174,10 +184,9 @@ class Run(ABC):
             call.result = snapshot(result)
             text = f"returns {show_plain(call.result)}"
         elif result is not None and not self.driver.checks_itself:
-            self.warnings.append(
-                f"what `{call.input.name}` returns is not compared; give the action a parameter "
-                "`result`, or return nothing"
-            )
+            reason = f"what `{call.input.name}` returns is not compared"
+            remedy = "give the action a parameter `result`, or return nothing"
+            self.not_checked.append(NotChecked(Unchecked.RESULT, call.input.name, reason, remedy))
         self.schedule.events.append(Event(call.thread, Kind.END, text))
         return error is None or call.is_aborted
 

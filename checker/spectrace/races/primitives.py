@@ -21,6 +21,7 @@ from typing import Any, NamedTuple
 
 from spectrace.drivers.aio.patches import SharedContext, wrapping
 from spectrace.races.adoption import adopt_waiter, list_other_threads
+from spectrace.races.native_writes import run_known
 from spectrace.races.patching import (
     WRAPPER_DEPTH,
     describe_unknown_version,
@@ -301,7 +302,7 @@ def _import(original: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
     if (task := local.task) is None:
         return original(*args, **kwargs)
     with uncontrolled():
-        module = original(*args, **kwargs)
+        module = run_known(task, original, *args, **kwargs)
         known = [*task.scheduler.tasks.values(), *task.scheduler.findings.parked]
         task.scheduler.other_threads = list_other_threads(known)
     return module

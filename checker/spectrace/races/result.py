@@ -14,7 +14,7 @@ from typing import Any
 
 from spectrace.core.report.text import STOPS
 from spectrace.core.report.units import format_count, format_seconds
-from spectrace.drivers.result import DriveResult
+from spectrace.drivers.result import DriveResult, Failure
 from spectrace.races.events import HIDDEN, classify_file
 from spectrace.races.schedules import Event, Kind, Origin, Place
 from spectrace.races.tasks import FIRST_BACKGROUND
@@ -189,6 +189,8 @@ class ConcurrentResult(DriveResult):
     failure_switches: int = 0
     observes_start: bool = True
     """Has `observe` run before the first call of the failure?"""
+    excused: Failure | None = None
+    """In an inconclusive run, a failure that may be due to `reason`. `lanes` has its schedule."""
 
     def _format_claim(self) -> str:
         if self.verdict == "accept":
@@ -212,10 +214,6 @@ class ConcurrentResult(DriveResult):
             yield f"compared: {', '.join(self._list_compared()) or 'no variable and no result'}"
             for kind, places in self.switched_at.items():
                 yield f"switches at {kind}: {', '.join(places)}"
-            if self.extensions:
-                yield f"no switches inside native extensions: {', '.join(self.extensions)}"
-            if self.lacks_lines:
-                yield "no switches at lines: `switch_in` names the modules for that"
             if self.unfinished_calls:
                 calls = ", ".join(f"{name} {n:,}" for name, n in self.unfinished_calls.items())
                 yield f"calls left waiting: {calls}"
@@ -230,6 +228,17 @@ class ConcurrentResult(DriveResult):
         if self.stopped_by:
             cost.append(f"stopped by {STOPS[self.stopped_by]}")
         yield ", ".join([*cost, format_seconds(sum(self.seconds.values()))])
+
+    def _format(self, verbose: bool) -> list[str]:
+        lines = super()._format(verbose)
+        if self.excused:
+            lines += ["", "this schedule has failed, perhaps only for that reason:"]
+            lines += self._format_failure(self.excused)
+        return lines
+
+    @property
+    def is_prose(self) -> bool:  # type: ignore[override]
+        return not (self.failure or self.excused)
 
     def _format_failure(self, failure: Any) -> list[str]:
         lanes = ["", *format_lanes(self.lanes)] if self.lanes else []

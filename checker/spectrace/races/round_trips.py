@@ -17,6 +17,7 @@ from typing import Any
 
 from spectrace.drivers.aio.patches import wrapping
 from spectrace.races.loops import Aside
+from spectrace.races.native_writes import run_known
 from spectrace.races.schedules import Kind
 from spectrace.races.tasks import local, uncontrolled
 
@@ -89,6 +90,7 @@ class RoundTrips(Aside):
         scheduler, future = task.scheduler, self.loop.create_future()
         end = partial(self.loop.call_soon_threadsafe, _resolve, future)
         event = scheduler.add_event(task, end, ready=ready, is_relaying=ready is None)
+        event.hold_back_late_work()
         try:
             await future
         finally:
@@ -131,7 +133,7 @@ def _run_as_client(function: Callable[[], Any]) -> Any:
         return function()
     task.is_in_client = True
     try:
-        return function()
+        return run_known(task, function)
     finally:
         task.is_in_client = False
 

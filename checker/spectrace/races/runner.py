@@ -7,13 +7,15 @@ import random
 import sys
 from collections import Counter
 from collections.abc import Iterator
+from dataclasses import replace
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import DriverError
 from spectrace.drivers.graph import Plan
 from spectrace.drivers.judging import add_evidence
 from spectrace.drivers.player import Player
-from spectrace.drivers.result import DriveResult, describe_failure
+from spectrace.drivers.result import DriveResult, Failure, describe_failure
 from spectrace.drivers.runner import SHRINK_SECONDS, DriveOptions, Stopwatch, stopping_at_interrupt
 from spectrace.drivers.saved import FailureStore, SavedSchedule
 from spectrace.races.findings import SwitchSite, list_sites
@@ -31,6 +33,15 @@ SCHEDULES_PER_SCENARIO = 6
 MAX_FRUITLESS_DRAWS = 2_000  # in a row, in which no calls could overlap
 MAX_STORED_EDGES = 1_000_000
 FEW_SCHEDULES = 20
+NEW_THREADS = (
+    "this failure needs no overlap; if the driver passes without `threads`, note that callers are "
+    "new threads: they start with an empty context, without the context variables and thread-local "
+    "values of `setup`, so set those in the actions"
+)
+LATE_WORK = (
+    "a call ends with its response, since a client goes on then; the work that follows it, such as "
+    "a commit after `yield` or a background task, overlaps with later calls"
+)
 
 
 class ConcurrentRunner:
@@ -52,14 +63,13 @@ class ConcurrentRunner:
         name = self.graph.methods.driver.__name__
         self.result = ConcurrentResult("accept", spec.title, name, options.seed, spec.coverage)
         self.result.threads = threads
-        self.result.lacks_lines = not (self.searcher.is_async or self.searcher.tracer)
         self._sites: set[SwitchSite] = set()
         self._schedules = schedules or DEFAULT_SCHEDULES
         self._rng = random.Random(options.seed)
         self._waiting: Counter[str] = Counter()
         self._begun: set[str] = set()
         self._returned: set[str] = set()
-        self._has_parallel_jobs = False
+        self._has_parallel_jobs = self._has_threads = False
         self._stopwatch = Stopwatch(self.result.seconds, started, options.time_limit)
 
     def search(self, store: FailureStore | None) -> DriveResult:
@@ -142,12 +152,15 @@ class ConcurrentRunner:
         result = self.result
         result.behaviours += 1
         result.warnings = list(dict.fromkeys([*result.warnings, *run.warnings]))
+        result.add_not_checked(*run.not_checked, warns=True)
         if run.order is None and run.error is None:
             return
         result.schedules += 1
         if run.has_overlap and (sites := list_sites(run.schedule.events)):
             result.overlapping += 1
             self._sites |= sites
+        self._has_threads |= run.has_threads
+        result.lacks_lines = self._has_threads and not self.searcher.tracer
         self._has_parallel_jobs |= run.has_parallel_jobs
         result.switches += run.schedule.switches
         result.steps += len(run.calls)
@@ -193,7 +206,6 @@ class ConcurrentRunner:
         return shrinker.best
 
     def _report(self, run: Run) -> None:
-        assert run.error is not None
         result = self.result
         calls = list(run.calls.values())
         result.verdict = "reject"
@@ -207,8 +219,22 @@ class ConcurrentRunner:
                 "no requests overlap in this failure; if the code and the spec are right, check "
                 "that `setup` resets everything, and that `observe` reads no cached objects"
             )
+        if run.has_raised and not self.searcher.is_async and self._needs_no_overlap(run):
+            result.warnings.append(NEW_THREADS)
+        if run.has_late_work:
+            result.warnings.append(LATE_WORK)
+        result.failure = self._describe(run)
+
+    def _needs_no_overlap(self, run: Run) -> bool:
+        if run.is_hanging or not run.has_overlap:
+            return not run.has_overlap
+        return self.searcher.fails(replace(run.scenario, prefix=len(run.scenario.calls)))
+
+    def _describe(self, run: Run) -> Failure:
+        assert run.error is not None
+        calls = list(run.calls.values())
         method = self.graph.methods.locate(calls[-1].input.signature if calls else None)
-        result.failure = describe_failure(run.error, method, choose_frames(run.schedule.events))
+        return describe_failure(run.error, method, choose_frames(run.schedule.events))
 
     # no failure
 
@@ -216,9 +242,8 @@ class ConcurrentRunner:
         """Raises DriverError if nothing could overlap, or nothing was compared."""
         result = self.result
         searcher = self.searcher
-        warn = result.warnings.append
         findings = searcher.findings
-        result.warnings += findings.warnings
+        result.add_not_checked(*findings.not_checked.values(), *self._list_missing_lines())
         result.extensions = sorted(findings.extensions)
         for kind, where in sorted({(SWITCHES[x.kind], x.where) for x in self._sites}):
             result.switched_at.setdefault(kind, []).append(where)
@@ -227,6 +252,9 @@ class ConcurrentRunner:
             result.verdict = "inconclusive"
             result.reason = next(iter(findings.limits.values()))
             result.warnings += findings.limits
+            if run := searcher.excused:
+                result.lanes = describe_events(run.schedule.events)
+                result.excused = self._describe(run)
             return
         if result.stopped_by and result.overlapping < FEW_SCHEDULES:
             result.verdict = "inconclusive"
@@ -240,24 +268,39 @@ class ConcurrentRunner:
             raise self._describe_no_overlap()
         self._judge_comparisons()
         if all(site.is_unrelated for site in self._sites):
-            warn(
-                "threads have switched only at the locks of libraries; if those are not what you "
-                "test, name your modules in `switch_in`"
-            )
+            reason = "threads have switched only at the locks of libraries"
+            remedy = "if those are not what you test, name your modules in `switch_in`"
+            self._omit(Unchecked.SWITCH, "own_code", reason, remedy)
         for name in sorted(self._begun - self._returned):
             result.verdict = "inconclusive"
             result.reason = f"never finishes a call of `{name}`"
         for name in sorted(searcher.not_waiting):
             result.verdict = "inconclusive"
             result.reason = "differs from the spec where a call may have broken a precondition"
-            warn(
+            result.warnings.append(
                 f"`{name}` does not wait where the spec disables it. If it has to, list it in "
                 "`blocking`; if callers never compete for the guard, in `preconditions`. If the "
                 "code refuses such a call, let the spec say so, with `if` or a `result`"
             )
         result.warnings += self.player.runtime.background.warnings.values()
         for name in unused:
-            warn(f"`switch_in` has `{name}`, but no call has run a line of it")
+            reason = f"`switch_in` has `{name}`, but no call has run a line of it"
+            remedy = "name the modules that the calls run"
+            result.add_not_checked(
+                NotChecked(Unchecked.SWITCH, name, reason, remedy, warning=reason)
+            )
+
+    def _omit(self, kind: Unchecked, subject: str, reason: str, remedy: str) -> None:
+        self.result.add_not_checked(NotChecked(kind, subject, reason, remedy), warns=True)
+
+    def _list_missing_lines(self) -> list[NotChecked]:
+        """The modules that calls have run, minus those in `switch_in`."""
+        subjects = ["lines"] if self.result.lacks_lines else []
+        if (tracer := self.searcher.tracer) and self._has_threads:
+            modules = sorted(self.searcher.findings.modules)
+            subjects = [f"lines:{name}" for name in modules if not tracer.list_matches(name)]
+        reason, remedy = "no switches at lines", "`switch_in` names the modules for that"
+        return [NotChecked(Unchecked.SWITCH, subject, reason, remedy) for subject in subjects]
 
     def _judge_jobs(self) -> None:
         is_seen = any(x.kind is not Kind.AWAIT and not x.is_unrelated for x in self._sites)
@@ -284,7 +327,9 @@ class ConcurrentRunner:
         if not (result.compared or self._waiting or has_assertions(driver)):
             raise DriverError(f"{result.driver}: nothing was checked", hint)
         if not self._waiting:
-            result.warnings.append(f"nothing that is compared has ever changed; {hint}")
+            self._omit(
+                Unchecked.VARIABLE, "changes", "nothing that is compared has ever changed", hint
+            )
 
 
 def _save(run: Run, store: FailureStore | None) -> None:

@@ -34,9 +34,12 @@ from spectrace.core.system.clocks import perf_counter
 from spectrace.drivers.aio.background import Scope
 from spectrace.drivers.aio.watchdog import POLL_SECONDS, Interrupted, Watchdog
 from spectrace.races.adoption import list_other_threads
+from spectrace.races.children import Children
 from spectrace.races.clocks import SKIPPED
 from spectrace.races.findings import Findings, Limit
 from spectrace.races.loops import Loops
+from spectrace.races.native_code import start_profiling, stop_profiling
+from spectrace.races.native_writes import begin_counting, end_counting
 from spectrace.races.schedules import MAX_POINTS, Schedule
 from spectrace.races.sockets import Sockets
 from spectrace.races.tasks import (
@@ -105,9 +108,8 @@ class Scheduler:
         """Those of the operating system that were taken."""
         self.database_waits: dict[Any, dict[int, set[int]]] = {}
         """For each client of PostgreSQL, what its backends were last seen to wait for."""
-        self.starting_children: set[Task] = set()
-        self.children: list[tuple[object, Any]] = []
-        """The child processes of calls."""
+        self.children = Children()
+        self.counts_writes = False
         self.excuse: Limit | None = None
         """It applies if the schedule fails."""
         self.tracer: Any = None
@@ -195,13 +197,16 @@ class Scheduler:
         """A thread calls this when it is first chosen."""
         local.task = task
         self.scope.enter_thread()
-        self.findings.watch_native_calls()
+        begin_counting(task)
+        start_profiling(self.findings)
         if self.tracer:
             self.tracer.enter_thread()
 
     def leave(self, task: Task) -> None:
         """A thread calls this when it ends."""
         local.task = None
+        stop_profiling()
+        end_counting(task)
         task.clean_up()
         task.is_done, task.is_inside = True, False
         self.moves += 1
@@ -211,7 +216,7 @@ class Scheduler:
     def _resume(self, task: Task) -> None:
         self.running = task
         release(task.gate)
-        if not task.is_started:
+        if not task.is_started:  # a caller that is never chosen needs no thread
             task.is_started = True
             try:
                 _start(task.thread)
@@ -283,12 +288,16 @@ class Scheduler:
         first = min(timed, key=_get_due) if timed else None
         if not ready:
             return self._wait_for_any(first, timed)
+        # Time may pass while threads can run, but only up to the earliest timeout, and never while
+        # something outside is awaited, whose answer could have come first.
         sleeping = []
         if first and first.is_impatient and first.number not in ready and not self._find_outside():
             if first.is_sleeping and self._points % SPIN_POINTS == 0:
                 return first
             if _get_due(first) <= self._progress_at + self.patience:
                 sleeping.append(first.number)
+        # A framework that passes a call to another thread has not ended its work. So that thread
+        # counts as the current one, and choosing it is no switch.
         for number in ready:
             if number not in self._ready and self.tasks[number].is_relaying:
                 last.successor = last.successor if number == last.number else number
@@ -301,9 +310,10 @@ class Scheduler:
 
     def _list_ready(self) -> list[int]:
         parked = self.findings.parked
-        for task in [task for task in parked if task.due is not None or _can_go_on(task, 0)]:
-            parked.remove(task)
-            self.add(task)
+        for task in parked[:]:
+            if task.due is not None or _can_go_on(task, 0):
+                parked.remove(task)
+                self.add(task)
         return [number for number, task in self.tasks.items() if _can_go_on(task, self.now)]
 
     # time
@@ -363,6 +373,8 @@ class Scheduler:
         """The first thread whose wait ends by itself."""
         is_persistent = is_awaited and self._must_persist()
         most = MAX_PERSISTENT_SLEEPS if is_persistent else MAX_SLEEPS
+        # A wait that is cut short counts as lasting for good. That is safe, since a call that stays
+        # waiting against the spec gets a second, persistent try before it is a failure.
         for task in timed:
             is_soon = _get_due(task) <= self._progress_at + self.patience
             matters = is_soon or is_persistent or (task.serves_call and is_awaited)

@@ -12,6 +12,7 @@ from typing import NamedTuple
 Point = tuple[int, int, int]
 NO_CALL = -1
 MAX_POINTS = 20_000  # without a call beginning or ending; then the calls count as waiting
+LONG_PAUSE = 2_000  # choices, which are enough for several requests
 MAX_STREAK = 100  # points after which a thread lets the next one run, since it may be spinning
 
 
@@ -113,6 +114,14 @@ class Schedule:
         self.preemptions = 0
         """The switches at which that one could have gone on."""
         self.events: list[Event] = []
+
+    def hold_back(self, thread: int) -> None:
+        """In half of the random schedules, all others go on first, as far as they can.
+
+        It is for a point that matters, and that a random pause would seldom hit.
+        """
+        if self._rng and self._rng.random() < 0.5:
+            self._paused, self._pause = thread, LONG_PAUSE
 
     def choose(
         self,

@@ -7,9 +7,11 @@ import random
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager
+from copy import copy
 from dataclasses import replace
 from types import ModuleType
 
+from spectrace.core.base.not_checked import Unchecked
 from spectrace.drivers.driver import MARKS
 from spectrace.drivers.errors import DriverError, describe_exception, suggest
 from spectrace.drivers.methods import list_members
@@ -18,6 +20,7 @@ from spectrace.drivers.runner import SHRINK_SECONDS
 from spectrace.races.adoption import ADOPTION, list_other_threads, release_threads
 from spectrace.races.aliases import ALIASES
 from spectrace.races.async_calls import AsyncRun
+from spectrace.races.children import CHILDREN
 from spectrace.races.clients import CLIENTS
 from spectrace.races.clocks import CLOCKS, SKIPPED
 from spectrace.races.files import FILES
@@ -33,10 +36,15 @@ from spectrace.races.sockets import SOCKETS
 from spectrace.races.sqlite import SQLITE
 from spectrace.races.threads import ThreadRun
 
+PATCHES = (PRIMITIVES, ADOPTION, CLOCKS, SOCKETS, LOOPS, FILES, CHILDREN, SQLITE, CLIENTS)
 GRACE_SECONDS = 2.0  # for threads that were running before, to end a wait
 PROFILED_CALLS = 8  # of each action, in which native extensions are looked for
+COUNTED_SCHEDULES = 50  # in which native writes are counted; later only in some
+COUNTED_EVERY = 11  # no divisor of the schedules of a scenario
 SHORT_PAUSES = 100  # schedules, after which every second one has a long pause
 MAX_PROBES = 20  # sequences that are tried to see whether a failure breaks a precondition
+REPEATS = 2  # of an experiment, so that a sporadic failure does not pass for its outcome
+SHORTER_SLEEPS = "shorten its sleeps and expiry times for the test"
 
 
 class Searcher:
@@ -62,7 +70,13 @@ class Searcher:
         self.is_blocked = False
         """Has a limit come up that would make every further schedule slow or wrong?"""
         self._stopping: Run | None = None  # the last run that has passed and stopped a thread
-        self._drawn = 0
+        self.excused: Run | None = None
+        """The first failure that may be due to a limit. It makes the run inconclusive."""
+        self.most_skipped = 0.0
+        """How far the date has been ahead."""
+        self.stays_ahead = False
+        """Does the code remember the time, so that the date must not go back?"""
+        self._drawn = self._played = 0
         self._profiled: Counter[str] = Counter()
         self._has_tried_grace = False
         self.not_waiting: set[str] = set()
@@ -100,7 +114,7 @@ class Searcher:
         runtime.background.follows_threads = False
         # The aliases come first, since the runtime hides all objects from the garbage collector.
         with ALIASES, runtime, ExitStack() as stack:
-            for context in (PRIMITIVES, ADOPTION, CLOCKS, SOCKETS, LOOPS, FILES, SQLITE, CLIENTS):
+            for context in PATCHES:
                 stack.enter_context(context)
             if self.tracer:
                 stack.enter_context(self.tracer.monitoring())
@@ -119,43 +133,61 @@ class Searcher:
             shift_timers(loop, -SKIPPED.monotonic)
         release_threads(self.findings.parked)
 
-    def _play(self, scenario: Scenario, schedule: Schedule, grace: float = 0.0) -> Run:
-        kind = AsyncRun if self.is_async else ThreadRun
-        run = kind(self.player, scenario, schedule, self.tracer, self.findings, grace)
+    def _play(
+        self, scenario: Scenario, schedule: Schedule, grace: float = 0.0, is_ahead: bool = False
+    ) -> Run:
+        """is_ahead: the date begins where earlier schedules have left it."""
+        findings = self.findings
         names = [input.name for _, input in scenario.calls]
-        self.findings.is_profiling = any(self._profiled[name] < PROFILED_CALLS for name in names)
+        findings.is_profiling = any(self._profiled[name] < PROFILED_CALLS for name in names)
         self._profiled.update(names)
+        self._played += 1
+        is_counted = self._played <= COUNTED_SCHEDULES or self._played % COUNTED_EVERY == 0
+        kind = AsyncRun if self.is_async else ThreadRun
+        run = kind(self.player, scenario, schedule, self.tracer, findings, grace, is_counted)
+        SKIPPED.set_date(self.most_skipped if is_ahead or self.stays_ahead else 0.0)
         try:
             run.play()
         finally:
-            self.findings.is_profiling = False
+            findings.is_profiling = False
+        self.most_skipped = max(self.most_skipped, SKIPPED.wall)
         return run
 
+    def fails(self, scenario: Scenario, is_ahead: bool = False) -> bool:
+        """An experiment that helps to explain a failure, and takes the usual schedule."""
+        return self._play(scenario, Schedule(), is_ahead=is_ahead).error is not None
+
     def _play_in_real_time(self, failure: Run) -> Run:
-        """A failure may be due to a server whose clock has fallen behind."""
-        self.findings.real_seconds, SKIPPED.wall = REAL_SECONDS, 0.0
+        """A failure may be due to a server whose clock has fallen behind.
+
+        That explains it only if it vanishes in real time, and returns when time is skipped again.
+        """
+        statement = self.findings.server_clock
+        self.findings.real_seconds = REAL_SECONDS
         run = self._replay(failure)
-        if run.error is not None and SKIPPED.wall:
-            reason = f"sleeps too long for the server's clock in `{self.findings.server_clock}`"
-            run.limit = Limit(reason, "shorten its sleeps and expiry times for the test", True)
         self.findings.real_seconds = 0
+        if run.error is not None and SKIPPED.wall:
+            reason = f"sleeps too long for the server's clock in `{statement}`"
+            run.limit = Limit(reason, SHORTER_SLEEPS, True)
+        elif run.error is None and not all(self._replay(failure).error for _ in range(REPEATS)):
+            reason = f"has failed in a schedule that does not repeat, perhaps for `{statement}`"
+            failure.limit = Limit(reason, SHORTER_SLEEPS, True)
+            return failure
         return run
+
+    def _excuse(self, run: Run) -> None:
+        """A run with a `limit` shows nothing, but its failure is still reported."""
+        assert run.limit
+        self.findings.add_limit(run.limit.reason, run.limit.remedy)
+        self.is_blocked |= run.is_hanging or run.limit.is_final
+        self.excused = self.excused or copy(run)
+        run.error = run.order = None
 
     def play(self, scenario: Scenario, schedule: Schedule) -> Run:
         """A run that has neither an `error` nor an `order` broke a precondition, or met a limit."""
-        is_late = SKIPPED.wall > 0
-        run = self._play(scenario, schedule)
-        if is_late and run.error is not None and not run.is_hanging:
-            SKIPPED.wall = 0.0  # earlier schedules may have outlasted the token of a fixture
-            run = self._replay(run)
-            if run.error is None:
-                warning = "a failure has vanished when the clock was set back to the real date"
-                self.findings.warnings[f"{warning}; make whatever expires in `setup`"] = None
-        run = self._confirm(run)
+        run = self._confirm(self._play(scenario, schedule))
         if run.limit:
-            self.findings.add_limit(run.limit.reason, run.limit.remedy)
-            self.is_blocked |= run.is_hanging or run.limit.is_final
-            run.error = run.order = None
+            self._excuse(run)
         elif run.error is None:
             self._stopping = run if run.stopped else self._stopping
         elif not run.is_hanging and self._breaks_precondition(run):
@@ -171,8 +203,9 @@ class Searcher:
         """The run that counts. It has a `limit` if its failure may be due to the scheduler."""
         findings = self.findings
         if findings.server_clock and SKIPPED.wall:
-            warning = "skipped time was not applied to the server's clock, which matters in"
-            findings.warnings[f"{warning} `{findings.server_clock}`"] = None
+            reason = "skipped time was not applied to the server's clock, which matters in"
+            reason += f" `{findings.server_clock}`"
+            findings.omit(Unchecked.CLOCK, "server", reason, SHORTER_SLEEPS)
             if run.error is not None and not run.is_hanging:
                 run = self._play_in_real_time(run)
         if run.is_hanging and run.limit and not run.limit.is_final:  # it may also hang alone

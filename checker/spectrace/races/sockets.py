@@ -23,11 +23,13 @@ from functools import partial
 from types import FrameType
 from typing import Any
 
+from spectrace.core.base.not_checked import Unchecked
 from spectrace.core.system.clocks import perf_counter
 from spectrace.drivers.aio.patches import SharedContext
-from spectrace.races.events import CALL
+from spectrace.races.events import CALL, RUNNER, classify_file
 from spectrace.races.findings import AS_ONE_STEP
-from spectrace.races.patching import wrapping_all
+from spectrace.races.native_writes import run_known
+from spectrace.races.patching import WRAPPER_DEPTH, Patch, wrapping_all
 from spectrace.races.tasks import MAIN, Task, uncontrolled
 
 ANSWER_SECONDS = 0.1  # after which a request is taken to wait
@@ -39,8 +41,8 @@ SQL = re.compile(
 )
 COMMAND = re.compile(rb"(?i)(?!auth|pass|login)[a-z][ -~]{0,80}(?=\r?\n|\Z)")
 KEEPS_LOCKS = re.compile(r"(?i)(select|insert|update|delete|begin|start)(?!.*(unlock|release))")
-# Their I/O has an adapter, or is no part of what the code does.
-UNSCHEDULED = {"psycopg", "psycopg2", "redis", "logging", "linecache", "coverage", "bdb"}
+ADAPTED = {"psycopg", "psycopg2", "redis"}
+TOOLS = {"logging", "linecache", "coverage", "bdb"}  # their I/O is no part of what the code does
 
 
 @dataclass(eq=False)
@@ -102,12 +104,17 @@ def _find_port(address: Any) -> object:
 
 def is_unscheduled() -> bool:
     """Does the I/O of this thread belong to logging, or to a library that has an adapter?"""
-    frame: FrameType | None = sys._getframe(3)
+    frame: FrameType | None = sys._getframe(WRAPPER_DEPTH)
     if frame and str(frame.f_globals.get("__package__")).endswith("races.clients"):
         return True
-    while frame and str(frame.f_globals.get("__name__")).partition(".")[0] not in UNSCHEDULED:
+    is_in_project = False  # a library may call the code back, and that I/O has no adapter
+    while frame and (module := str(frame.f_globals.get("__name__"))) != RUNNER:
+        package = module.partition(".")[0]
+        if package in TOOLS or (package in ADAPTED and not is_in_project):
+            return True
+        is_in_project = is_in_project or classify_file(frame.f_code.co_filename) == "project"
         frame = frame.f_back
-    return frame is not None
+    return False
 
 
 def is_readable(source: Any, seconds: float = 0) -> bool:
@@ -179,7 +186,7 @@ def _send(task: Task, original: Callable[..., Any], socket: Any, data: Any, *arg
             task.scheduler.loops.blocking_steps.pop(task, None)
         _switch_at_request(task, task.scheduler.sockets.find_channel(socket), bytes(start))
     with uncontrolled():
-        return original(socket, data, *args)
+        return run_known(task, original, socket, data, *args)
 
 
 def _switch_at_request(task: Task, channel: Channel | None, data: bytes) -> None:
@@ -201,10 +208,14 @@ def _switch_at_request(task: Task, channel: Channel | None, data: bytes) -> None
             f"test client, or start the server in `setup`; {AS_ONE_STEP}",
         )
     elif not http and task.scheduler.has_calls:
-        warning = f"each round trip to {channel.peer} is one step, so races within one stay hidden"
-        findings.warnings[warning] = None
+        note_server(task, channel.peer)
     channel.is_asking, channel.is_http, channel.text = True, bool(http), text or channel.text
     task.switch(text or (None if channel.text else f"send to {channel.peer}"))
+
+
+def note_server(task: Task, peer: str) -> None:
+    reason = f"each round trip to {peer} is one step, so races within one stay hidden"
+    task.scheduler.findings.omit(Unchecked.IO, f"server:{peer}", reason, AS_ONE_STEP)
 
 
 def _receive(
@@ -222,7 +233,7 @@ def _receive(
             raise TimeoutError("timed out")
     elif channel and channel.is_asking and asyncio._get_running_loop():
         raise BlockingIOError  # the schedule decides when the answer arrives
-    result = receive()
+    result = run_known(task, receive)  # TLS may have to answer
     if channel and channel.is_asking:
         sockets.note_answer(channel)
         task.switch(None)
@@ -279,12 +290,13 @@ def _patch() -> ExitStack:
     kinds = {
         x for x in vars(selectors).values() if isinstance(x, type) and not inspect.isabstract(x)
     }
-    wrappers: list[tuple[Any, str, Callable[..., Any]]] = [
+    wrappers: list[Patch] = [
         (_socket.socket, "send sendall sendto sendmsg", _send),
         (_socket.socket, "recv recv_into recvfrom recvfrom_into recvmsg _accept", _receive),
         (_socket.socket, "listen", _listen),
         (ssl.SSLSocket, "send write", _send),
         (ssl.SSLSocket, "read", _receive),
+        (ssl.SSLSocket, "do_handshake unwrap", run_known),
         (select, "select", _select),
         (type(getattr(select, "poll", object)()), "poll", _poll),
         *((kind, "select", _use_selector) for kind in kinds),

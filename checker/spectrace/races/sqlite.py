@@ -14,6 +14,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext
+from spectrace.races.native_writes import as_known
 from spectrace.races.patching import replacing_builtin, wrapping_builtin
 from spectrace.races.statements import describe, switch_at_rows
 from spectrace.races.tasks import Task, local, uncontrolled
@@ -250,7 +251,7 @@ def _leave(task: Task, original: Callable[..., Any], connection: Any, *exception
 def _assign(attribute: Any, connection: sqlite3.Connection, value: object) -> None:
     assign = partial(attribute.__set__, connection, value)
     if local.task and value is COMMITTING_VALUES[attribute.__name__] and connection.in_transaction:
-        _run(local.task, connection, "commit", assign)
+        as_known(_run)(local.task, connection, "commit", assign)
     else:
         assign()
 
@@ -289,7 +290,7 @@ def _patch() -> ExitStack:
     for kinds, name, wrapper in wrappers:
         for kind in kinds:
             if hasattr(kind, name):  # SQLite can be built without `serialize`
-                stack.enter_context(wrapping_builtin(kind, name, wrapper))
+                stack.enter_context(wrapping_builtin(kind, name, as_known(wrapper)))
     for name in COMMITTING_VALUES:
         if attribute := getattr(sqlite3.Connection, name, None):
             patched = property(attribute.__get__, partial(_assign, attribute))

@@ -101,6 +101,8 @@ class Task:
     stops: int = 0
     acquired_at: int = -1
     """Its `points` when it last took a lock."""
+    writes: int | None = None
+    """How many system calls of its thread are known to have written, while that is counted."""
     cleanups: dict[Hashable, Callable[[], object]] = field(default_factory=dict)
 
     def can_switch(self, place: Place | None = None) -> bool:
@@ -112,9 +114,16 @@ class Task:
         """Lets others run, and then notes the step that follows, if it has a text."""
         self.scheduler.moves += 1
         if self.can_switch(place):
+            if place is None:
+                self.hold_back_late_work()
             self.scheduler.hand_over(self)
         if text is not None:
             self.note(text, place, kind)
+
+    def hold_back_late_work(self) -> None:
+        if (call := CALL.get(None)) and call.is_late:
+            call.is_late = False
+            self.scheduler.schedule.hold_back(self.number)
 
     def switch_around(
         self, operation: Callable[[], Any], text: str, place: Place | None = None
@@ -208,6 +217,7 @@ class Task:
     def raise_stop(self) -> None:
         self.stops += self.is_stopped
         if self.stops > MAX_STOPS:  # it has a bare `except` in a loop
+            sys.setprofile(None)
             acquire(_make_gate())
         raise Stop
 

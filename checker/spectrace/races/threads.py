@@ -11,7 +11,7 @@ import threading
 import time
 import traceback
 from collections.abc import Callable, Mapping
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from functools import partial
 from typing import Any, NoReturn
 
@@ -27,6 +27,8 @@ from spectrace.races.findings import Findings, Limit
 from spectrace.races.judge import Stall
 from spectrace.races.lines import LineTracer
 from spectrace.races.loops import find_await
+from spectrace.races.native_code import stop_profiling
+from spectrace.races.native_writes import counting_writes
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Scenario
 from spectrace.races.scheduler import Scheduler
@@ -45,6 +47,8 @@ from spectrace.races.tasks import (
 _calls = itertools.count(1, 10**9)  # the watchdog must never see a number twice
 SHOWN_FRAMES = 8
 MIN_BUSY_SHARE = 0.05  # of `step_timeout`; a thread that has used less CPU time is blocked
+# The functions of this package that wait for a server or a child process in real time.
+WAITS_FOR_PROGRAM = ("can_go_on", "_abort", "run_until", "_await_child", "_submit_to_pool")
 OTHER_LOOP = re.compile("attached to a different loop|Event loop is closed")
 WAIT_REMEDY = (
     "if it is only slow, raise `step_timeout`; if it waits for another call, let a function in "
@@ -71,6 +75,7 @@ class ThreadRun(Run):
         tracer: LineTracer | None,
         findings: Findings,
         grace: float,
+        counts_writes: bool,
     ) -> None:
         super().__init__(player, scenario, schedule)
         self._watchdog = player.runtime.watchdog
@@ -81,8 +86,10 @@ class ThreadRun(Run):
         self._callers: list[Task] = []
         self._awaiting: dict[int, Any] = {}  # for each caller, the asyncio task of its call
         self._run_loop: Callable[[], object] | None = None
+        self._stacks = ""  # of the threads that wait or hang in the failure
         self._has_lost_call = False  # it has blocked the loop, and was ended by force
         self._is_judged = False
+        self._counts_writes = counts_writes
         futures = self._scheduler.loops.futures
         scope.has_cancelled = partial(_has_cancelled, futures)
 
@@ -136,8 +143,7 @@ class ThreadRun(Run):
         scheduler = self._scheduler
         if scheduler.unanswered and isinstance(self.error, Mismatch):
             reason = f"waits for {scheduler.unanswered}, which is not scheduled"
-            where = self.error.text.partition("\n")[2]
-            remedy = f"{WAIT_REMEDY}\n{where}".strip()
+            remedy = f"{WAIT_REMEDY}\n{self._stacks}".strip()
             return Limit(f"{reason}, in {self.describe_waiting()}", remedy, True)
         if scheduler.loops.shared and OTHER_LOOP.search(str(self.error)):
             return Limit(
@@ -163,6 +169,7 @@ class ThreadRun(Run):
             finally:
                 local.task = None
                 self._watchdog.call = 0
+                stop_profiling()
                 if sys.gettrace() is not tracer:
                     sys.settrace(tracer)
                 if scheduler.late_call != self._watchdog.late_call:
@@ -178,9 +185,7 @@ class ThreadRun(Run):
             frames = self._watchdog.late_stack
             if cpu_seconds < MIN_BUSY_SHARE * (self._watchdog.seconds or 0):
                 scheduler.unanswered = scheduler.unanswered or "native code"
-        if any(
-            frame.name in ("can_go_on", "_abort", "run_until", "_await_child") for frame in frames
-        ):
+        if any(frame.name in WAITS_FOR_PROGRAM for frame in frames):
             scheduler.unanswered = "another program"
         others = [task for task in scheduler.list_threads() if task is not scheduler.running]
         if any(task.is_inside and (task.ready is None or task.due) for task in others):
@@ -189,7 +194,8 @@ class ThreadRun(Run):
                 WAIT_REMEDY,
             )
         text = self.player.runtime.describe_hang().text
-        return Malfunction(f"{text}; it is outside the scheduler, at\n{_format_stack(frames)}")
+        self._stacks = _format_stack(frames)
+        return Malfunction(f"{text}; it is outside the scheduler, at\n{self._stacks}")
 
     def _complete(self, function: Callable[[], Any]) -> Any:
         return _refuse_awaitable(function())
@@ -215,9 +221,9 @@ class ThreadRun(Run):
             raise self._scheduler.errors[0]
 
     def _raise_unread(self) -> None:
-        for error in (
-            () if self.waiting else _list_unread(self._scheduler)
-        ):  # a call may yet read it
+        if self.waiting:  # a call may yet read them
+            return
+        for error in _list_unread(self._scheduler):
             if error is not None and not isinstance(error, self._scheduler.allowed_errors):
                 raise error
 
@@ -240,7 +246,14 @@ class ThreadRun(Run):
             self._settle_and_judge()
 
     def _settle_and_judge(self) -> None:
-        self._settle()
+        with counting_writes(self._scheduler) if self._counts_writes else nullcontext():
+            self._settle()
+        self._counts_writes = False  # a call may wait in the middle of known writes now
+        self._scheduler.children.judge_pipes(self._scheduler.findings)
+        self.has_threads |= any(
+            task.number >= FIRST_BACKGROUND and not task.deliver
+            for task in self._scheduler.tasks.values()
+        )
         self._raise_errors()
         observation: Mapping[str, Any] = {}
         try:
@@ -253,7 +266,9 @@ class ThreadRun(Run):
         try:
             self._judge(observation)
         except Stall as stall:
-            raise Stall(stall.text + self._describe_waits()) from None
+            waits = self._describe_waits()
+            self._stacks = waits.lstrip()
+            raise Stall(stall.text + waits) from None
         except Mismatch:
             if observation and not self.waiting and self._passes_with_fresh_objects():
                 raise DriverError(
@@ -308,6 +323,7 @@ class ThreadRun(Run):
 
     def _call(self, task: Task, position: int) -> None:
         step = self._begin(position)
+        self.has_threads = True
         result = error = None
         try:
             result = self._perform(step)
@@ -389,9 +405,8 @@ def _refuse_locked_table(method: str, stuck: Stuck) -> None:
 
 
 def _list_unread(scheduler: Scheduler) -> list[BaseException | None]:
-    jobs = [
-        job._exception for job in scheduler.jobs
-    ]  # their methods take a lock, which may be held
+    # Their methods take a lock, which may be held.
+    jobs = [job._exception for job in scheduler.jobs]
     return [*jobs, *(each.exception() for each in scheduler.loops.futures if each._log_traceback)]
 
 

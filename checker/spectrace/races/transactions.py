@@ -21,6 +21,7 @@ from spectrace.races.events import CALL, CallContext, find_origin
 
 WRITES = re.compile(r"(?<!for )(?<!key )\b(insert|update|delete|truncate|create|copy|merge) ", re.I)
 ENDS = re.compile(r"(commit|end|rollback(?!.* to ))\b", re.I)
+ROLLS_BACK = re.compile(r"rollback\b", re.I)
 
 
 @dataclass

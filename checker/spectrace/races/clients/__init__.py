@@ -18,7 +18,10 @@ from typing import Any
 from spectrace.drivers.aio.patches import SharedContext, wrapping
 from spectrace.races.patching import describe_unknown_version
 
-WEB = ("httpx", "httpx2", "flask.testing", "django.test.client", "asgiref.sync")
+WEB = (
+    *("httpx", "httpx2", "flask.testing", "django.test.client", "asgiref.sync"),
+    *("starlette.testclient", "starlette.background"),
+)
 # For each module of a library, the module here whose `patch` takes it.
 MODULES = {
     "psycopg": "psycopg3_library",
@@ -29,6 +32,7 @@ MODULES = {
     "redis.asyncio.connection": "redis_async",
     "sqlalchemy": "sqlalchemy_orm",
     "django.db.backends.base.base": "django_orm",
+    "celery.result": "celery_tasks",
     **dict.fromkeys(WEB, "web_requests"),
 }
 

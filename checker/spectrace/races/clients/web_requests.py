@@ -9,11 +9,14 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext
+from functools import partial
 from typing import Any
 
 from spectrace.drivers.aio.patches import wrapping
 from spectrace.races.events import AWAITED_AT, CALL, find_origin
 from spectrace.races.patching import require_members
+from spectrace.races.responses import note_response, note_served
+from spectrace.races.round_trips import find_round_trips
 from spectrace.races.schedules import Event, Kind
 from spectrace.races.tasks import uncontrolled
 
@@ -29,7 +32,12 @@ def patch(module: Any) -> Iterator[None]:
 def _list_patches(module: Any) -> Iterator[AbstractContextManager[None]]:
     if module.__name__ == "asgiref.sync":
         yield wrapping(module.SyncToAsync, "__call__", _run_in_thread)
+    elif module.__name__ == "starlette.testclient":
+        yield _watching_app(module._TestClientTransport)
+    elif module.__name__ == "starlette.background":
+        yield wrapping(module.BackgroundTask, "__call__", _run_background_task)
     elif module.__name__ == "flask.testing":
+        yield wrapping(sys.modules["werkzeug.wrappers"].Response, "close", _close_response)
         client = module.FlaskClient(None)
         require_members(client, "preserve_context", "_new_contexts", "_context_stack")
         yield wrapping(module.Client, "run_wsgi_app", _send_wsgi)
@@ -38,6 +46,7 @@ def _list_patches(module: Any) -> Iterator[AbstractContextManager[None]]:
         yield _keeping_per_call(module.FlaskClient, "_context_stack", lambda call: call.opened)
     elif module.__name__ == "django.test.client":
         require_members(module.Client(), "exc_info", "extra")
+        yield wrapping(sys.modules["django.http"].HttpResponseBase, "close", _close_response)
         yield wrapping(module.ClientHandler, "__call__", _send_wsgi)
         yield wrapping(module.AsyncClientHandler, "__call__", _send_asgi)
         for name in ("exc_info", "extra", "headers"):
@@ -49,6 +58,7 @@ def _list_patches(module: Any) -> Iterator[AbstractContextManager[None]]:
     else:
         yield wrapping(module.Client, "send", _send_httpx)
         yield wrapping(module.AsyncClient, "send", _send_httpx_async)
+        yield _watching_app(module.ASGITransport)
 
 
 @contextmanager
@@ -98,6 +108,57 @@ def _send_httpx(original: Any, client: Any, request: Any, **kwargs: Any) -> Any:
 async def _send_httpx_async(original: Any, client: Any, request: Any, **kwargs: Any) -> Any:
     _note_request(request.method, request.url.raw_path.decode())
     return await original(client, request, **kwargs)
+
+
+# work after a response
+
+
+@contextmanager
+def _watching_app(transport: Any) -> Iterator[None]:
+    """The transport of a test client keeps its ASGI application in `app`."""
+
+    def read(self: object) -> Any:
+        return partial(_serve, vars(self)["app"]) if CALL.get(None) else vars(self)["app"]
+
+    transport.app = property(read, lambda self, app: vars(self).update(app=app))
+    try:
+        yield
+    finally:
+        del transport.app
+
+
+async def _serve(app: Any, scope: Any, receive: Any, send: Any) -> None:
+    call = CALL.get()
+    response = None
+
+    async def send_and_note(message: Any) -> None:
+        nonlocal response
+        await send(message)
+        if message["type"] == "http.response.body" and not message.get("more_body"):
+            response = note_response(call)
+
+    try:
+        await app(scope, receive, send_and_note)
+    finally:
+        if response is not None:
+            note_served(call, response)
+
+
+async def _run_background_task(original: Any, job: Any) -> None:
+    """It is a step, even if it only changes memory."""
+    if trips := find_round_trips():
+        await trips.switch(f"background task {getattr(job.func, '__name__', '')}")
+    await original(job)
+
+
+def _close_response(original: Any, response: Any) -> None:
+    """A WSGI server does this after the last byte."""
+    if call := CALL.get(None):
+        with ExitStack() as stack:
+            stack.callback(note_served, call, note_response(call))
+            original(response)
+    else:
+        original(response)
 
 
 # Django
