@@ -11,6 +11,7 @@ from typing import Any
 
 from spectrace.core.base import arguments
 from spectrace.core.base.command_result import CommandResult
+from spectrace.core.base.deadline import limit_loading
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import require_posix
 from spectrace.core.base.hooks import load_hook
@@ -111,7 +112,8 @@ def drive(
     warnings: list[str] = []
     with open_driver(driver, warnings, command, step_timeout, echo) as driver:
         _check_driver(driver)
-        spec = _load_spec(driver, instance, sizes, faults, replay)
+        with limit_loading(time_limit):
+            spec = _load_spec(driver, instance, sizes, faults, replay)
         graph = InputGraph(DriverMethods(driver, spec, is_concurrent=bool(threads)))
         script = None if replay is None else read_script(spec, replay)
         fixtures = _select_fixtures(driver, fixtures or {})

@@ -18,6 +18,7 @@ from spectrace.core.base.deadline import (
     cap_timeout,
     enforce_deadline,
     enforce_limits,
+    limit_loading,
     memory_limit,
 )
 from spectrace.core.base.errors import AuditError, BindError, UnsupportedError, UsageError
@@ -113,13 +114,15 @@ def prove(
     module = find_tla_options(spec, LoadOptions(instance, sizes, faults, **tla))
     if invariants and not module:
         raise UsageError("--invariant is only for TLA+ modules", "declare a `lemma` in the spec")
-    if method != "bmc" and not module:
-        spec, unused_lemmas = load_for_proof(spec, instance, sizes, unbounded)
-        warnings += unused_lemmas
+    with limit_loading(time_limit):
+        if method != "bmc" and not module:
+            spec, unused_lemmas = load_for_proof(spec, instance, sizes, unbounded)
+            warnings += unused_lemmas
+        if faults:
+            spec = with_faults(model_of(spec), instance, faults)
     options = arguments.gather(
         ProveArguments,
         locals(),
-        spec=with_faults(model_of(spec), instance, faults) if faults else spec,
         sizes=sizes or {},
         depth=DEFAULT_DEPTH if depth is None else depth,
         k=DEFAULT_K if k is None else k,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from pathlib import Path
 
+from spectrace.core.base.deadline import limit_loading
 from spectrace.core.models.loading.api import load_for_proof
 from spectrace.core.spec.language.settings import Size
 from spectrace.core.spec.typed.model import Model
@@ -39,7 +40,8 @@ def export_smt2(
     seconds: the limit for encoding them and for Z3's answers (None: ANSWER_SECONDS, for the answers
     only). Queries without an answer by then get the status unknown.
     """
-    model, _ = load_for_proof(spec, instance, sizes, unbounded)
+    with limit_loading(seconds):
+        model, _ = load_for_proof(spec, instance, sizes, unbounded)
     return export_queries(
         ProveArguments(
             model,

@@ -25,6 +25,7 @@ from spectrace.core.system.memory import memory_in_use
 
 RETRY_SECONDS = 0.02  # until the next alarm, if the block continues after its limit
 DEFER_SECONDS = 0.0005  # until the next alarm, if this one could not raise its exception
+MIN_LOADING_SECONDS = 3
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
 # Python ignores exceptions in these functions (`cb`: in importlib), or wraps them in another.
@@ -107,6 +108,14 @@ def cap_timeout(end: float | None, seconds: float | None) -> float | None:
 def enforce_deadline(end: float | None) -> AbstractContextManager[None]:
     """Raises TimeLimitExceeded in the block at the time `end` (of `perf_counter`)."""
     return enforce_limits(end, None)
+
+
+def limit_loading(seconds: float | None) -> AbstractContextManager[None]:
+    """Like `enforce_deadline`, for reading a spec before work that observes a time limit itself.
+
+    A very short limit is left to that work, which can return a result."""
+    end = None if seconds is None else perf_counter() + max(seconds, MIN_LOADING_SECONDS)
+    return enforce_deadline(end)
 
 
 @contextmanager

@@ -15,6 +15,7 @@ from spectrace.core.base.deadline import (
     TimeLimitExceeded,
     enforce_limits,
     interruptible,
+    limit_loading,
     memory_limit,
 )
 from spectrace.core.base.errors import UsageError
@@ -86,7 +87,8 @@ def weaken(
     arguments.check_numbers(1, max_states=max_states, max_memory=max_memory)
     seconds = arguments.validate_seconds(time_limit=time_limit)
     end = None if seconds is None else started + seconds
-    model = model_of(spec)
+    with limit_loading(seconds):
+        model = model_of(spec)
     bound, _ = bind_within(
         model, instance, sizes, Limits(max_memory=max_memory, time_limit=seconds)
     )

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.arguments import suggest_name
+from spectrace.core.base.deadline import limit_loading
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.checking.interface import ModelLoader, ModelTest
@@ -108,7 +109,8 @@ class SpecLoader(ModelLoader):
         from spectrace.core.models.spec.presenter import present_instance
         from spectrace.core.models.spec.scenarios import follow_scenario
 
-        model = self._load()
+        with limit_loading(limits.time_limit):
+            model = self._load()
         results: list[tuple[Presenter, ScenarioOutcome]] = []
         for scenario in model.scenarios:
             if name not in ("", scenario.name):

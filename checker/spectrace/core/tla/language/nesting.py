@@ -18,7 +18,7 @@ MAX_LISTS = 200
 MAX_PROOFS = 50
 _TOKEN = re.compile(
     rf"""{STRING} | (?P<opening>[(\[{{⟨〈]|<<) | (?P<closing>[)\]}}⟩〉]|>>)
-    | (?P<bullet>/\\|\\/|[∧∨]|\\land|\\lor)
+    | (?P<bullet>/\\|\\/|[∧∨])
     | (?P<step>(?P<keyword>PROOF\s+)?<(?P<level>\d{{1,9}}|[+*])>[\w.]*\s*) | (?P<end>\bQED\b)""",
     re.VERBOSE,
 )
