@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from spectrace.core.base import RESULT_OBSERVERS
 from spectrace.pytest_fixture import Checker as Checker
 from spectrace.pytest_fixture import spectrace as spectrace
 
@@ -111,6 +112,8 @@ class SpecTest(pytest.Item):
         self.add_marker("spectrace")
 
     def runtest(self) -> None:
+        from spectrace.core.checking.test_results import Tests
+
         case = self._run()
         if case.interrupted:
             raise KeyboardInterrupt
@@ -118,6 +121,8 @@ class SpecTest(pytest.Item):
             warnings.warn(f"{case.title}: {case.found}: {case.caveat}", stacklevel=1)
         if case.status != "ok":
             raise UnexpectedResult(case)
+        for observe in RESULT_OBSERVERS[-1:]:
+            observe(Tests([case]), None, "")
 
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], style: Any = None) -> Any:
         if not isinstance(excinfo.value, UnexpectedResult):

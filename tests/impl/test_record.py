@@ -463,4 +463,5 @@ def test_an_invariant_that_is_only_sampled_is_named(
     monkeypatch.setattr("spectrace_impl.records.follower.STEPS_PER_RATE", 2)
     answer = validate("paxos", file)
     sampled = answer.data()["sampled"]
-    assert sampled and f"only some states, as it is costly: {sampled[0]}" in str(answer)
+    assert sampled and f"not checked: property {sampled[0]}" in str(answer)
+    assert "only some states, as it is costly" in str(answer)

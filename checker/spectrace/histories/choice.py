@@ -146,10 +146,8 @@ def choose_objects(
         typed = _load_object(spec or OBJECTS[0], operations, instance, initial)
         if spec not in (None, *OBJECTS):
             model = typed.model
-            claims = (*model.properties, *model.temporal, *model.refinements)
-            places = {
-                x.name: model.place(x) for x in claims if getattr(x, "kind", "") != "reachable"
-            }
+            places = {x.name: model.place(x) for x in model.properties if x.kind != "reachable"}
+            places |= model.locate_behavioural()
             _omit_properties(history, places, typed.instance.intended)
         return [(typed, groups)]
     # each key is an object of its own, perhaps of another kind

@@ -7,15 +7,18 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.exits import Exit
+from spectrace.core.base.not_checked import format_not_checked, mark_intended
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import SHARED, Flag, reword
 from spectrace.core.commands.printing import Printer
 from spectrace.core.models.loading.api import model_of
 from spectrace.core.report.output import print_json, print_lines
 from spectrace.core.spec.language.settings import parse_definitions, parse_duration, parse_memory
+from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 
-ONLY_SIMULATED = ("clients", "bug", "faults", "timers", "strict")
+ONLY_SIMULATED = ("clients", "bug", "faults", "timers")
 FLAGS = [
     reword("spec", "A path, `-`, or the name of a shipped protocol."),
     SHARED["sizes"]._replace(parse=None),  # the folder of a cluster keeps them as they were written
@@ -107,8 +110,17 @@ def command(
     plan = plan_cluster(model_of(options.spec), options.instance, options.nodes, definitions)
     if printer.json:
         summary = run_cluster(plan, options)
-        print_json(asdict(summary))
     else:
         summary = run_cluster(plan, options, lambda line: print_lines([line], aside))
-        print_lines(summary.lines(), aside)
-    return int(summary.exit)
+    why = "no real node sees the whole state", "keep a record, and `spectrace validate` it"
+    entries = [] if summary.exit else list_unchecked_properties(plan.nodes.instance, None, *why)
+    entries = mark_intended(
+        entries, keywords.get("not_checked", ()) if keywords["check"] else ["*"]
+    )
+    fails_strictly = keywords["strict"] and not all(entry.intended for entry in entries)
+    code = int(Exit.UNKNOWN if fails_strictly else summary.exit)
+    if printer.json:
+        print_json({**asdict(summary), "exit": code, "not_checked": [x.data() for x in entries]})
+    else:
+        print_lines([*summary.lines(), *format_not_checked(entries, fails_strictly)], aside)
+    return code

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
 from spectrace.core.report.coverage import SpecCoverage
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Model
@@ -16,6 +17,7 @@ from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.files.records import first_line
+from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.records.checks import LineRejected
 from spectrace_impl.records.lines import read_record
 from spectrace_impl.records.merge import merge_lines
@@ -40,6 +42,7 @@ class RecordResult:
     sampled: list[str] = field(default_factory=list)  # those that were checked in only some states
     # properties that depend on what happened before the record
     unknown: list[str] = field(default_factory=list)
+    not_checked: list[NotChecked] = field(default_factory=list)  # all of these, and more
     coverage: SpecCoverage | None = None
     served: bool = False  # the record says how clients are served, so their answers were checked
 
@@ -101,4 +104,11 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
     result.unknown = replay.unknown
     result.sampled = sorted(replay.follower.sampled)
     result.unchecked = replay.follower.unchecked()
+    if not result.rejected:
+        partial = "the record does not begin with the run", "keep more of it with --record-size"
+        result.not_checked = list_unchecked_properties(replay.instance, replay.follower, *partial)
+        if result.counts["return"] and not result.served:
+            reason = "nothing says where the requests of clients were executed"
+            entry = NotChecked(Unchecked.RESULT, "answers", reason, "use `spectrace linearizable`")
+            result.not_checked += mark_intended([entry], replay.instance.intended)
     return result

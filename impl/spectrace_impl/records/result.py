@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.models.loading.instances import locating_errors
 from spectrace.core.report.coverage import SpecCoverage
 from spectrace.core.report.diagrams.diagram import Diagram
@@ -45,6 +46,10 @@ class RecordAnswer(Validated):
     def spec_coverage(self) -> SpecCoverage | None:
         return self.found.coverage
 
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return self.found.not_checked
+
     def pictured(self) -> bool:
         return True
 
@@ -82,6 +87,7 @@ class RecordAnswer(Validated):
                 "spec": self._require_coverage().data(),
             },
             "unchecked": recorded.unchecked,
+            "not_checked": self.not_checked_data(),
             "sampled": recorded.sampled,
             "clients": {
                 "requests": recorded.counts["invoke"],
@@ -108,24 +114,17 @@ class RecordAnswer(Validated):
             claim = "the spec does not allow this line"
             body = section("the line:", [f"--> {recorded.place}", json_text(recorded.line)])
         elif recorded.counts["return"]:
-            served = "nothing says where it was executed"
-            if recorded.served:
-                served = "linearizable, in the order in which nodes executed it"
+            served = ": linearizable, in the order in which nodes executed it" * recorded.served
             requests = f"{recorded.counts['invoke']:,} requests of clients"
-            details.append(f"{requests}, {recorded.counts['return']:,} answers: {served}")
-        if names := ", ".join(recorded.unchecked):
-            details.append(f"not checked, as it needs too many or too large values: {names}")
-        if not recorded.rejected and (names := ", ".join(recorded.sampled)):
-            details.append(f"checked in only some states, as it is costly: {names}")
-        if names := ", ".join(recorded.unknown):
-            details.append(f"not checked, as the record does not begin with the run: {names}")
+            details.append(f"{requests}, {recorded.counts['return']:,} answers{served}")
         steps = format_count(recorded.steps, "step")
         details.append(f"a record of `spectrace run`; {steps}, {format_seconds(self.seconds)}")
         spec = recorded.instance.model.name
         files = ", ".join(self.traces)
-        return Report(
-            spec, files, self.verdict, claim, details, (), body + self._explain(), self.place
-        )
+        body += self._explain()
+        report = Report(spec, files, self.verdict, claim, details, (), body, self.place)
+        report.not_checked = self.format_not_checked()
+        return report
 
     def _explain(self) -> list[str]:
         rejection = self.found.rejected

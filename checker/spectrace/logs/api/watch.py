@@ -33,6 +33,7 @@ def watch(
     max_finished: int = options.MAX_FINISHED,
     max_states: int = options.MAX_STATES,
     history: int = options.HISTORY,
+    not_checked: Sequence[str] = (),
     strict: bool = False,
     **tla: Unpack[TlaKeywords],
 ) -> Watcher:
@@ -57,7 +58,8 @@ def watch(
         config: for TLA+, the configuration; by default the `.cfg` with the name of the module.
         library: for TLA+, folders with further modules.
         pluscal: for TLA+, as for `check`.
-        strict: set `strict` of the watcher, so that what it does not check is a failure.
+        not_checked: the entries of the watcher's `not_checked` that are intended.
+        strict: any other entry fails a `watching` block, and gives `seen` the exit code 20.
 
     Raises UsageError if the keys share state, and whatever `bind` raises.
     """
@@ -73,7 +75,9 @@ def watch(
             "pass a plain function that starts a task",
         )
     settings = options.WatchOptions(
-        per, on_reject, tuple(silent), tuple(skip), max_keys, max_finished, max_states, history
+        *(per, on_reject, tuple(silent), tuple(skip), max_keys, max_finished, max_states, history),
+        intended=tuple(not_checked),
+        is_strict=strict,
     )
     model: WatchedModel
     module = find_tla_options(spec, LoadOptions(instance, sizes, **tla))
@@ -86,9 +90,12 @@ def watch(
         from spectrace.logs.tla.watched import WatchedTla  # slow to import
 
         model = WatchedTla(module, settings)
+        model.omitted = model.machine.liveness
     else:
-        bound = bind_for_watching(model_of(spec), instance, dict(sizes or {}), settings)
+        whole = model_of(spec)
+        bound = bind_for_watching(whole, instance, dict(sizes or {}), settings)
         model = WatchedSpec(bound, settings)
+        model.omitted = whole.locate_behavioural()
     try:
         return Watcher(model, settings)
     except UnreadableValue as error:

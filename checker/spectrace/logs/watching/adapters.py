@@ -57,6 +57,9 @@ class Translator:
             self._sources = {s: self._find_sources(s, fields or {}, reserved) for s in steps}
         except UnreadableValue as error:
             raise InvalidArgumentError(f"`events`: {error}", error.hint) from None
+        left_out = [name for name, field in (fields or {}).items() if field is None]
+        expected = {key, "event", *reserved, *left_out}
+        self._read = {s: expected | {x for _, x, _ in self._sources[s]} for s in self._sources}
         known = {name for step in steps for name in reader.signature(step).arguments}
         known |= reader.variables.keys()
         for name in (fields or {}).keys() - known:
@@ -121,6 +124,10 @@ class Translator:
             for name, field, is_optional in self._sources[step]
             if field in fields and (is_optional or fields[field] is not None)
         }
+        if not self._read[step].issuperset(fields):
+            for field in fields:
+                if field not in self._read[step] and fields[field] is not None:
+                    self.monitor.note_unread(field)
         if self.key is None:
             return (), named
         if self.key not in fields:

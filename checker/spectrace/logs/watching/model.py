@@ -47,6 +47,8 @@ class WatchedModel(ABC):
     sorts: Collection[str] = ()
     overflowed: Collection[str] = ()
     """The properties that have needed a value that is too large."""
+    omitted: Mapping[str, str] = {}
+    """The properties of the spec that a watcher does not evaluate, with their places."""
     errors_hide_steps = True
     """Does an evaluation error end the steps of an action?"""
 

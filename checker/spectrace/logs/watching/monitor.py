@@ -64,7 +64,7 @@ class Monitor:
         self._last_moment = 0
 
     def new_tally(self) -> Seen:
-        return Seen(self.model)
+        return Seen(self.model, self.options)
 
     @property
     def raises(self) -> bool:
@@ -170,6 +170,10 @@ class Monitor:
         with self.lock:
             for tally in self.tallies:
                 tally.add_ignored(describe_value(name)[:MAX_NAME])
+
+    def note_unread(self, field: object) -> None:
+        for tally in self.tallies:
+            tally.add_unread(describe_value(field)[:MAX_NAME])
 
     # Spans. Once there are any, every step is an interval.
 

@@ -26,6 +26,8 @@ class WatchOptions:
     max_finished: int  # of these, keys that are at their start or their end
     max_states: int  # candidate states of one key
     history: int  # steps of each key that are kept for a report
+    intended: tuple[str, ...] = ()  # what the user has declared as `not_checked`
+    is_strict: bool = False
 
     def check_skip(self, model: str, properties: Sequence[str]) -> None:
         for skipped in set(self.skip) - set(properties):

@@ -6,29 +6,36 @@ from collections import Counter
 from typing import Any
 
 from spectrace.core.base.command_result import CommandResult
+from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
+from spectrace.core.models.machine import NEEDS_CHECK
 from spectrace.core.models.presenter import Coverage
+from spectrace.core.report.account import intend
 from spectrace.core.report.units import format_count
 from spectrace.logs.watching.model import WatchedModel
+from spectrace.logs.watching.options import WatchOptions
 from spectrace.logs.watching.rejection import Rejection
 
 MAX_REJECTIONS = 100  # that are kept
 MAX_REASONS = 100  # for unchecked steps; they can contain values
-MAX_LISTED = 5  # names of ignored events
+DECLARE = "list it in `not_checked`"
 OTHERS = "other reasons"
 
 
 class Seen(CommandResult):
     """Counts of the reported steps, and the coverage of the spec. They grow as steps arrive."""
 
-    def __init__(self, model: WatchedModel) -> None:
+    def __init__(self, model: WatchedModel, options: WatchOptions) -> None:
+        self.strict = options.is_strict
         self.spec = model.machine.name
         self.steps = 0  # that were checked or given up on
         self.rejected = 0
         self.rejections: list[Rejection] = []  # the first ones
         self.unchecked = Counter[str]()  # steps that may be wrong although they passed, by reason
         self.ignored = Counter[str]()  # events that have a key but are no step, by name
+        self.unread = Counter[str]()  # fields of the events that are steps, by name
         self.edges = Counter[int]()  # by what they cover
         self._model = model
+        self._options = options
         self._reasons: set[str] = set()
 
     def add_rejection(self, rejection: Rejection) -> None:
@@ -49,6 +56,33 @@ class Seen(CommandResult):
 
     def add_ignored(self, name: str) -> None:
         _add_bounded(self.ignored, name, 1)
+
+    def add_unread(self, field: str) -> None:
+        _add_bounded(self.unread, field, 1)
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        """What the spec has or the code has reported, and the watcher has not checked."""
+        skipped = self._options.skip
+        entries = [intend(Unchecked.PROPERTY, x, "in `skip`", "remove it there") for x in skipped]
+        for why, count in self.unchecked.copy().items():  # another thread may report meanwhile
+            reason = f"{why} ({format_count(count, 'step')})"
+            entries.append(
+                NotChecked(Unchecked.STATES, "steps", reason, "see `spectrace docs watch`")
+            )
+        if not self.steps:
+            entries.append(NotChecked(Unchecked.STATES, "steps", "none was reported", "call `did`"))
+        for name in self.ignored.copy():
+            remedy = f"name its step in `events`, or {DECLARE}"
+            entries.append(NotChecked(Unchecked.EVENT, name, "it has a key but no step", remedy))
+        for name in self.unread.copy():
+            remedy = f"name its argument or variable in `fields`, or {DECLARE}"
+            entries.append(NotChecked(Unchecked.FIELD, name, "its step does not read it", remedy))
+        for name, place in self._model.omitted.items():
+            if name not in skipped:
+                remedy = f"leave it to `spectrace check`, and {DECLARE}"
+                entries.append(NotChecked(Unchecked.PROPERTY, name, NEEDS_CHECK, remedy, place))
+        return mark_intended(entries, [*self._options.intended, *self._model.machine.intended])
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
@@ -73,10 +107,7 @@ class Seen(CommandResult):
     def lines(self) -> list[str]:
         steps = f"{format_count(self.steps, 'step')} of {self.spec}"
         lines = [f"{self.verdict.upper()}: {steps}, {self.rejected:,} rejected"]
-        lines += [f"  {n:,} not checked: {why}" for why, n in self.unchecked.copy().items()]
-        if ignored := self.ignored.copy():
-            names = ", ".join(f"`{name}`" for name, _ in ignored.most_common(MAX_LISTED))
-            lines.append(f"  {ignored.total():,} ignored, with a key but no step: {names}")
+        lines += [f"  {line}" for line in self.format_not_checked()]
         for rejection in self.rejections[:1]:
             lines += rejection.text.split("\n")
         return lines + self.coverage.lines()
@@ -90,6 +121,7 @@ class Seen(CommandResult):
             "rejections": [rejection.data() for rejection in list(self.rejections)],
             "unchecked": dict(self.unchecked),
             "ignored": dict(self.ignored),
+            "not_checked": self.not_checked_data(),
             "coverage": self.coverage.data(),
         }
 

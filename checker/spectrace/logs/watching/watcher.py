@@ -11,7 +11,9 @@ from contextlib import contextmanager, suppress
 from math import inf
 from typing import Any
 
+from spectrace.core.base import RESULT_OBSERVERS
 from spectrace.core.base.arguments import validate_arguments, validate_seconds
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.models.plain.scalars import name_of
 from spectrace.core.system.forks import call_after_fork
 from spectrace.logs.watching import adapters
@@ -267,13 +269,15 @@ class Watcher:
         """A block of a test, in which a wrong step raises even if there is an `on_reject`.
 
         Yields what is seen within the block. Its end raises `Rejection` if the code has caught
-        one, and AssertionError if a step could not be checked.
+        one, and AssertionError if a step could not be checked, or with `strict` anything else.
         """
         __tracebackhide__ = True
         monitor = self._monitor
         with monitor.lock:
             seen = monitor.new_tally()
             monitor.tallies = [*monitor.tallies, seen]
+        for observe in RESULT_OBSERVERS[-1:]:
+            observe(seen, None, "")
         try:
             try:
                 yield seen
@@ -289,8 +293,8 @@ class Watcher:
                     self._raised_in_span = None
         if seen.rejections:
             raise seen.rejections[0]
-        if seen.unchecked:
-            raise AssertionError("\n".join(seen.lines()[: 1 + len(seen.unchecked)]))
+        if seen.exit:
+            raise AssertionError("\n".join(seen.lines()[: 1 + len(seen.format_not_checked())]))
         if not seen.steps:
             _warn(f"{seen.spec}: no step was reported in this `watching` block")
 
@@ -339,6 +343,11 @@ class Watcher:
     def verdict(self) -> str:
         """The verdict so far: "accept", "reject", or "inconclusive" after an unchecked step."""
         return self.seen.verdict
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        """What the spec has or the code has reported, and the watcher has not checked."""
+        return self.seen.not_checked
 
     @property
     def never_taken(self) -> list[str]:

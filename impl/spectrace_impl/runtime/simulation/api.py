@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
 from pathlib import Path
@@ -69,6 +69,7 @@ def run(
     clients: int = 0,
     workload: str = "store",
     bug: str | None = None,
+    not_checked: Sequence[str] = (),
     strict: bool = False,
 ) -> Run:
     """Runs a spec as a simulated cluster, with simulated time, network and disks.
@@ -89,6 +90,7 @@ def run(
     clients: how many clients use the store that the protocol serves.
     workload: what they do, "store" or "lock".
     bug: a known bug to inject into the runtime.
+    not_checked: the entries of the result's `not_checked` that are intended.
     strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     Raises the same errors as `bind`.
@@ -148,4 +150,4 @@ def run(
         raise
     except OSError as why:
         raise UsageError(f"cannot write {path}: {(why.strerror or str(why)).lower()}") from None
-    return result_of(plan, outcome, shadow, bug, str(path) if path else None)
+    return result_of(plan, outcome, shadow, bug, str(path) if path else None, not_checked)

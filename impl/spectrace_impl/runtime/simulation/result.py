@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+import builtins
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
 from rich.text import Text
 
 from spectrace.core.base.command_result import CommandResult, to_lines
+from spectrace.core.base.not_checked import NotChecked, mark_intended
 from spectrace.core.engines.results import Trace
 from spectrace.core.report import text as report
-from spectrace.core.report.explanations import liveness
 from spectrace.core.report.names import TraceNamer
 from spectrace.core.report.trace import JsonEncoder
+from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import RunOutcome
@@ -58,8 +61,14 @@ class Run(CommandResult):
     recorded: str | None
     plan: ClusterPlan = field(repr=False)
     outcome: RunOutcome = field(repr=False)
+    omissions: list[NotChecked] = field(default_factory=list, repr=False)
 
     is_prose = True
+
+    @builtins.property  # `property` is a field
+    def not_checked(self) -> list[NotChecked]:
+        """The properties that were not checked in every state of the run."""
+        return self.omissions
 
     def lines(self) -> list[str]:
         outcome = self.outcome
@@ -76,12 +85,7 @@ class Run(CommandResult):
             f"  {', '.join(counts)}; seed {outcome.seed}{bug}",
         ]
         lines += [f"  {name} was reached by step {n:,}" for name, n in outcome.witnesses.items()]
-        if self.unchecked:
-            lines.append(
-                "  not checked, as it needs too many or too large values: "
-                f"{', '.join(self.unchecked)}"
-            )
-        lines += [f"  {line}" for line in liveness.skipped_lines(instance)]
+        lines += [f"  {line}" for line in self.format_not_checked()]
         if self.recorded:
             lines.append(f"  recorded in {self.recorded}")
         return to_lines([*lines, *self._format_last_steps(), *self._format_footer()])
@@ -165,6 +169,7 @@ class Run(CommandResult):
             },
             "witnesses": outcome.witnesses,
             "unchecked": self.unchecked,
+            "not_checked": self.not_checked_data(),
             "recorded": self.recorded,
             "trace": JsonEncoder(instance).trace(self.trace),
         }
@@ -176,6 +181,7 @@ def result_of(
     shadow: Shadow | None,
     bug: str | None,
     recorded: str | None,
+    intended: Sequence[str] = (),
 ) -> Run:
     """The result of a run that `shadow` followed."""
     finding = outcome.finding
@@ -196,6 +202,9 @@ def result_of(
     trace = None
     if shadow and in_spec:
         trace = TraceNamer(plan.nodes.instance).trace(shadow.behaviour())
+    reason = "it was not evaluated" if shadow else "switched off by --no-check"
+    omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason)
+    omissions = mark_intended(omissions, intended if shadow else ["*"])
     return Run(
         verdict,
         property=finding.name if finding and verdict == "violated" else None,
@@ -207,6 +216,7 @@ def result_of(
         recorded=recorded,
         plan=plan,
         outcome=outcome,
+        omissions=[] if finding or fault else omissions,
     )
 
 

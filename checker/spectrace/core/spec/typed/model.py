@@ -457,6 +457,11 @@ class Model:
             return True
         return any(message.cap is not None for message in self.messages.values())
 
+    def locate_behavioural(self) -> dict[str, str]:
+        """The temporal properties and the refinements, with their places."""
+        places = {each.name: self.place(each) for each in self.temporal}
+        return places | {each.name: self.place(each) for each in self.refinements}
+
     def place(self, node: Node) -> str:
         """file:line of a node."""
         if node.span is None:

@@ -1,0 +1,40 @@
+"""The properties of a spec, minus those that were checked along a run or its record."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from spectrace.core.base.not_checked import Account, NotChecked, Unchecked, mark_intended
+from spectrace.core.models.machine import NEEDS_CHECK
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import InstanceDecl
+from spectrace_impl.records.follower import Follower
+
+USE_CHECK = "leave it to `spectrace check`, and declare it as `not_checked` in the instance"
+
+
+def list_unchecked_properties(
+    instance: Instance, follower: Follower | None, reason: str, remedy: str = USE_CHECK
+) -> list[NotChecked]:
+    """`reason` and `remedy` are for the safety properties that the follower, if any, lacks."""
+    model = instance.model
+    safety = {x.name: model.place(x) for x in model.properties if x.kind != "reachable"}
+    others = model.locate_behavioural()
+    places = safety | others
+    account = Account()
+
+    def supply(names: Iterable[str], why: str, how: str = USE_CHECK) -> None:
+        for name in filter(places.__contains__, names):
+            account.supply(NotChecked(Unchecked.PROPERTY, name, why, how, places[name]))
+
+    if follower and len(follower.started) < follower.processes:
+        supply(safety, "not every process has started", "run for longer")
+    elif follower:
+        supply(follower.unchecked(), "it needs too many or too large values")
+        supply(sorted(follower.sampled), "checked in only some states, as it is costly")
+        evaluated = {each.property.name for each in follower.compiled.predicates}
+        account.use(Unchecked.PROPERTY, *evaluated - follower.sampled - set(follower.unchecked()))
+    supply(safety, reason, remedy)
+    declared = model.instances.get(instance.name, InstanceDecl(instance.name))
+    supply([name for name in others if model.checks(name, declared)], NEEDS_CHECK)
+    return mark_intended(account.list_unused(), instance.intended)
