@@ -79,7 +79,7 @@ class Checker:
         expect = declared or Expect("holds")
         wrong = find_mismatches(expect, result)
         if wrong or result.internal_errors or result.fails_strictly:
-            pytest.fail("\n".join([*wrong, *result.lines()]))
+            pytest.fail("\n".join([*wrong, str(result)]))
         if (caveat := make_report(result).caveat) and not options.get("pluscal"):
             warnings.warn(f"{spec}: {result.verdict}: {caveat}", stacklevel=2)
         return result

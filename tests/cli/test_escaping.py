@@ -39,7 +39,7 @@ FILES = {
     "M.tla": MODULE,
     "M.cfg": "INIT Init NEXT Next INVARIANT Inv",
     "Loose.cfg": "INIT Init NEXT Next",
-    "Wrong.cfg": f"INIT {BAD}",
+    "Wrong.cfg": f'"{BAD}"',
     "Broken.tla": MODULE.replace("MODULE M", "MODULE Broken").replace("Inv ==", f"Inv == {BAD}"),
     "flag.spec": SPEC,
     "broken.spec": SPEC.replace("not on", f"{BAD}"),
