@@ -152,7 +152,7 @@ def test_a_node_that_selects_nothing_is_unread():
     for cash, is_unread in [({"a": 0, "b": 4}, True), (4, False)]:
         result = validate([SEND | {"cash": 0}, take | {"cash": cash}])
         assert result.verdict == "accept"
-        assert ("node of Take" in text_of(result)) == is_unread
+        assert ("node of Take" in result.data()["coverage"]["unread"]) == is_unread
 
 
 def test_a_clock_without_a_node_is_refused():

@@ -62,7 +62,9 @@ def in_the_root_folder(monkeypatch: pytest.MonkeyPatch) -> None:
     "path", shipped_logs("accepted"), ids=lambda p: f"{p.parents[1].name}-{p.name}"
 )
 def test_accepted(path: Path) -> None:
-    assert answer(path).exit == 0
+    result = answer(path)
+    result.strict = True
+    assert result.exit == 0, result
     assert header(path)["header"]
 
 

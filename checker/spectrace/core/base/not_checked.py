@@ -26,6 +26,7 @@ class Unchecked(StrEnum):
     ASSUMPTION = "assumption"
     AUDIT = "audit"
     CLOCK = "clock"
+    COMPARISON = "comparison"
     CONFIGURATION = "configuration"
     DEADLOCK = "deadlock"
     EVENT = "event"

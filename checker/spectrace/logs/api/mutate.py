@@ -22,6 +22,7 @@ from spectrace.logs.mutation.mutants import KINDS, Sampler
 from spectrace.logs.mutation.mutate import MutantOutcome, Mutation, run_mutants
 from spectrace.logs.mutation.validators import LogValidator, Validator
 from spectrace.logs.spec.itf import is_itf
+from spectrace.logs.validation.account import list_not_checked
 from spectrace.logs.validation.validate import Validation
 
 
@@ -76,6 +77,7 @@ def mutate(
     if not any(files):
         raise no_lines_error(logs)
     is_recorded_run = not binding and all(map(is_record, logs))
+    omissions = []
     with chosen.locating_errors():
         if is_recorded_run:
             model = chosen.require_model("a record of `spectrace run`")
@@ -87,6 +89,10 @@ def mutate(
         else:
             loaded = chosen.load_binding(binding, names)
             validation = chosen.make_validation(loaded, logs).with_lines(files)
+            result = validation.run()
+            if result.stopped:
+                raise _not_accepted_error(result.stopped.event)
+            omissions = list_not_checked(result)
             mutation = _prepare_log(validation, files, horizon)
 
     def describes_run(line: LogLine) -> bool:
@@ -103,7 +109,9 @@ def mutate(
     line_count = sum(map(len, files))
     seconds = perf_counter() - started
     name = mutation.validation.name if mutation.validation else model.name
-    return Scores(name, names, binding_file or None, seed, line_count, seconds, outcomes, untried)
+    return Scores(
+        name, names, binding_file or None, seed, line_count, seconds, outcomes, untried, omissions
+    )
 
 
 def _report_order(outcome: MutantOutcome) -> tuple[int, int, int, str]:
@@ -124,10 +132,6 @@ def _prepare_record(model: Model, files: list[list[LogLine]], horizon: int) -> M
 
 
 def _prepare_log(validation: Validation, files: list[list[LogLine]], horizon: int) -> Mutation:
-    """Validates the original log. Raises UsageError if it is not accepted."""
-    if stopped := validation.run().stopped:
-        raise _not_accepted_error(stopped.event)
-
     def make_validators() -> list[Validator]:
         cheap = LogValidator.of(validation, thorough=False)
         if cheap.search.rules.silent_rules or cheap.search.reorders:

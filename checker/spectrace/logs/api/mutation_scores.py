@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.report.units import format_seconds
 from spectrace.logs.api.text import Report, ReportedResult, section
 from spectrace.logs.files.lines import json_text
@@ -40,6 +41,7 @@ class Scores(ReportedResult):
     seconds: float
     outcomes: list[MutantOutcome]
     untried: int = 0  # mutants that were left after Ctrl-C
+    omissions: Sequence[NotChecked] = ()  # of the validation of the original log
 
     def __post_init__(self) -> None:
         if self.untried:
@@ -48,6 +50,10 @@ class Scores(ReportedResult):
     @property
     def verdict_exit(self) -> int:
         return Exit.INTERRUPTED if self.untried else super().verdict_exit
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return list(self.omissions)
 
     def _fields(self) -> dict[tuple[str, str], Score]:
         changed = (outcome for outcome in self.outcomes if outcome.mutant.kind == "field")
@@ -62,6 +68,7 @@ class Scores(ReportedResult):
             "traces": self.traces,
             "binding": self.binding,
             "verdict": self.verdict,
+            "not_checked": self.not_checked_data(),
             "seed": self.seed,
             "lines": self.count,
             "seconds": round(self.total or self.seconds, 3),
@@ -105,7 +112,9 @@ class Scores(ReportedResult):
             *section("accepted, for example:", list(map(_example, _one_for_each_field(accepted)))),
             *section("rejected far from the change:", list(map(_example, self._farthest()))),
         ]
-        return Report(self.spec, ", ".join(self.traces), self.verdict, claim, [cost], body=body)
+        files = ", ".join(self.traces)
+        account = self.format_not_checked()
+        return Report(self.spec, files, self.verdict, claim, [cost], body=body, not_checked=account)
 
     def _list_weak_fields(self) -> list[str]:
         weak = [

@@ -17,7 +17,7 @@ from spectrace.logs.diagnosis.diagnose import diagnose
 from spectrace.logs.events.binding import parse_binding
 from spectrace.logs.files.lines import Log, MemoryLog
 from spectrace.logs.spec.template import make_template
-from spectrace.logs.validation.coverage import Coverage
+from spectrace.logs.validation.account import list_not_checked
 
 TRIAL_LINES = 10_000
 TRIAL_SECONDS = 10.0
@@ -81,7 +81,7 @@ def _try_binding(text: str, output: str, log: Log, spec: ChosenSpec) -> tuple[st
         return "error", f"{tried}: the binding does not work yet", [" ".join(str(error).split())]
     if result.verdict == "accept":
         summary = f"{tried}: ACCEPT, {format_count(result.events, 'event')}"
-        return "accept", summary, Coverage(result).warnings()
+        return "accept", summary, [x.warning for x in list_not_checked(result) if x.warning]
     if diagnosis is None or result.stopped is None:
         return result.verdict, f"{tried}: INCONCLUSIVE", [result.why]
     summary = f"{tried}: REJECT; either a guess is wrong, or the log shows a bug"

@@ -114,12 +114,12 @@ def _summarise(keyed: KeyedSearch) -> LogResult:
         keyed.binding,
         keyed.rules,
         search,
+        keyed.survey,
         lines=keyed.lines,
         events=keyed.events,
         explained=keyed.explained,
         explanations=max((len(key.node.candidates) for key in keyed.keys.values()), default=1),
         thorough=True,
-        fields=keyed.reader.field_names,
     )
 
 

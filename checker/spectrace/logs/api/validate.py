@@ -27,7 +27,6 @@ from spectrace.logs.api.per_key import run_per_key, whole_binding
 from spectrace.logs.api.validation_results import LogReport, Unfinished, Validated
 from spectrace.logs.diagnosis.diagnose import diagnose
 from spectrace.logs.events.binding import Binding, OrderSection
-from spectrace.logs.events.expression_errors import warn_of_misspelt_fields
 from spectrace.logs.events.regex import limit_search_time
 from spectrace.logs.files import otlp
 from spectrace.logs.files.following import FollowedLog, is_stdin_ndjson
@@ -200,8 +199,6 @@ def _validate_logs(binding: Binding, logs: list[Log], options: ValidateOptions) 
             report = _validate_whole(binding, logs, options)
     report.result.interrupted = any(log.interrupted for log in logs)
     report.result.warnings += _reading_warnings(logs)
-    if report.verdict == "accept":
-        report.result.warnings += warn_of_misspelt_fields(logs[0], report.result.fields)
     report.result.warnings += report.result.validation.list_name_warnings()
     return report
 
@@ -303,11 +300,8 @@ def _report(traces: list[str], logs: list[Log], result: LogResult) -> LogReport:
 
 
 def _reading_warnings(logs: list[Log]) -> list[str]:
-    warnings = [warning for log in logs for warning in log.warnings.values()]
+    warnings = []
     for log in logs:
-        if log.truncated_line:
-            place = f"{log.name}:{log.truncated_line}"
-            warnings.append(f"{place}: this last line is cut off, and left out")
         warnings += [
             f"{log.name}: {format_count(n, 'event')} with {gap}" for gap, n in log.gaps.items()
         ]

@@ -8,10 +8,12 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked
 from spectrace.core.report.units import format_count, format_seconds, truncate
 from spectrace.logs.api.text import COLUMNS, Report, ReportedResult, all_of, section
 from spectrace.logs.diagnosis.diagnose import Diagnosis
 from spectrace.logs.files.lines import json_text
+from spectrace.logs.validation.account import list_not_checked
 from spectrace.logs.validation.coverage import Coverage
 from spectrace.logs.validation.validate import LogResult
 
@@ -92,6 +94,11 @@ class LogReport(Validated):
         self.result = result
         self.diagnosis = diagnosis
         self.coverage = Coverage(result)
+        self._not_checked = list_not_checked(result)
+
+    @property
+    def not_checked(self) -> list[NotChecked]:
+        return self._not_checked
 
     @property
     def spec_coverage(self) -> SpecCoverage:
@@ -152,17 +159,26 @@ class LogReport(Validated):
             "silent": dict(self._count_silent_steps()),
             "seconds": round(result.seconds, 3),
             "lines_per_second": round(result.lines / result.seconds) if result.seconds else None,
-            "scope": result.validation.list_scope(result),
+            "scope": result.validation.list_scope_data(result),
+            "not_checked": self.not_checked_data(),
             "warnings": self.warnings(),
             "coverage": self.coverage.data(),
             "diagnosis": asdict(self.diagnosis) if self.diagnosis else None,
         }
 
     def warnings(self) -> list[str]:
-        gaps = self.result.search.order.gaps if self.result.verdict == "accept" else []
+        listed = dict.fromkeys(entry.warning for entry in self.not_checked if entry.warning)
+        return [*self._list_other_warnings(), *listed]
+
+    def _list_other_warnings(self) -> list[str]:
+        """Those that are no entries of `not_checked`."""
+        result = self.result
+        if result.verdict != "accept":
+            return result.warnings
+        gaps = result.search.order.gaps
         more = f" (and {len(gaps) - 1:,} more such places)" if len(gaps) > 1 else ""
         missing = [f"{gaps[0]}: are lines missing?{more}"] if gaps else []
-        return [*self.result.warnings, *missing, *self.coverage.warnings()]
+        return [*result.warnings, *missing, *result.validation.list_warnings(result.search)]
 
     def silent(self) -> tuple[int, ...]:
         """The number of steps of each [[silent]], in the explanation with the fewest."""
@@ -183,10 +199,16 @@ class LogReport(Validated):
         spec = self.result.validation.name
         details = self._list_details(verbose)
         files = ", ".join(self.traces)
+        warnings = self._list_other_warnings()
+        if self.diagnosis and not verbose:  # it needs the room; ignored lines may be the cause
+            entries = [x for x in self.not_checked if not x.intended or x.kind is Unchecked.EVENT]
+            account = [truncate(line, COLUMNS - 2) for line in format_not_checked(entries)]
+        else:
+            account = self.format_not_checked()
         report = Report(
-            spec, files, self.verdict, self._claim(), details, self.warnings(), body, self.place
+            spec, files, self.verdict, self._claim(), details, warnings, body, self.place, account
         )
-        if not verbose and self.result.validation.list_scope(self.result):  # the scope takes room
+        if not verbose and self.result.validation.list_scope():  # the scope takes room
             report.shorten(MAX_LINES - 1, ["possible instead:", "before it:"])
         return report
 
@@ -204,17 +226,9 @@ class LogReport(Validated):
 
     def _list_details(self, verbose: bool) -> list[str]:
         result = self.result
-        counted = {
-            "ignored": [(f"by `{text}`", n) for text, n in result.rules.ignored.items()],
-            "messages that are not in the spec": list(result.rules.unknown_messages.items()),
-            "silent steps": self._count_silent_steps(),
-        }
-        details = [
-            f"{title}: {', '.join(f'{n:,} {name}' for name, n in counts)}"
-            for title, counts in counted.items()
-            if counts
-        ]
-        scope = result.validation.list_scope(result)
+        silent = ", ".join(f"{n:,} {name}" for name, n in self._count_silent_steps())
+        details = [f"silent steps: {silent}"] if silent else []
+        scope = result.validation.list_scope()
         if result.stopped and not verbose:
             scope = [truncate(line, COLUMNS - 2) for line in scope]
         states = format_count(result.explanations, "candidate state")
@@ -267,6 +281,7 @@ class Unfinished(Validated):
             "interrupted": self.interrupted,
             "last_line": self.line or None,
             "seconds": round(self.seconds, 3),
+            "not_checked": [],
             "diagnosis": None,
         }
 

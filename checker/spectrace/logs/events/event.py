@@ -75,6 +75,11 @@ class Grouping:
                 yield _event(waiting.popleft())
         yield from map(_event, waiting)
 
+    def read_keys(self, data: Fields) -> list[Any]:
+        """What has made the lines of an event a group."""
+        getters = [get for get in (self.by, self.begin, self.end) if get]
+        return [get(line) for get in [*getters, self.per] if getters for line in data["lines"]]
+
     def _add(
         self, line: LogLine, waiting: deque[_OpenGroup], current: dict[Any, _OpenGroup]
     ) -> None:
@@ -103,8 +108,12 @@ class Grouping:
 
 
 def _event(group: _OpenGroup) -> LogEvent:
-    datas = [x.data for x in group.lines]
-    return LogEvent(group.lines, {**datas[0], "lines": datas, "first": datas[0], "last": datas[-1]})
+    return LogEvent(group.lines, merge_lines([line.data for line in group.lines]))
+
+
+def merge_lines(lines: list[Fields]) -> Fields:
+    """The fields of a group."""
+    return {**lines[0], "lines": lines, "first": lines[0], "last": lines[-1]}
 
 
 def name_or_none(x: Any) -> Any:

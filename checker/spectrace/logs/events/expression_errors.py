@@ -41,25 +41,30 @@ class ExpressionError(UsageError):
         return UsageError, (self.text, self.hint)
 
 
-def warn_of_misspelt_fields(log: Log, paths: Iterable[str]) -> Iterator[str]:
-    """A warning for each checked field that is absent, while a similar one is not read.
+def find_misspelt_fields(log: Log, paths: Iterable[str]) -> dict[str, str]:
+    """The names in the log that are not read, each with a similar one that is checked but absent.
 
     `paths`: the fields of the lines, such as `post.term`.
     """
-    present = {path.rpartition(".")[2] for path in paths}
+    present = {name for path in paths for name in path.split(".")}
     unread = {fold_name(name): name for name in sorted(present - log.used_fields)}
+    misspelt = {}
     for name in sorted(log.checked_fields):
         similarity = 1.0 if name in present else SIMILARITY
         for other in get_close_matches(fold_name(name), unread, 1, similarity):
-            yield f"`{unread[other]}` in the log is not read; the binding has `{name}`"
+            misspelt[unread[other]] = name
+    return misspelt
 
 
 def with_line(message: str, fields: dict[str, Any], logs: Sequence[Log]) -> str:
     """A message about some fields, after the location of their line."""
+    return f"{find_place(fields, logs)}: {message}" if logs else message
+
+
+def find_place(fields: dict[str, Any], logs: Sequence[Log]) -> str:
     if line := _find_line(fields, logs):
-        return f"{line.place}: {message}"
-    read = " or ".join(f"{log.name}:{log.at}" for log in logs)
-    return f"{read} or earlier: {message}" if logs else message
+        return line.place
+    return " or ".join(f"{log.name}:{log.at}" for log in logs) + " or earlier"
 
 
 def _find_line(fields: dict[str, Any], logs: Sequence[Log]) -> LogLine | None:

@@ -19,6 +19,7 @@ from types import CodeType
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.base.toml_file import TomlFile
 from spectrace.core.models.plain.scalars import ConversionError, name_of
 from spectrace.core.report.units import truncate
@@ -36,7 +37,7 @@ from spectrace.logs.events.compiler import (
     keys_of,
     parse_expression,
 )
-from spectrace.logs.events.expression_errors import ExpressionError, with_line
+from spectrace.logs.events.expression_errors import ExpressionError, find_place
 from spectrace.logs.events.functions import MISSING as MISSING
 from spectrace.logs.events.functions import (
     ExpressionBudget,
@@ -171,6 +172,7 @@ class FieldCompiler:
     ) -> None:
         self.defined = defined or {}
         self.logs = logs
+        self.skipped: dict[str, NotChecked] = {}  # by the expression
         self.optional: set[str] = set()  # fields that are null where they are absent
         self.has_missed_part = False  # until then, no missing value needs an explanation
         self.file = file
@@ -277,7 +279,7 @@ class FieldCompiler:
             if not (only_warns or result.is_out_of_range):
                 what = f"`{shorten(text)}` fails on this line: {result.describe()}"
                 raise self._line_error(what, FAILURE_HINT, near or text, fields)
-            self.warn(fields, f"`{shorten(text)}` is not checked", result.describe())
+            self.note_skipped(fields, text, result.describe())
             return MISSING
 
         return read_checked
@@ -296,10 +298,15 @@ class FieldCompiler:
 
         return read_or_skip
 
-    def warn(self, fields: Fields, what: str, why: str) -> None:
-        """Adds a warning about a line to the result, once for each `what`."""
-        if self.logs and what not in self.logs[0].warnings:
-            self.logs[0].warnings[what] = with_line(f"{what}: {why}", fields, self.logs)
+    def note_skipped(self, fields: Fields, subject: str, why: str) -> None:
+        """Records the first line on which an expression is not compared."""
+        if self.logs and subject not in self.skipped:
+            place = find_place(fields, self.logs)
+            remedy = "correct the line, or let the binding say what it means"
+            warning = f"{place}: `{shorten(subject)}` is not compared: {why}"
+            self.skipped[subject] = NotChecked(
+                Unchecked.COMPARISON, subject, f"skipped, as {why}", remedy, place, warning=warning
+            )
 
     def _list_fields(self, text: str) -> set[str]:
         """The names of the fields and their parts that an expression reads."""

@@ -123,6 +123,21 @@ class Ordering:
             e.time = last if timed or self.by_time else 0.0
             yield e
 
+    def list_uses(self, event: LogEvent) -> Iterator[Getter]:
+        """What the order takes from the fields of an event."""
+        yield self.grouping.read_keys
+        yield lambda data: [x for x in self.agreement.content(data) if MISSING not in x]
+        if self.reorders:
+            yield self.node
+        if event.clock and self.kind == "clock":
+            yield lambda data: self.clock(data["last"] if len(event.lines) > 1 else data)
+        elif self.binding.order.checks_clocks:
+            yield lambda data: self.read_own_clock(data["last"] if len(event.lines) > 1 else data)
+        if self.kind == "time":
+            yield from (self.time, self.until, self.loose, self.sent_id, self.received_id)
+        elif self.only_ties and self.reorders:
+            yield self.time
+
     def read_own_clock(self, data: Fields) -> dict[str, int]:
         """The vector clock of a line; empty unless it is one, with an entry for the line's node."""
         clock = self.clock(data)
@@ -338,6 +353,7 @@ class Agreement:
     def __init__(self, binding: Binding, reader: FieldCompiler) -> None:
         read = partial(reader.read_value, only_warns=True)  # these apply to every kind of line
         self.rules = [(a, read(a.of), read(a.field)) for a in binding.agree]
+        self.applied: set[int] = set()  # the numbers of the rules that some line has both fields of
 
     def content(self, data: Fields) -> list[tuple[Any, Any]]:
         """The key and the value that each rule reads from a line."""
@@ -351,6 +367,7 @@ class Agreement:
         for n, (key, value) in enumerate(self.content(event.data)):
             if key is MISSING or value is MISSING:
                 continue
+            self.applied.add(n)
             before, place = statements.setdefault((n, key), (value, event.place))
             if not is_same(before, value):
                 rule = self.rules[n][0]

@@ -81,6 +81,10 @@ class Delivery:
             return True
         to = m.to if m.to and receiver is not None and receiver not in m.to else None
         is_other_sender = r.sender and m.sender is not None and m.sender not in r.sender
+        binding = self.rules.binding
+        if m.sender is None and r.sender and None not in r.sender and "self" in binding.names:
+            why = "the line that sent the message gives no `self`"
+            self.rules.reader.note_skipped(decoded.event.data, str(binding.receive.sender), why)
         sender = r.sender if is_other_sender else None
         if to or sender:
             self.note("astray", config, (r, m, to, sender))

@@ -42,7 +42,6 @@ from spectrace.logs.validation.rules import (
     EventRule,
     StateComparison,
 )
-from spectrace.logs.validation.validate import LogResult
 
 MAX_FIRST_LINE = 1 << 20  # bytes of the first line to inspect
 
@@ -180,11 +179,6 @@ class ItfValidation(SpecValidation):
         self.loop = states.back = loop
         if loop is not None:
             self.states.append(self.states[loop])
-
-    def run(self, follow: bool = False) -> LogResult:
-        result = super().run(follow)
-        result.fields.clear()  # all of them are read
-        return result
 
     def _make_search(self, order: Ordering, thorough: bool) -> SpecSearch:
         return SpecSearch(ItfRules(self), order, thorough)

@@ -211,6 +211,17 @@ class MessageReader:
 
     # ── reading ──
 
+    def read_compared(self, e: LogEvent, sends: bool) -> list[Any]:
+        """All that is compared of the messages of an event. Some parts matter only with ids."""
+        compared: list[Any] = []
+        for line in filter(None, [self.received(e), *((self.sent(e) or ()) if sends else ())]):
+            compared += [(pattern.message.name, pattern.known) for pattern in line.patterns]
+            if self.paired:
+                compared += [line.id, isinstance(line, SentLine) and line.lost]
+            if self.paired and "self" in self.binding.names:
+                compared.append(line.to if isinstance(line, SentLine) else line.sender)
+        return compared
+
     def received(self, e: LogEvent) -> ReceivedLine | None:
         """What an event says about the message it received; None if that is none of the spec."""
         if not self.when(e.data):
@@ -247,8 +258,9 @@ class MessageReader:
         if has_sender or not patterns:
             return patterns, None
         senders = self._identities(None, raw_sender)
-        is_unknown = senders is None and not self._is_single_process(raw_sender)
-        if is_unknown and self.process_types and not self.binding.receive.open:
+        if senders is None and self._is_single_process(raw_sender):
+            return patterns, frozenset([None])  # it has no identity
+        if senders is None and self.process_types and not self.binding.receive.open:
             self._warn(e, raw_sender, str(self.binding.receive.sender), "a process of the spec")
         return patterns, senders
 
@@ -324,7 +336,7 @@ class MessageReader:
     def _warn(self, e: LogEvent, raw: Any, text: str, expected: str) -> None:
         """Warns of a field that is there, but cannot be read. A binding may itself give null."""
         if raw is not MISSING and not (raw is None and text.endswith("else null")):
-            self.reader.warn(e.data, f"`{text}` is not compared", f"it is not {expected}")
+            self.reader.note_skipped(e.data, text, f"it is not {expected}")
 
     def _patterns(self, e: LogEvent, data: Any, text: str) -> list[MessagePattern]:
         if text == "missing":  # only the id identifies the message

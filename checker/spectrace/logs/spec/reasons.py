@@ -224,7 +224,7 @@ class SpecReasons(Reasons):
             receivers = " or ".join(sorted(map(self.value, to)))
             mismatches.append(f"was sent to {receivers}, but another process receives it")
         if sender:
-            senders = " or ".join(map(self.value, sender))
+            senders = "a single process" if None in sender else " or ".join(map(self.value, sender))
             mismatches.append(f"was sent by {self.value(m.sender)}, but the log says by {senders}")
         return f"the message {r.id}, {self.display.message(m)}, {', and '.join(mismatches)}"
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from spectrace.core.base.arguments import suggest_name
@@ -14,12 +14,12 @@ from spectrace.core.spec.typed.types import Type
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
-from spectrace.logs.events.expressions import FieldCompiler
+from spectrace.logs.events.expressions import FieldCompiler, Getter
 from spectrace.logs.spec.messages import MessageReader
 from spectrace.logs.spec.state_expressions import SpecExpressionReader
 from spectrace.logs.spec.values import Decoder
-from spectrace.logs.validation.plans import PlanParser
-from spectrace.logs.validation.rules import BindingRules, EventRule
+from spectrace.logs.validation.plans import ActionCall, PlanParser
+from spectrace.logs.validation.rules import BindingRules, DecodedEvent, EventRule
 
 
 class SpecPlanParser(PlanParser):
@@ -52,7 +52,7 @@ class SpecPlanParser(PlanParser):
             raise self.binding.error(f"{self.machine.name} has no step `{name}`", near, hint)
         return candidates
 
-    def _list_parameters(self, action: Action) -> Mapping[str, Type]:
+    def list_parameters(self, action: Action) -> Mapping[str, Type]:
         """Not the fields of a message, which [receive] gives."""
         types = {base_name(name): t for name, t in action.origin.params}
         for s in statements(action.origin.body):
@@ -84,6 +84,11 @@ class SpecRules(BindingRules):
     def _read_messages(self, e: LogEvent, kind: EventRule) -> tuple[Any, Any]:
         return self.messages.received(e), self.messages.sent(e) if kind.rule.sends else None
 
-    def list_unread(self, fields: Iterable[str]) -> list[str]:
-        read = {name for m in self.instance.messages.values() for name, _ in m.payload.fields}
-        return super().list_unread(path for path in fields if path.split(".")[-1] not in read)
+    def handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:
+        patterns = decoded.received.patterns if decoded.received else ()
+        return any(p.message.name == call.action.origin.receive.message for p in patterns)
+
+    def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
+        yield from super().list_uses(decoded)
+        sends = decoded.kind.rule.sends
+        yield lambda data: self.messages.read_compared(LogEvent(decoded.event.lines, data), sends)

@@ -66,10 +66,6 @@ class SpecSearch(LogSearch):
     def _can_receive(self, config: Config, decoded: DecodedEvent) -> bool:
         return self.delivery.fits(config, decoded)
 
-    def _handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:
-        patterns = decoded.received.patterns if decoded.received else ()
-        return any(p.message.name == call.action.origin.receive.message for p in patterns)
-
     def _list_in_flight(
         self, config: Config, decoded: DecodedEvent, progress: EventProgress
     ) -> Iterator[MessagesInFlight]:

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.report.coverage import SpecCoverage
 from spectrace.core.spec.language.load import Phrases
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Require, base_name
+from spectrace.core.spec.typed.ir import Require
 from spectrace.core.spec.typed.model import Model
 from spectrace.core.spec.typed.symmetry import with_free_parameters
 from spectrace.logs.compiled.layered import layer_large_maps
@@ -28,8 +30,6 @@ from spectrace.logs.spec.reasons import SpecReasons
 from spectrace.logs.spec.rules import SpecRules
 from spectrace.logs.spec.search import SpecSearch
 from spectrace.logs.validation.configs import Config
-from spectrace.logs.validation.plans import ActionCall
-from spectrace.logs.validation.rules import calls_in
 from spectrace.logs.validation.validate import LogResult, StopPoint, Validation
 
 if TYPE_CHECKING:
@@ -38,7 +38,6 @@ if TYPE_CHECKING:
 
 class SpecValidation(Validation):
     instance: Instance
-    compares_states = False  # the logs hold whole states, including the network's variables
 
     def __init__(
         self, model: Model, binding: Binding, logs: list[Log], instance: str | None = None
@@ -129,24 +128,15 @@ class SpecValidation(Validation):
         sorts = self.instance.names.items()
         return [w for sort, names in sorts for w in warn_of_look_alikes(sort, dict.fromkeys(names))]
 
-    def list_warnings(self, search: SpecSearch) -> list[str]:
-        calls = calls_in(plan for kind in search.rules.kinds if kind.seen for plan in kind.plans)
-        named = bool(self.binding.text)  # logs of states need not name the process of a step
-        without_process = sorted(
-            {base_name(c.action.name) for c in calls if named and _lacks_self(c)}
-        )
-        place = self.instance.model.place
-        overflowed = search.machine.checker.overflowed
-        warnings = [
-            f"{name} was not checked in every state: {fault.text} ({place(fault.node)})"
-            for name, fault in overflowed.items()
-        ]
-        if names := ", ".join(without_process):
-            warnings.append(
-                f"which process takes {names} is not read from the log: give `self` in [names]"
-            )
-        return warnings
-
-
-def _lacks_self(call: ActionCall) -> bool:
-    return "self" in dict(call.action.origin.params) and "self" not in (*call.args, *call.named)
+    def list_omissions(self, search: SpecSearch) -> Iterator[NotChecked]:
+        """No single run contradicts a `reachable`, so that is no claim about the log."""
+        instance = self.instance
+        safety = [p.name for p in instance.properties if p.kind != "reachable"]
+        others = [p.name for p in (*instance.temporal, *instance.refinements)]
+        yield from self._list_properties([*safety, *others], {*safety} - {*self.binding.skip})
+        for name, fault in search.machine.checker.overflowed.items():
+            place = instance.model.place(fault.node)
+            reason = f"not checked in every state: {fault.text}"
+            warning = f"{name} was {reason} ({place})"
+            remedy = "raise the capacity"
+            yield NotChecked(Unchecked.PROPERTY, name, reason, remedy, place, warning=warning)

@@ -36,6 +36,7 @@ class DirectSteps:
         key = None
         try:
             arguments = self._rules.arguments(decoded, call, 0)
+            self._rules.note_taken(call, arguments, decoded.event)
             if self._misses < MAX_MISSES:
                 logged = [(id(comparison), value) for comparison, value in decoded.after]
                 key = call, *state.values(), *arguments.items(), None, *decoded.env.items(), *logged

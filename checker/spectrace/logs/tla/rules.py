@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Hashable, Iterable, Iterator
 from functools import lru_cache
-from itertools import accumulate, chain
+from itertools import chain
 from typing import Any
 
 from spectrace.core.base.arguments import suggest_name
@@ -20,7 +20,7 @@ from spectrace.core.report.units import truncate
 from spectrace.core.tla.semantics.values import TRUE
 from spectrace.logs.events.binding import Binding, EventSection
 from spectrace.logs.events.event import LogEvent
-from spectrace.logs.events.expressions import MISSING, FieldCompiler
+from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.logs.events.values import FieldDecoder
 from spectrace.logs.tla.nodes import find_node_argument, is_key, is_record, select_arguments
 from spectrace.logs.validation.plans import ActionCall, PlanItem, PlanParser
@@ -40,7 +40,6 @@ from spectrace.logs.validation.state_expressions import (
 NODE = "node"
 MAX_NODES = 16  # that are remembered, to recognise the set of nodes
 INITIAL = "Init"  # the `ev` of a line that describes the initial state
-WITHOUT_FIELDS = ("definitions", "where", "require", "require_before", "spec")  # keys
 TYPED_NAME = re.compile(r"([^'\"]+?)(?<![=!<>])=(?!=)(.+)", re.S)  # `SET = FIELD`
 
 
@@ -114,28 +113,6 @@ class TlaExpressionReader(StateExpressionReader):
 class TlaRules(BindingRules):
     machine: NamedTlaMachine
 
-    def _list_read_paths(self) -> set[str]:
-        order = self.binding.order
-        texts = [*_list_strings(self.binding.data())]
-        texts += [order.clock] * (order.by == "clock") + [order.time] * (
-            order.by == "time" or order.merge
-        )
-        code = re.sub(r"""\[["'](\w+)["']\]""", r".\1", " ".join(texts))
-        return set(re.findall(r"\w+(?:\.\w+)*", code))
-
-    def list_inner_objects(self) -> set[str]:
-        return {x for path in self._list_read_paths() for x in _list_prefixes(path)[1:-1]}
-
-    def list_unread(self, fields: Iterable[str]) -> list[str]:
-        """An object that is read as a whole, as a record, has no unread parts."""
-        paths = self._list_read_paths()
-        return sorted(
-            field
-            for field in fields
-            if paths.isdisjoint(_list_prefixes(field))
-            and not any(f".{field}." in f".{path}." for path in paths)
-        )
-
     def _kind(self, r: EventSection) -> EventRule:
         if r.set and (r.do or r.before or r.require_before):
             raise self.binding.error(
@@ -152,20 +129,6 @@ class TlaRules(BindingRules):
                 raise self.binding.error(f'`{lhs}` is a field, or {{ spec = "EXPR" }}', lhs)
             setting.value = self.phrase_reader.expr(rhs["spec"])
         return setting
-
-
-def _list_prefixes(path: str) -> list[str]:
-    return list(accumulate(path.split("."), "{}.{}".format))
-
-
-def _list_strings(toml: Any) -> Iterator[str]:
-    """The values in a binding that may be expressions over fields."""
-    if isinstance(toml, dict):
-        toml = [value for key, value in toml.items() if key not in WITHOUT_FIELDS]
-    if isinstance(toml, list):
-        yield from chain.from_iterable(map(_list_strings, toml))
-    elif isinstance(toml, str):
-        yield toml
 
 
 def list_field_names(machine: NamedTlaMachine) -> list[str]:
@@ -187,7 +150,7 @@ class DefaultRules(TlaRules):
         for log in self.reader.logs:  # the columns of a table may be spelt differently
             log.used_fields |= self._meaningful
         self._nodes: dict[str | int, None] = {}  # the first values of `node`
-        self._rules: dict[Hashable, tuple[EventRule, set[str], set[str]]] = {}
+        self._rules: dict[Hashable, EventRule] = {}
         self._variables: dict[tuple[str, bool], StateComparison] = {}
         self._find_argument = lru_cache(4096)(self._find_node_argument)
         self._keys: dict[str, str] = {}  # by action, the parameter that replaces a missing `node`
@@ -215,10 +178,8 @@ class DefaultRules(TlaRules):
         )
         key = name, has_node, argument, fields
         if key not in self._rules:
-            self._rules[key] = *self._make_rule(e, name, fields, has_node, argument or None), set()
-        rule, _, seen = self._rules[key]
-        seen.update(e.data)
-        return rule
+            self._rules[key] = self._make_rule(e, name, fields, has_node, argument or None)
+        return self._rules[key]
 
     def _find_node_argument(self, name: str, node: str | int | None) -> str | None:
         """`node` is None if it is compound."""
@@ -232,8 +193,8 @@ class DefaultRules(TlaRules):
 
     def _make_rule(
         self, e: LogEvent, name: str, given: frozenset[str], has_node: bool, argument: str | None
-    ) -> tuple[EventRule, set[str]]:
-        """The rule for lines like this one, and the fields that it reads."""
+    ) -> EventRule:
+        """The rule for lines like this one."""
         known = self.machine.named_actions
         if name not in known and name != INITIAL:
             hint = suggest_name(name, known) or truncate(f"it has {', '.join(known)}", 400)
@@ -257,8 +218,7 @@ class DefaultRules(TlaRules):
         rule.is_initial = not calls
         rule.acts = bool(calls)
         self.kinds.append(rule)
-        read = {"ev", *variables, *(text for call in calls for _, _, text in call.args.values())}
-        return rule, read
+        return rule
 
     def _make_call(self, action: Action, fields: set[str], node: str | None) -> ActionCall:
         given = {name: name for name in action.types if name in fields}
@@ -306,16 +266,11 @@ class DefaultRules(TlaRules):
                     "if `node` means something else, write an [[event]] rule in a binding",
                 )
 
-    def list_unread(self, fields: Iterable[str]) -> list[str]:
-        """A field that only some actions read is named with the others."""
-        unread: dict[str, dict[str, None]] = {}
-        for rule, read, seen in self._rules.values():
-            if rule.has_read_entry:
-                read.add(NODE)
-            for field in [*super().list_unread(seen - read), *(seen - read) & {NODE}]:
-                unread.setdefault(field, {})[rule.title] = None
-        read = set().union(*(read for _, read, _ in self._rules.values()))
-        return [
-            f"{field} of {'/'.join(unread[field])}" if field in read else field
-            for field in sorted(unread)
-        ]
+    def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
+        yield self._get_name
+        yield from super().list_uses(decoded)
+        data = decoded.event.data
+        argument = self._named_nodes.get(id(decoded.kind))
+        confirms = argument and self.reader.field(argument)(data) == self._get_node(data)
+        if confirms or decoded.kind.has_read_entry:
+            yield self._get_node

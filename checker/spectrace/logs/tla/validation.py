@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 from itertools import islice
@@ -10,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.models.machine import ModelError, State, TooManyOpenValues
@@ -170,23 +172,39 @@ class TlaValidation(Validation):
     def list_warnings(self, search: TlaSearch) -> list[str]:
         return [f"a candidate was dropped, as {search.error}"] if search.error else []
 
-    def list_scope(self, result: LogResult) -> list[str]:
+    def list_omissions(self, search: TlaSearch) -> Iterator[NotChecked]:
         model = self.instance
-        bounds = [
-            formula.name for formula in (*model.bounds, model.view, model.symmetry) if formula
-        ]
         temporal = [formula.name for formula in model.temporal_properties]
+        checked = {prop.name for prop in self.machine.properties} - {*temporal}
+        names = [*self.binding.skip, *temporal, *(x.name for x in model.postconditions)]
+        yield from self._list_properties(names, checked)
+        for name in self._list_bounds():
+            reason = "a real run is not bounded or reduced by it"
+            yield NotChecked(Unchecked.CONFIGURATION, name, reason, "list it in `not_checked`")
+        if caveat := self.presenter.caveat:
+            remedy = "see `--pluscal`"
+            yield NotChecked(Unchecked.CONFIGURATION, "algorithm", f"checked {caveat}", remedy)
+
+    def _list_bounds(self) -> list[str]:
+        model = self.instance
+        return [formula.name for formula in (*model.bounds, model.view, model.symmetry) if formula]
+
+    def list_scope(self) -> list[str]:
+        checked = ", ".join(dict.fromkeys(prop.name for prop in self.machine.properties))
+        binding = [f"binding: {self.binding.file}"] if self.binding.text else []
+        return [*binding, f"properties checked: {checked or 'none'}"]
+
+    def list_scope_data(self, result: LogResult) -> list[str]:
+        temporal = [f"{formula.name} (liveness)" for formula in self.instance.temporal_properties]
         rows = {
-            "binding": [self.binding.file] if self.binding.text else [],
-            "properties checked": [prop.name for prop in self.machine.properties] or ["none"],
-            "not checked": [*self.binding.skip, *(f"{name} (liveness)" for name in temporal)],
-            "bounds of the configuration are ignored": bounds,
-            "fields that nothing reads": result.rules.list_unread(result.fields),
+            "not checked": [*self.binding.skip, *temporal],
+            "bounds of the configuration are ignored": self._list_bounds(),
+            "fields that nothing reads": sorted(result.unread),
         }
         lines = [
             f"{title}: {', '.join(dict.fromkeys(names))}" for title, names in rows.items() if names
         ]
-        return [*lines, *filter(None, [self.presenter.caveat])]
+        return [*self.list_scope(), *lines, *filter(None, [self.presenter.caveat])]
 
 
 def _is_constant(size: Any) -> bool:

@@ -52,7 +52,7 @@ class Coverage:
             "guards": {
                 text: {"held": held, "refused": n} for text, (held, n) in self.guards().items()
             },
-            "unread": self.rules.list_unread(self.result.fields),
+            "unread": sorted(self.result.unread),
             "properties": dict.fromkeys(properties, True)
             | dict.fromkeys(self.result.binding.skip, False),
         }
@@ -64,25 +64,6 @@ class Coverage:
             out[k.title] = out.get(k.title, 0) + k.seen
         return out
 
-    def warnings(self) -> list[str]:
-        """Warnings about checks that never ran, such as comparisons whose field never occurred.
-
-        Only for an accepted log.
-        """
-        if self.result.verdict != "accept":
-            return []
-        used = [k for k in self.rules.kinds if k.seen]
-        if not any(k.before or k.after or k.sets or any(k.plans) for k in used):
-            return [
-                "nothing was checked against the spec: no event of the binding has steps to `do`, "
-                "and nothing is compared"
-            ]
-        warnings = self.result.validation.list_warnings(self.result.search)
-        unseen = [text for text, comparison in self.comparisons.items() if not comparison.seen]
-        return warnings + [
-            f"`{text}` was never compared: the field was never there" for text in unseen
-        ]
-
     def lines(self) -> list[str]:
         d = self.data()
         out = ["", *self.of_spec.lines()]
@@ -92,10 +73,7 @@ class Coverage:
             ("compared", d["compared"]),
         ):
             out += [f"{title}:", *(f"  {n:>9,}  {text}" for text, n in rows.items())]
-        out += _guards(self.guards())
-        out += [f"fields that nothing reads: {', '.join(d['unread'])}"] if d["unread"] else []
-        skipped = [n for n, on in d["properties"].items() if not on]
-        return out + ([f"properties not checked: {', '.join(skipped)}"] if skipped else [])
+        return out + _guards(self.guards())
 
 
 def _guards(guards: dict[str, tuple[int | None, int]]) -> list[str]:

@@ -204,14 +204,17 @@ class PlanRunner:
         """The runs with one more step, which is any call of an item, in its round i."""
         decoded = attempt.decoded
         for call in item.calls:
-            if call.only_received and not self._handles(call, decoded):
+            if call.only_received and not self.rules.handles(call, decoded):
                 continue
             try:
                 args = self._read_arguments(decoded, call, i)
             except ForeignValue as error:  # another step may not need this field
                 self._note("foreign", attempt.config, error)
                 continue
-            yield from self._run_call(attempt, progress, call, args)
+            for after in self._run_call(attempt, progress, call, args):
+                if not attempt.is_hidden:  # a step without a line is open by its nature
+                    self.rules.note_taken(call, args, decoded.event)
+                yield after
 
     def _read_arguments(self, decoded: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
         known = decoded.args.setdefault(call, [])
@@ -284,10 +287,6 @@ class PlanRunner:
     # ── messages, in a language that has them ──
 
     def _can_receive(self, config: Config, decoded: DecodedEvent) -> bool:
-        return True
-
-    def _handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:
-        """Is this a handler of the message that the event received?"""
         return True
 
     def _list_in_flight(

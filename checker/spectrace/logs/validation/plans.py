@@ -78,7 +78,7 @@ class PlanParser:
         unknown = [a for a in args if a not in used]
         if unknown:
             have = sorted(
-                {n for i in items for c in i.calls for n in self._list_parameters(c.action)}
+                {n for i in items for c in i.calls for n in self.list_parameters(c.action)}
             )
             hint = suggest_name(unknown[0], have) or (
                 f"there are {', '.join(have)}" if have else None
@@ -142,7 +142,7 @@ class PlanParser:
             raise self.binding.error(f"{self.machine.name} has no step `{name}`", near, hint)
         return known[name]
 
-    def _list_parameters(self, action: Action) -> Mapping[str, Type]:
+    def list_parameters(self, action: Action) -> Mapping[str, Type]:
         """What an event may specify of a step: its parameters and choices."""
         return action.types
 
@@ -155,7 +155,7 @@ class PlanParser:
         near: Any,
         only_received: bool,
     ) -> ActionCall:
-        parameters = self._list_parameters(action)
+        parameters = self.list_parameters(action)
         given = {n: x for n, x in args.items() if n in parameters}
         unknown = own - set(given)
         if unknown:

@@ -6,11 +6,11 @@ checked here, before the first line is read.
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
 from dataclasses import field, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
@@ -24,7 +24,7 @@ from spectrace.logs.events.binding import (
     UnloggedSteps,
 )
 from spectrace.logs.events.event import LogEvent
-from spectrace.logs.events.expressions import MISSING, Getter, Round
+from spectrace.logs.events.expressions import MISSING, Fields, Getter, Round
 from spectrace.logs.events.values import FieldReader
 from spectrace.logs.files.lines import json_text
 from spectrace.logs.validation.plans import ActionCall, PlanItem, PlanParser
@@ -169,6 +169,8 @@ class BindingRules:
         self.decoder = self.phrase_reader.decoder
         self.unknown_messages: Counter[str] = Counter()
         self.ignored: Counter[str] = Counter()
+        # a call and the arguments that were given → the first such event
+        self.given: dict[tuple[Any, ...], LogEvent] = {}
         self.ignore = [(text, self.reader.read(text)) for text in binding.ignore]
         self.general = self._comparisons(binding.before), self._comparisons(binding.after)
         self.kinds = [self._kind(r) for r in binding.event]
@@ -224,23 +226,9 @@ class BindingRules:
         yield from calls_in(rule.plan for rule in self.silent_rules)
         yield from calls_in(self.unlogged.plans if self.unlogged else ())
 
-    def list_inner_objects(self) -> set[str]:
-        """Objects within objects, such as `event.msg`, whose fields `list_unread` gets too."""
-        return set()
-
-    def list_unread(self, fields: Iterable[str]) -> list[str]:
-        """Fields of the log that the binding never mentions."""
-        b = self.binding
-        code = re.sub(r"(?m)#.*$", "", b.text)
-        words = set(re.findall(r"[A-Za-z_]\w*", f"{b.receive.message} {b.send.message} {code}"))
-        words.add(b.order.node)
-        if b.order.by == "clock":
-            words.add(b.order.clock)
-        elif b.order.by == "time":
-            words.add(b.order.time)
-        return sorted(
-            p for p in fields if p.split(".")[-1] not in words and p.split(".")[0] != b.order.clock
-        )
+    def handles(self, call: ActionCall, decoded: DecodedEvent) -> bool:
+        """Is this a handler of the message that the event received?"""
+        return True
 
     def is_restart(self, e: LogEvent) -> bool:
         """May a last step that left no line have come before this event?"""
@@ -325,7 +313,7 @@ class BindingRules:
         for comparison in comparisons:
             names = comparison.expr.names
             if names and not names <= env.keys():
-                self._warn_of_null(e, names, comparison.text)
+                self._note_missing(e, names - env.keys(), comparison.text, comparison)
                 continue
             if comparison.want is None or comparison.read is None:
                 out.append((comparison, self.phrase_reader.true))
@@ -337,20 +325,28 @@ class BindingRules:
                 out.append((comparison, MISSING))
         return out
 
-    def _warn_of_null(self, e: LogEvent, names: Iterable[str], skipped: str) -> None:
+    def _note_missing(
+        self,
+        e: LogEvent,
+        names: Iterable[str],
+        skipped: str,
+        comparison: StateComparison | None = None,
+    ) -> None:
         """A name whose field is null is missing. For `self`, that stands for a single process."""
         for name in names:
             bound = self.phrase_reader.names[name]
-            is_intended = name == "self" or "null" in bound.text
-            if not (is_intended or bound.is_optional) and bound.want(e.data) is None:
-                self.reader.warn(e.data, f"`{skipped}` is not compared", f"`{bound.text}` is null")
+            if "null" in bound.text or "missing" in bound.text:  # the binding provides for it
+                continue
+            if bound.want(e.data) is None:
+                if name != "self":
+                    self.reader.note_skipped(e.data, skipped, f"`{bound.text}` is null")
+            elif comparison and _is_stated(comparison, e.data):
+                self.reader.note_skipped(e.data, skipped, f"the line has no `{bound.text}`")
 
     def arguments(self, o: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
         """The arguments of one step, without those that the event does not give."""
         out: dict[str, Value] = {}
-        data = o.event.data
-        if call.indexed and (call.repeats or "i" not in data):
-            data = Round(data, i)
+        data = _in_round(o.event.data, call, i) if call.indexed else o.event.data
         for name, (t, getter, text) in call.args.items():
             raw = getter(data)
             if raw is not MISSING:
@@ -359,13 +355,93 @@ class BindingRules:
             if name in o.env and name not in out:
                 out[name] = o.env[name]
             elif name not in out:
-                self._warn_of_null(o.event, [name], name)
+                self._note_missing(o.event, [name], name)
         return out
+
+    def note_taken(self, call: ActionCall, arguments: Iterable[str], e: LogEvent) -> None:
+        self.given.setdefault((call, *arguments), e)
 
     def read(self, e: LogEvent, t: Type, raw: Any, text: str) -> Value:
         if raw is MISSING:
             raise UsageError(f"{e.place}: this line has no `{text}`", "the binding needs it")
         return self.decoder.field(e, t, raw, text)
+
+    # ── what an event takes from its fields ──
+
+    def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
+        """Functions of an event's fields, for all that has taken part in its validation."""
+        e = decoded.event
+        kind = decoded.kind
+        names = {"self"} if self.has_message_ids and decoded.received else set()  # the receiver
+
+        use = partial(self._make_use, e)
+        for comparison, _ in (*decoded.after, *decoded.before):
+            names |= comparison.expr.names
+            if comparison.want:
+                yield use(comparison.expr.type, comparison.want, comparison.field)
+        for setting in kind.sets:
+            names |= setting.path.names | (setting.value.names if setting.value else set())
+            yield use(setting.path.type, setting.want, setting.field)
+        plans = [*kind.plans, *(rule.plan for rule in self.silent_rules if rule.when(e.data))]
+        plans += self.unlogged.plans if self.unlogged and self.is_restart(e) else []
+        yield from (item.count for plan in plans for item in plan if item.count)
+        for call in calls_in(plans):
+            if call.only_received and not self.handles(call, decoded):
+                continue
+            names.update(call.named, call.where.names if call.where else ())
+            for i in range(len(decoded.args.get(call, ())) or 1):
+                for t, get, text in call.args.values():
+                    yield use(t, partial(_read_in_round, get, call, i), text)
+        for name, bound in self.phrase_reader.names.items():
+            if name in names and name in decoded.env:
+                yield use(bound.type, bound.want, bound.text)
+            elif name not in decoded.env and "null" in bound.text:  # as for a single process
+                yield bound.want
+        conditions = [*(when for _, when in self.ignore), *(k.when for k in self._declared)]
+        yield lambda data: next((when for when in conditions if when(data)), None)
+        hidden = [*self.silent_rules, *filter(None, [self.unlogged])]
+        yield lambda data: [bool(rule.when(data)) for rule in hidden]
+
+    def _make_use(self, e: LogEvent, t: Type, get: Getter, text: str) -> Getter:
+        """A field as a value of the spec. Converting is costly, so the first value is kept."""
+        first: list[Any] = []
+
+        def use(data: Fields) -> Value:
+            raw = get(data)
+            if first[:1] == [raw]:
+                return first[1]
+            value = raw if raw is MISSING else self.decoder.field(e, t, raw, text)
+            first.extend(() if first else (raw, value))
+            return value
+
+        return use
+
+    @contextmanager
+    def without_records(self) -> Iterator[None]:
+        """For trying lines that are not in the log: they are neither counted nor located."""
+        reader = self.reader
+        logs, file, unknown = reader.logs, reader.file, self.unknown_messages.copy()
+        reader.logs, reader.file = (), None
+        try:
+            yield
+        finally:
+            reader.logs, reader.file = logs, file
+            self.unknown_messages.clear()
+            self.unknown_messages.update(unknown)
+
+
+def _in_round(data: Fields, call: ActionCall, i: int) -> Fields:
+    return Round(data, i) if call.indexed and (call.repeats or "i" not in data) else data
+
+
+def _read_in_round(get: Getter, call: ActionCall, i: int, data: Fields) -> Any:
+    return get(_in_round(data, call, i))
+
+
+def _is_stated(comparison: StateComparison, data: Fields) -> bool:
+    with suppress(UsageError):
+        return comparison.want is None or comparison.want(data) is not MISSING
+    return False
 
 
 def _as_list(texts: str | list[str]) -> list[str]:

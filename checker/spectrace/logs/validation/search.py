@@ -19,6 +19,7 @@ from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.models.machine import State
 from spectrace.core.models.tracker import Tracker
 from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import Getter
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.events.values import ForeignValue
 from spectrace.logs.validation.configs import (
@@ -39,6 +40,7 @@ from spectrace.logs.validation.rules import (
     DecodedEvent,
     EventRule,
 )
+from spectrace.logs.validation.survey import FieldSurvey
 
 SilentPlans = list[tuple[int, list[PlanItem]]]  # the number of a [[silent]] rule, and its steps
 Counts = tuple[int, ...]
@@ -67,6 +69,7 @@ class LogSearch(PlanRunner):
         self.refuted = False  # the event that was read last is wrong in every order and state
         self.checks_hidden_steps = False  # their properties, even without `checks_properties`
         self.can_start_again = False  # if this search fails, a complete one follows
+        self.survey: FieldSurvey | None = None  # is told of each event
         self.greedy_order = GreedyOrder(self)
         self.all_orders: AllOrders | None = None
         if thorough and order.kind == "time" and not rules.binding.order.lazy:
@@ -131,11 +134,20 @@ class LogSearch(PlanRunner):
         except ForeignValue as error:
             self._note("foreign", frontier[0], error)
             return None
+        if self.survey:
+            self.survey.add(decoded, e)
         if e.clock_error or e.conflict:
             self._note("early", frontier[0])
             return None
         decoded.late = kind.is_initial and self.is_late(e)
         return decoded
+
+    def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
+        """All that the search takes from the fields of an event, as functions of these."""
+        yield from self.rules.list_uses(decoded)
+        yield from self.order.list_uses(decoded.event)
+        if decoded.kind.is_initial or self.rules.is_restart(decoded.event):
+            yield self.order.node
 
     def is_late(self, e: LogEvent) -> bool:
         """Has the node of the event, or any if it names none, taken a step before it?"""

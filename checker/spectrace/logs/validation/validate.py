@@ -7,8 +7,8 @@ complete search reads the log again. The verdict is reject only if that search r
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections import defaultdict, deque
-from collections.abc import Collection, Iterator
+from collections import deque
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, field, replace
@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
 from spectrace.core.base.spec_files import shipped_binding
 from spectrace.core.base.toml_file import TomlFile, read_toml
 from spectrace.core.system.clocks import perf_counter
@@ -32,6 +33,7 @@ from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.reasons import Reasons
 from spectrace.logs.validation.rules import BindingRules, EventRule
 from spectrace.logs.validation.search import LogSearch
+from spectrace.logs.validation.survey import FieldSurvey
 
 if TYPE_CHECKING:
     from spectrace.core.report.diagrams.diagram import Diagram
@@ -71,6 +73,7 @@ class LogResult:
     binding: Binding
     rules: BindingRules
     search: LogSearch
+    survey: FieldSurvey
     lines: int = 0
     events: int = 0  # read and not ignored
     explained: int = 0  # how many of these the spec allows
@@ -82,7 +85,7 @@ class LogResult:
     why: str = ""  # the limit that made it inconclusive
     interrupted: bool = False  # the user interrupted while the log was being followed
     warnings: list[str] = field(default_factory=list)
-    fields: set[str] = field(default_factory=set)  # fields of the lines: `post`, `post.term`
+    unread: list[str] = field(default_factory=list)  # fields, once they are accounted for
 
     @property
     def instance(self) -> Any:
@@ -95,6 +98,7 @@ class Validation(ABC):
     name: str  # of the spec
     instance: Any  # the spec with its sizes, as the language has it
     sizes: Any  # equal for two validations if the logs give them the same sizes
+    compares_states = False  # the logs hold whole states, including the network's variables
     initial_places: Collection[str] = ()  # of the events from which `start` has taken values
 
     def __init__(self, binding: Binding, logs: list[Log]) -> None:
@@ -123,8 +127,12 @@ class Validation(ABC):
         """The coverage of the spec by the actions and branches with these bits."""
 
     @abstractmethod
+    def list_omissions(self, search: Any) -> Iterator[NotChecked]:
+        """What was not checked of the spec and its configuration."""
+
     def list_warnings(self, search: Any) -> list[str]:
-        """What was not checked of an accepted log."""
+        """Those for an accepted log."""
+        return []
 
     def count_guards(self, search: Any) -> dict[str, tuple[int | None, int]]:
         """For each guard, by location: the number of steps in which it held (None: unknown, as it
@@ -132,8 +140,12 @@ class Validation(ABC):
         """
         return {}
 
-    def list_scope(self, result: LogResult) -> list[str]:
+    def list_scope(self) -> list[str]:
         """What a report must say about the model that was used."""
+        return []
+
+    def list_scope_data(self, result: LogResult) -> list[str]:
+        """For JSON, it also has some of what was not checked."""
         return []
 
     def list_name_warnings(self) -> list[str]:
@@ -145,6 +157,16 @@ class Validation(ABC):
         from spectrace.core.report.diagrams.diagram import Diagram
 
         return Diagram(wrong=True, **fields)
+
+    def _list_properties(self, names: Iterable[str], checked: Iterable[str]) -> list[NotChecked]:
+        account = Account()
+        for name in names:
+            is_skipped = name in self.binding.skip
+            reason = "it is in `skip`" if is_skipped else "it is not decided step by step"
+            remedy = "`spectrace check` checks it for the spec; list it in `not_checked`"
+            account.supply(NotChecked(Unchecked.PROPERTY, name, reason, remedy, None, is_skipped))
+        account.use(Unchecked.PROPERTY, *checked)
+        return account.list_unused()
 
     def _check_skipped(self, names: Collection[str]) -> None:
         for name in self.binding.skip:
@@ -259,7 +281,8 @@ class Validation(ABC):
 
     def _explain_events(self, search: LogSearch) -> LogResult:
         """Explains all events in turn."""
-        result = LogResult("accept", self, self.binding, search.rules, search)
+        search.survey = FieldSurvey(search.list_uses)
+        result = LogResult("accept", self, self.binding, search.rules, search, search.survey)
         result.thorough = search.thorough
         frontier = self.start(search)
         past = deque[PastEvent]()
@@ -339,19 +362,11 @@ class Validation(ABC):
 
     def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
         """The events that are not ignored."""
-        nested: dict[str, set[str]] = defaultdict(set)
-        inner = search.rules.list_inner_objects()
         for e in search.order.events(self.logs):
             result.lines += len(e.lines)
             kind = search.rules.kind(e)
             if kind is not None:
                 result.events += 1
-                for line in e.lines:
-                    _collect_fields(line.data, result.fields, nested)
-                    if inner:
-                        objects = {path: _look_up(line.data, path) for path in inner}
-                        found = {path: x for path, x in objects.items() if x}
-                        _collect_fields(found, result.fields, nested)
                 yield e, kind
         if not result.lines:
             raise no_lines_error(self.logs)
@@ -364,21 +379,6 @@ def _is_final(search: LogSearch) -> bool:
     if search.refuted and (not search.reorders or search.failures.first_open >= search.position):
         return True
     return not (search.rules.silent_rules or search.reorders or search.rules.unlogged)
-
-
-def _collect_fields(data: dict[str, Any], paths: set[str], nested: dict[str, set[str]]) -> None:
-    """Adds the fields of a line and its objects to `paths`. `nested` has those of the objects."""
-    paths.update(data)
-    for key, value in data.items():
-        if type(value) is dict and not nested[key].issuperset(value):
-            nested[key].update(value)
-            paths.update(f"{key}.{part}" for part in value)
-
-
-def _look_up(data: Any, path: str) -> Any:
-    for key in path.split("."):
-        data = data.get(key) if type(data) is dict else None
-    return data
 
 
 def _readable(events: Iterator[tuple[LogEvent, EventRule]]) -> Iterator[tuple[LogEvent, EventRule]]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
@@ -28,6 +28,7 @@ from spectrace.logs.spec.keys.dependence import (
 from spectrace.logs.spec.rules import SpecRules
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.rules import DecodedEvent, EventRule, calls_in
+from spectrace.logs.validation.survey import Shape
 
 PLACEHOLDER = "\0"  # the name of the key in the instance; no log has it
 MAX_READINGS = 20_000  # that are remembered
@@ -98,6 +99,7 @@ class Reading:
 
     decoded: DecodedEvent | None  # None: the line contradicts the types of the spec
     is_shared: bool = False
+    shape: Shape | None = None  # the fields that such lines have had
 
 
 @dataclass(frozen=True)
@@ -116,7 +118,6 @@ class KeyedReader:
         self.rules = rules
         self.sort = binding.per
         self.renamed = binding.values.get(self.sort, {})
-        self.field_names: set[str] = set()
         rules.decoder.read_as_keys(self.sort)
         size = binding.sizes.get(self.sort)
         listed = size.get("from", []) if isinstance(size, dict) else []
@@ -182,7 +183,6 @@ class KeyedReader:
         """Decodes a line. Its key is None if it has none. Raises UsageError."""
         rules = self.rules
         rules.decoder.keys_read.clear()
-        self.field_names.update(event.data)
         decoded = None
         with suppress(ForeignValue):
             decoded = rules.decode(event, kind)
@@ -201,6 +201,15 @@ class KeyedReader:
                 self._readings.clear()
             self._readings[signature] = reading
         return key, reading
+
+    def read_keys(self, kind: EventRule, uses: Iterable[Getter], data: Fields) -> list[Any]:
+        """The keys that the uses of an event read. Their results do not tell keys apart."""
+        self.rules.decoder.keys_read.clear()
+        for use in uses:
+            with suppress(UsageError):
+                use(data)
+        named = [getter(data) for getter in self._fields[id(kind)].keys]
+        return [*named, *sorted(self.rules.decoder.keys_read), self._key_from_sizes(data)]
 
     def only_key(self, event: LogEvent) -> str | None:
         """The key among the values that were decoded last. Raises UsageError for several."""

@@ -16,6 +16,7 @@ from typing import Any, NamedTuple
 from spectrace.core.base.errors import UsageError
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
+from spectrace.logs.events.expressions import Getter
 from spectrace.logs.files import otlp
 from spectrace.logs.files.following import FollowedLog
 from spectrace.logs.files.lines import LogLine
@@ -23,7 +24,8 @@ from spectrace.logs.spec.keys.keyed_binding import KeyedReader, Reading, check_c
 from spectrace.logs.spec.keys.stuttering import StutterCheck
 from spectrace.logs.spec.validation import SpecValidation
 from spectrace.logs.validation.configs import Config
-from spectrace.logs.validation.rules import EventRule
+from spectrace.logs.validation.rules import DecodedEvent, EventRule
+from spectrace.logs.validation.survey import FieldSurvey
 from spectrace.logs.watching.automaton import Automaton, Edge, Node
 from spectrace.logs.watching.timeline import UNDO, Interval, Timeline, TooManyOrders
 
@@ -85,6 +87,7 @@ class KeyedSearch:
         self.stuttering = StutterCheck(self.search.machine, self.sort, binding.skip)
         self.initial = self.make_node(validation.start(self.search), self.search.statistics.cut)
         self.stuttering.check_first_states(config.state for config in self.initial.candidates)
+        self.survey = FieldSurvey(self._list_uses)
         self.keys: dict[str, KeyState] = {}
         self.lines = 0
         self.events = 0
@@ -160,6 +163,9 @@ class KeyedSearch:
             if reading is None or event.clock_error or event.conflict:
                 found, reading = reader.read(event, kind, signature)
                 key = key if signature else found
+            is_known = reading.shape and self._is_simple and reading.shape.covers(event.data)
+            if not is_known and reading.decoded:
+                reading.shape = self.survey.add(reading.decoded, event)
             if key is None and reading.decoded is not None:
                 self._pass_without_key(event, kind, reading)
                 continue
@@ -168,6 +174,10 @@ class KeyedSearch:
             if state is None:
                 state = keys[key] = KeyState(self.initial)
             yield key, state, event, kind, reading
+
+    def _list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
+        yield lambda data: self.reader.read_keys(decoded.kind, self.search.list_uses(decoded), data)
+        yield from self.search.list_uses(decoded)
 
     def _pass_without_key(self, event: LogEvent, kind: EventRule, reading: Reading) -> None:
         decoded = reading.decoded

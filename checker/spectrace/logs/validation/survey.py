@@ -1,0 +1,160 @@
+"""Finds the fields of a log whose values take no part in its validation.
+
+While the log is read, each line is kept that has a field that is new for lines of its kind.
+Afterwards such a field is given other values. It counts as read if that changes one of the event's
+*uses*: its rule, an argument, a compared value, a message, or its place in the order.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Iterable, Iterator
+from functools import partial
+from typing import Any
+
+from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import replace
+from spectrace.core.models.machine import ModelError
+from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.logs.events.event import LogEvent, merge_lines
+from spectrace.logs.events.expressions import Fields, Getter
+from spectrace.logs.validation.rules import DecodedEvent
+
+MAX_KEYS = 200  # of one object; one with more is a map, whose further keys are like the others
+POSITIONS = 4  # of a list, that are told apart; a longer one is a sequence of like items
+ITEM = "[]"  # in a path, for the items of a list
+OTHER = "\N{REPLACEMENT CHARACTER}"  # a value, and a key, that no binding expects
+
+
+class Anything(str):
+    """Equal to every text, so that it changes a condition such as `level == 'debug'`."""
+
+    def __eq__(self, other: object) -> bool:
+        return True
+
+    def __ne__(self, other: object) -> bool:
+        return False
+
+    __hash__ = str.__hash__
+
+
+PROBES = (OTHER, Anything(OTHER), "")
+
+
+class Shape:
+    """The fields that were seen at one place in the lines of one kind."""
+
+    def __init__(self) -> None:
+        self.keys: set[Any] = set()  # of a list, its positions
+        self.inner: dict[str, Shape] = defaultdict(Shape)  # of the parts that may have parts
+        self.judged: set[Any] = set()  # the keys that were given other values
+        self.is_map: bool | None = None  # it is read with all its keys, whatever they are
+
+    def covers(self, value: Any) -> bool:
+        """Has the value no new field? This runs for every line."""
+        if type(value) is dict:
+            if not self.keys.issuperset(value) and len(self.keys) < MAX_KEYS:
+                return False
+            for key, shape in self.inner.items():
+                if (part := value.get(key)) and not shape.covers(part):
+                    return False
+        elif type(value) is list and value:
+            if min(len(value), POSITIONS) - 1 not in self.keys:
+                return False
+            return ITEM not in self.inner or all(map(self.inner[ITEM].covers, value))
+        return True
+
+    def extend(self, value: Any) -> None:
+        for key, label, part in _list_parts(value):
+            if len(self.keys) < MAX_KEYS:
+                self.keys.add(key if label != ITEM else min(key, POSITIONS - 1))
+            if type(part) in (dict, list) or part is None:
+                self.inner[label].extend(part)
+
+
+class FieldSurvey:
+    """The fields of one pass through the logs. `list_uses` gives functions of an event's data."""
+
+    def __init__(self, list_uses: Callable[[DecodedEvent], Iterable[Getter]]) -> None:
+        self.list_uses = list_uses
+        self._shapes: dict[Hashable, Shape] = defaultdict(Shape)
+        self.samples: list[tuple[DecodedEvent, int, Shape]] = []  # with the index of the line
+
+    def add(self, decoded: DecodedEvent, event: LogEvent) -> Shape:
+        """Notes an event, and returns the shape of its last line."""
+        received = decoded.received and decoded.received.patterns[0].message.name
+        kind = id(decoded.kind), len(decoded.before), len(decoded.after), received, *decoded.env
+        for n, line in enumerate(event.lines):
+            shape = self._shapes[kind, n == 0, line is event.lines[-1], len(line.data)]
+            if not (shape.keys and shape.covers(line.data)):
+                shape.extend(line.data)
+                shape.keys.add(OTHER)  # even an empty line is kept once
+                self.samples.append((replace(decoded, event=event), n, shape))
+        return shape
+
+    def judge(self) -> Iterator[tuple[str, bool, DecodedEvent]]:
+        """Each field by its path, whether it is read, and an event in which that is so."""
+        for decoded, n, shape in self.samples:
+            probe = LineProbe(decoded.event, n, self.list_uses(decoded))
+            data = decoded.event.lines[n].data
+            for path, is_read in _judge_parts(data, shape, probe.is_changed_by, ""):
+                yield path, is_read, decoded
+
+
+class LineProbe:
+    """Tells whether the uses of an event depend on a change of one of its lines."""
+
+    def __init__(self, event: LogEvent, n: int, uses: Iterable[Getter]) -> None:
+        self._lines = [line.data for line in event.lines]
+        self._is_group = event.data is not self._lines[0]
+        self._n = n
+        self._uses = [(use, _try(use, event.data)) for use in uses]
+
+    def is_changed_by(self, line: Fields) -> bool:
+        if self._is_group:
+            line = merge_lines([line if n == self._n else x for n, x in enumerate(self._lines)])
+        for n, (use, result) in enumerate(self._uses):
+            if _try(use, line) != result:
+                self._uses.insert(0, self._uses.pop(n))  # it is likely to read the next field too
+                return True
+        return False
+
+
+def _try(use: Getter, data: Fields) -> list[Any]:
+    """In a list, a missing value equals itself."""
+    try:
+        return [use(data)]
+    except (UsageError, UnreadableValue, ModelError):
+        return []
+
+
+def _judge_parts(
+    value: Any, shape: Shape, matters: Callable[[Any], bool], path: str
+) -> Iterator[tuple[str, bool]]:
+    """The paths below a value that are new. `matters`: does a value in its place change a use?"""
+    if shape.is_map is None and type(value) is dict:
+        shape.is_map = bool(path) and matters(value | {OTHER: OTHER})
+    for key, label, part in _list_parts(value):
+        part_matters = partial(_matters_within, matters, value, key)
+        part_path = f"{path}.{key}" if path and label != ITEM else path + label
+        position = min(key, POSITIONS - 1) if label == ITEM else key
+        if part and type(part) in (dict, list):
+            yield from _judge_parts(part, shape.inner[label], part_matters, part_path)
+        elif position not in shape.judged and len(shape.judged) < MAX_KEYS:
+            is_read = bool(shape.is_map and shape.judged) or any(map(part_matters, PROBES))
+            shape.is_map = shape.is_map and is_read
+            shape.judged.add(position)
+            yield part_path, is_read
+
+
+def _matters_within(matters: Callable[[Any], bool], whole: Any, key: Any, part: Any) -> bool:
+    changed = whole.copy()
+    changed[key] = part
+    return matters(changed)
+
+
+def _list_parts(value: Any) -> Iterable[tuple[Any, str, Any]]:
+    """The key, the name in a path and the value of each part."""
+    if type(value) is list:
+        return ((n, ITEM, item) for n, item in enumerate(value))
+    return ((key, key, part) for key, part in value.items()) if type(value) is dict else ()

@@ -1,0 +1,169 @@
+"""What `validate` and `mutate` list as not checked, and logs that must not pass unnoticed."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+import spectrace
+from spectrace.core.base.errors import UsageError
+
+MODULE = r"""---- MODULE Lamp ----
+EXTENDS Naturals
+CONSTANT Room
+VARIABLES lit, uses
+Init == lit = [r \in Room |-> FALSE] /\ uses = 0
+On(r) == ~lit[r] /\ lit' = [lit EXCEPT ![r] = TRUE] /\ uses' = uses + 1
+Off == \E r \in Room : lit[r] /\ lit' = [lit EXCEPT ![r] = FALSE] /\ UNCHANGED uses
+Next == Off \/ \E r \in Room : On(r)
+Few == uses < 2
+Ends == <>(uses > 0)
+====
+"""
+CONFIG = "CONSTANT Room = {hall, den} INIT Init NEXT Next\n"
+SPEC = """protocol lamps
+sort Room
+record Bulb(lit: bool)
+var bulb: map Room -> Bulb = {r: Bulb(false) for r in Room}
+action On(r: Room)
+    require not bulb[r].lit
+    bulb[r] := Bulb(true)
+"""
+SPEC_RULES = """
+sizes.Room.from = "room"
+names.r = "Room = room"
+after."bulb[r]" = "bulb"
+event = [{ do = "On" }]
+"""
+ON = {"ev": "On", "node": "hall"}
+
+
+@pytest.fixture(autouse=True)
+def lamps(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("Lamp.tla").write_text(MODULE)
+    Path("Lamp.cfg").write_text(CONFIG)
+    Path("lamps.spec").write_text(SPEC)
+
+
+def write(lines, name="log"):
+    Path(name).write_text("".join(json.dumps(line) + "\n" for line in lines))
+    return name
+
+
+def validate(lines, binding="", spec="Lamp.tla", **options):
+    Path("b.toml").write_text(binding)
+    return spectrace.validate(spec, write(lines), "b.toml", strict=True, **options)
+
+
+def listed(result):
+    return [f"{x.kind}:{x.subject}" for x in result.not_checked if not x.intended]
+
+
+def test_a_full_log_has_no_entry():
+    result = validate([ON | {"lit": True, "uses": 1}, {"ev": "Off", "node": "hall"}])
+    assert (result.exit, result.data()["not_checked"]) == (0, [])
+    assert "not checked" not in str(result)
+
+
+@pytest.mark.parametrize("declared", ["meta", "field", "field:meta", "meta.*"])
+def test_strict_needs_a_declaration(declared):
+    lines = [ON | {"meta": {"ms": 3, "tags": [{"k": 1}]}}]
+    result = validate(lines)
+    assert (result.exit, listed(result)) == (20, ["field:meta.ms", "field:meta.tags[].k"])
+    assert spectrace.mutate("Lamp.tla", "log", "b.toml", jobs=1, strict=True).exit == 20
+    assert validate(lines, f'not_checked = ["{declared}"]').exit == 0
+    scores = spectrace.mutate("Lamp.tla", "log", "b.toml", jobs=1, strict=True)
+    assert scores.exit == 0 and "as intended: field meta.ms" in str(scores)
+
+
+def test_the_configuration_is_accounted_for():
+    Path("Lamp.cfg").write_text(CONFIG + "CONSTRAINT Few PROPERTY Ends\n")
+    assert listed(validate([ON])) == ["property:Ends", "configuration:Few"]
+    assert listed(validate([ON], 'skip = ["Ends"]\nnot_checked = ["Few"]')) == []
+    Path("Lamp.cfg").write_text(CONFIG + "CONSTRAINT Few\n\\* not_checked: Few\n")
+    assert validate([ON]).exit == 0
+
+
+@pytest.mark.parametrize("per", [None, "Room"])
+def test_a_field_that_a_record_lacks_is_listed_in_any_line(per):
+    lines = [{"room": f"r{n}", "bulb": {"lit": True}} for n in range(9)]
+    assert validate(lines, SPEC_RULES, "lamps.spec", per=per).exit == 0
+    lines[7]["bulb"]["watts"] = 40
+    (entry,) = validate(lines, SPEC_RULES, "lamps.spec", per=per).not_checked
+    assert (entry.subject, entry.place) == ("bulb.watts", "log:8")
+
+
+@pytest.mark.parametrize(
+    ("comparison", "value", "unread"),
+    [
+        ("len(seen)", ["x"], ["field:seen[]"]),
+        ("len(seen)", {"x": 5}, ["field:seen.x"]),
+        ("seen[0]", [1, 9], ["field:seen[]"]),
+        ("1 if has(seen) else 0", 9, ["field:seen"]),
+        ("1 if seen.kind != 'odd' else 0", {"kind": "even"}, []),
+        ("sum(seen[k] for k in seen)", {"x": 1, "y": 0}, []),
+    ],
+)
+def test_only_a_value_that_matters_is_read(comparison, value, unread):
+    assert listed(validate([ON | {"seen": value}], f'after.uses = "{comparison}"')) == unread
+
+
+def test_a_comparison_without_its_name_is_listed():
+    binding = 'names.x = "at"\nafter."lit[x]" = "bright"'
+    result = validate([ON | {"at": "hall", "bright": True}, {"ev": "Off", "bright": 7}], binding)
+    assert listed(result) == ["comparison:lit[x]", "field:bright", "argument:Off.r"]
+    assert result.warnings() == ["log:2: `lit[x]` is not compared: the line has no `at`"]
+
+
+def test_files_without_an_order_are_listed():
+    logs = [write([ON], "a"), write([ON | {"node": "den"}], "b")]
+    for binding, entries in [("", ["order:order"]), ('order.by = "file"', [])]:
+        Path("b.toml").write_text(binding)
+        assert listed(spectrace.validate("Lamp.tla", logs, "b.toml")) == entries
+
+
+@pytest.mark.parametrize("per", [None, "Room"])
+def test_the_lines_of_one_file_must_agree_with_their_clocks(per):
+    lines = [
+        {"room": "x", "node": "a", "vc": {"a": 1, "b": 1}},
+        {"room": "y", "node": "b", "vc": {"b": 1}},
+    ]
+    assert validate(lines[::-1], SPEC_RULES, "lamps.spec", per=per).verdict == "accept"
+    assert validate(lines, SPEC_RULES, "lamps.spec", per=per).place == "log:2"
+    result = validate(lines, SPEC_RULES + 'order.by = "file"', "lamps.spec", per=per)
+    assert "clock:vc" in listed(result)
+
+
+def test_a_node_is_one_of_the_spec_and_agrees_with_its_argument():
+    assert validate([ON, {"ev": "Off", "node": "attic"}]).verdict == "reject"
+    assert validate([ON | {"r": "hall"}]).exit == 0
+    assert listed(validate([ON | {"node": "client", "r": "hall"}])) == ["field:node"]
+    with pytest.raises(UsageError, match="log:1: `node` and `r` differ"):
+        validate([ON | {"r": "den"}])
+
+
+def test_a_translated_number_loses_its_own_meaning():
+    binding = 'sizes.Room = [1, 2]\nvalues.all = { "0" = "1", "1" = "2" }'
+    for last, verdict in [(0, "accept"), (1, "reject")]:
+        lines = [{"ev": "On", "node": 0}, {"ev": "Off", "node": last}]
+        assert validate(lines, binding).verdict == verdict
+
+
+def test_the_columns_of_a_table_may_differ_in_case():
+    for uses, verdict in [(1, "accept"), (2, "reject")]:
+        Path("log.csv").write_text(f"Ev,R,Uses\nOn,den,{uses}\n")
+        assert spectrace.validate("Lamp.tla", "log.csv").verdict == verdict
+
+
+def test_a_variable_may_be_called_node():
+    Path("Lamp.tla").write_text(MODULE.replace("uses", "node"))
+    for count, verdict in [(1, "accept"), (2, "reject")]:
+        assert validate([{"ev": "On", "r": "den", "node": count}]).verdict == verdict
+
+
+@pytest.mark.parametrize("silent", ['do = "Off", where = "uses < goal"', 'do = "Off{goal}"'])
+def test_a_silent_step_needs_no_field_of_every_line(silent):
+    binding = f'names.goal = "goal"\nsilent = [{{ {silent} }}]'
+    lines = [ON, {"ev": "On", "node": "den", "goal": 1, "uses": 5}]
+    assert validate(lines, binding).place == "log:2"
