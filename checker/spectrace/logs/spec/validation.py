@@ -132,7 +132,7 @@ class SpecValidation(Validation):
         """No single run contradicts a `reachable`, so that is no claim about the log."""
         instance = self.instance
         safety = [p.name for p in instance.properties if p.kind != "reachable"]
-        others = [p.name for p in (*instance.temporal, *instance.refinements)]
+        others = [p.name for p in instance.temporal] + [p.name for p in instance.refinements]
         yield from self._list_properties([*safety, *others], {*safety} - {*self.binding.skip})
         for name, fault in search.machine.checker.overflowed.items():
             place = instance.model.place(fault.node)

@@ -31,8 +31,8 @@ def find_node_argument(
         if not all(_always_binds(route.formula, name) for route in action.origin):
             continue
         leading = [x for x in actions if x.parameters[:1] == (name,)]
-        own = _list_sets(machine, [action], name)
-        if own and own == _list_sets(machine, leading, name):  # there, `node` is in this set
+        sets = _list_sets(machine, [action], name)
+        if sets and sets == _list_sets(machine, leading, name):  # there, `node` is in this set
             return name
         # A number is in many sets that are not those of nodes.
         is_subject = leading or is_key(action, name)

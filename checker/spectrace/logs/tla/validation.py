@@ -181,9 +181,7 @@ class TlaValidation(Validation):
         for name in self._list_bounds():
             reason = "a real run is not bounded or reduced by it"
             yield NotChecked(Unchecked.CONFIGURATION, name, reason, "list it in `not_checked`")
-        if caveat := self.presenter.caveat:
-            remedy = "see `--pluscal`"
-            yield NotChecked(Unchecked.CONFIGURATION, "algorithm", f"checked {caveat}", remedy)
+        yield from model.omissions
 
     def _list_bounds(self) -> list[str]:
         model = self.instance

@@ -399,8 +399,9 @@ class BindingRules:
                 yield bound.want
         conditions = [*(when for _, when in self.ignore), *(k.when for k in self._declared)]
         yield lambda data: next((when for when in conditions if when(data)), None)
-        hidden = [*self.silent_rules, *filter(None, [self.unlogged])]
-        yield lambda data: [bool(rule.when(data)) for rule in hidden]
+        hidden = [rule.when for rule in self.silent_rules]
+        hidden += [self.unlogged.when] if self.unlogged else []
+        yield lambda data: [bool(when(data)) for when in hidden]
 
     def _make_use(self, e: LogEvent, t: Type, get: Getter, text: str) -> Getter:
         """A field as a value of the spec. Converting is costly, so the first value is kept."""
