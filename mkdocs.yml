@@ -96,6 +96,7 @@ nav:
       - reference/watch.md
       - reference/values.md
       - reference/tla-input.md
+      - reference/compatibility.md
       - reference/audit.md
       - reference/coverage.md
       - protocols.md

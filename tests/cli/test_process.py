@@ -45,7 +45,7 @@ def interrupt(*args: object) -> tuple[int, str, str]:
     p = start(*args, stderr=end)
     os.close(end)
     seen = b""
-    while b"frontier" not in seen:
+    while b"depth" not in seen:
         seen += os.read(terminal, 4096)
     p.send_signal(signal.SIGINT)
     out, _ = p.communicate(timeout=60)
@@ -334,6 +334,9 @@ def test_progress_is_for_terminals(monkeypatch):
         "2,000,000 states · 1.0 M/s · frontier 1,000 · depth 12 · 48.0 MB · 2.00 s"
         in seen.getvalue()
     )
+    monkeypatch.setattr("spectrace.core.report.text.terminal._stderr_columns", lambda: 50)
+    ticker(Progress(2_000_000, 9_000_000, 1_000, 12, 2.0, 48_000_000))
+    assert seen.getvalue().endswith("2,000,000 states · depth 12 · 48.0 MB · 2.00 s")
     ticker.done()
     assert seen.getvalue().endswith("\x1b[2K")
 

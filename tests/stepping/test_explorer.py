@@ -204,3 +204,10 @@ def test_a_property_without_a_value_is_not_called_false(tmp_path) -> None:
         "protocol ratio\nvar n: 0..1 = 0\naction Up\n    n := 1\ninvariant Whole: 1 // n == 1\n"
     )
     assert "invariant Whole has no value" in str(spectrace.explorer(spec))
+
+
+def test_a_false_property_comes_before_the_state() -> None:
+    trace = spectrace.check("two_phase_commit", "hasty").trace
+    lines = spectrace.explorer("two_phase_commit", "hasty", start=trace).lines()
+    assert lines[2].endswith("is false")
+    assert lines.index("in the state") > 3

@@ -80,6 +80,15 @@ def test_text(sweep: Sweep) -> None:
     ]
 
 
+def test_a_wide_table_is_cut_to_fit(sweep: Sweep, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("COLUMNS", "45")
+    headers = [line for line in sweep.lines() if line.startswith("  RM")]
+    assert headers[:2] == [
+        "  RM  symmetry  verdict  states  orbits",
+        "  RM  symmetry  explore_seconds",
+    ]
+
+
 def test_csv(sweep: Sweep, tmp_path: Path) -> None:
     """Text that a spreadsheet would run as a formula stays text; numbers stay numbers."""
     sweep.save(tmp_path / "a.csv")

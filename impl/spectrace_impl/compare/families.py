@@ -42,7 +42,7 @@ def family_of(plan: ClusterPlan) -> ProtocolFamily:
     for names, family in FAMILIES.items():
         if any(name in plan.protocol.operations for name in names):
             return family
-    hint = "add `def decided() = …` to a process: see `spectrace docs compare`"
+    hint = "add `def decided() = …` to a process: see `spectrace docs run`"
     text = f"{plan.nodes.instance.model.name}: it defines no operation to measure"
     raise UsageError(text, plan.protocol.instead or hint)
 

@@ -10,11 +10,10 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.report.text import COLUMNS
 from spectrace.experiments.sweeps.result import Sweep, find_distinct_failures
 from spectrace.experiments.sweeps.table import (
-    align_table,
     compute_mean,
+    fit_table,
     format_number,
     format_quantity,
 )
@@ -143,7 +142,7 @@ class Comparison(Sweep):
     def lines(self) -> list[str]:
         lines = [self.plan.title]
         for title, cells in self.tables():
-            lines += ["", title, *(f"  {line}" for line in _format_table(cells))]
+            lines += ["", title, *_format_table(cells)]
         several = any(len(names) > 1 for names in self.families.values())
         lines += ["", *(NOTE if several else NOTE[:1])]
         if several and not self.supported:
@@ -183,18 +182,13 @@ class Comparison(Sweep):
 
 
 def _format_table(cells: list[list[str]]) -> list[str]:
-    """The lines of a table. If it is too wide, the differences go below their rows."""
-    lines = align_table(cells)
-    if cells[0][-1] != DIFFERENCES or max(map(len, lines)) <= COLUMNS:
+    """The lines of a table. If it is too wide, the differences go below it."""
+    lines = fit_table(cells, keys=1)
+    if cells[0][-1] != DIFFERENCES or len(lines) == len(cells):
         return lines
-    values = align_table([row[:-1] for row in cells])
-    claims = ["", *(row[-1] for row in cells[1:])]
-    lines = []
-    for line, claim in zip(values, claims, strict=True):
-        lines.append(line)
-        if claim:
-            lines.append(f"    {claim}")
-    return lines
+    values = fit_table([row[:-1] for row in cells], keys=1)
+    claims = [f"    {row[0]}: {row[-1]}" for row in cells[1:] if row[-1]]
+    return [*values, *claims]
 
 
 def _format_names(properties: list[str]) -> str:

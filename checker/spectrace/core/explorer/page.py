@@ -25,8 +25,8 @@ BODY = """<div id="ask">
 <span id="said" role="status"></span>
 </div>
 <div id="all"><main tabindex="0"></main><aside>
-<section><h2>next</h2><div id="next"></div></section>
 <section><h2>properties</h2><div id="properties"></div></section>
+<section><h2>next</h2><div id="next"></div></section>
 <section><h2>disabled</h2><div id="blocked"></div></section>
 </aside></div>
 <footer><nav>

@@ -417,19 +417,20 @@ class Explorer:
         }
 
     def lines(self) -> list[str]:
-        """The state, its violations, the enabled steps, and why the other actions are disabled."""
+        """The violations, the state, the enabled steps, and why the others are disabled."""
         sizes = self.sizes_text()
         lines = [f"{self.presenter.title} ({sizes})" if sizes else self.presenter.title]
         lines.append(f"after {format_count(len(self), 'step')}" if self._steps else self.begin)
-        for name, value in (*self.presenter.format_state(self._state), *self.network()):
-            lines.append(f"    {name}: {value}")
-
         violated = [p for p in self.properties if p.kind != "reachable" and not p.holds]
         for prop in violated:
             claim = "has no value" if prop.holds is None else "is false"
             is_deadlock = prop.kind == "deadlock"
             lines.append("deadlock" if is_deadlock else f"{prop.kind} {prop.name} {claim}")
         lines += [f"    {line}" for prop in violated for line in prop.why]
+        if violated:  # it comes first, since a state can fill the screen
+            lines.append("in the state")
+        for name, value in (*self.presenter.format_state(self._state), *self.network()):
+            lines.append(f"    {name}: {value}")
 
         if moves := self.moves:
             lines.append("next")

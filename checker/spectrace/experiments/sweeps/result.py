@@ -71,7 +71,7 @@ class Sweep(CommandResult):
             if lines:
                 lines.append("")
             lines.append(title)
-            lines += [f"  {line}" for line in table.align_table(shown)]
+            lines += table.fit_table(shown, keys=shown[0].index("verdict"))
             if rest > 0:
                 lines.append(f"  … and {rest:,} more lines; -o FILE.csv writes all")
         for row in find_distinct_failures(row for row in self.rows if row["verdict"] in FAILED):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
+import shutil
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -24,6 +25,7 @@ from spectrace.experiments.sweeps.kind import (
 from spectrace.experiments.sweeps.plan import SweepPlan
 from spectrace.experiments.sweeps.registry import figures_of_commands, kind_of
 
+INDENT = "  "
 REPEATED = ("seed", "repetition")  # runs that differ only in these are repetitions
 # a spreadsheet reads a cell that starts with one of these as a formula
 FORMULA = ("=", "+", "-", "@", "\t", "\r")
@@ -222,6 +224,26 @@ def align_table(cells: list[list[str]]) -> list[str]:
         pad = str.rjust if is_numeric else str.ljust
         columns.append([pad(cell, width) for cell in column])
     return ["  ".join(line).rstrip() for line in zip(*columns, strict=True)]
+
+
+def fit_table(cells: list[list[str]], keys: int) -> list[str]:
+    """The lines of an indented table. One that is wider than the terminal is cut into several.
+
+    keys: how many columns identify a row. Each of the tables begins with them.
+    """
+    width = shutil.get_terminal_size().columns - len(INDENT)
+    columns = list(zip(*cells, strict=True))
+
+    def align(part: list[tuple[str, ...]]) -> list[str]:
+        return align_table([list(row) for row in zip(*columns[:keys], *part, strict=True)])
+
+    parts = [columns[keys : keys + 1]]
+    for column in columns[keys + 1 :]:
+        if max(map(len, align([*parts[-1], column]))) > width:
+            parts.append([])
+        parts[-1].append(column)
+    lines = [line for part in parts for line in ("", *align(part))]
+    return [INDENT + line if line else "" for line in lines[1:]]
 
 
 # ── files ──

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from spectrace_impl.runtime.simulation.result import Run
 
 OWN_STORE_HINT = (
-    "to serve one from your own spec, add `def decided() = …`: see `spectrace docs compare`"
+    "to serve one from your own spec, add `def decided() = …`: see `spectrace docs run`"
 )
 
 

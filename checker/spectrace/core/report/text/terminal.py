@@ -116,7 +116,7 @@ class ProgressLine:
         if self.active:
             # Only a line that has not wrapped can be overwritten.
             sys.stderr.write(CLEAR_LINE)
-            write_stderr(_format_progress(progress)[: _stderr_columns() - 1])
+            write_stderr(_format_progress(progress, _stderr_columns() - 1))
             self.shown = True
 
     def first_run(self) -> None:
@@ -131,15 +131,18 @@ class ProgressLine:
             self.shown = False
 
 
-def _format_progress(progress: Progress) -> str:
+def _format_progress(progress: Progress, width: int) -> str:
+    """The line, without its least useful figures if it would be too wide."""
     rate = progress.distinct / progress.seconds if progress.seconds else 0.0
     memory = format_bytes(progress.memory)
     if progress.disk:
         memory += f" + {format_bytes(progress.disk)} on disk"
+    speed = f"{format_large_number(rate)}/s"
+    frontier = f"frontier {progress.frontier:,}"
     parts = [
         format_count(progress.distinct, "state"),
-        f"{format_large_number(rate)}/s",
-        f"frontier {progress.frontier:,}",
+        speed,
+        frontier,
         f"depth {progress.depth}",
         memory,
         format_seconds(progress.seconds),
@@ -147,7 +150,10 @@ def _format_progress(progress: Progress) -> str:
     bytes_per_state = (progress.disk or progress.memory) / max(1, progress.distinct)
     if estimate := forecast(progress.levels, bytes_per_state):
         parts.append(estimate.short)
-    return " · ".join(parts)
+    for part in (frontier, speed, memory):
+        if len(" · ".join(parts)) > width:
+            parts.remove(part)
+    return " · ".join(parts)[:width]
 
 
 def _stderr_columns() -> int:
