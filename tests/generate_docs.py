@@ -1,7 +1,7 @@
 """Writes the generated parts of the docs: `python tests/generate_docs.py`.
 
 - docs/reference/expressions.md: operators, from the operator table
-- docs/reference/flags.md, functions.md: from the help texts and the docstrings
+- docs/reference/flags.md, functions.md: from the declarations of the flags, and the docstrings
 - docs/protocols.md: the gallery, from the shipped specs (generate_gallery.py)
 - docs/how-to/tlc.md: the flags of TLC, from their table
 - docs/images/commit.svg: the counterexample to the spec in the README
@@ -21,8 +21,10 @@ from typing import Any
 
 import typer
 
-from spectrace import check
-from spectrace.cli import COMMANDS, app
+from spectrace import check, explore
+from spectrace.cli import COMMANDS, app, import_command
+from spectrace.core.commands.flags import SHARED, Flag
+from spectrace.core.spec.language.settings import parse_definitions, parse_duration, parse_memory
 from spectrace.core.spec.typed.operators import TABLE
 from spectrace.tlc_cli.flags import FLAGS
 
@@ -33,6 +35,11 @@ END = "<!-- end -->"
 # Operators that only the compiler generates; a spec cannot write them.
 INTERNAL_OPERATORS = {"in_set", "endless", "fits", "inject", "is", "project"}
 PUBLIC_MODULES = ("spectrace", "spectrace.testing", "spectrace.testing.concurrent")
+IN_PYTHON = {  # what a keyword takes, by the parser of its flag
+    parse_definitions: "It takes a dict.",
+    parse_duration: "It takes seconds.",
+    parse_memory: "It takes bytes.",
+}
 ESCAPES = {"<": "&lt;", "[": "\\[", "*": "\\*"}
 
 
@@ -106,6 +113,28 @@ def format_signature(name: str, function: Callable[..., Any]) -> str:
     return f"```text\n{textwrap.fill(f'{name}{plain}', 96, subsequent_indent='    ')}\n```"
 
 
+def list_described(function: Callable[..., Any]) -> set[str]:
+    """The parameters that have an entry in the docstring."""
+    entries = re.findall(r"^ *(?:- )?(\w+(?:, \w+)*): ", function.__doc__ or "", flags=re.M)
+    return {name for entry in entries for name in entry.split(", ")}
+
+
+def find_flags(function: Callable[..., Any]) -> dict[str, Flag]:
+    """The declarations of those parameters that the docstring leaves to them."""
+    commands = [import_command(name).command for name in COMMANDS]
+    declared = {command.function: command.flags for command in commands}
+    declared[explore] = declared[check]
+    flags = declared.get(function, SHARED)
+    names = inspect.signature(function).parameters.keys() - list_described(function)
+    return {name: flag for name, flag in flags.items() if name in names and flag.spellings}
+
+
+def describe_keyword(name: str, flag: Flag) -> tuple[str, str, str]:
+    text = f"If False: {flag.help}" if flag.is_negated else flag.help
+    written = f"{flag.spellings[0]} {flag.metavar}".rstrip()
+    return f"`{name}`", f"`{written}`", f"{text} {IN_PYTHON.get(flag.parse, '')}"
+
+
 def functions() -> str:
     parts = []
     for module in map(import_module, PUBLIC_MODULES):
@@ -120,6 +149,8 @@ def functions() -> str:
             if inspect.isfunction(member):
                 parts += [f"### {name}", format_signature(name, member)]
                 parts += format_docstring(member.__doc__, "python")
+                if rows := [describe_keyword(*each) for each in find_flags(member).items()]:
+                    parts.append(format_table(("argument", "flag", "meaning"), rows))
     return "\n\n".join(parts) + "\n"
 
 

@@ -13,6 +13,7 @@ import sys
 from collections.abc import Callable
 from functools import cache
 from importlib import import_module
+from types import ModuleType
 from typing import Annotated, Any, NoReturn, get_args, get_origin, get_type_hints
 
 import typer
@@ -105,23 +106,27 @@ class Commands(TyperGroup):
                 formatter.write_dl([(name.ljust(width), COMMANDS[name]) for name in names])
 
 
+def import_command(name: str) -> ModuleType:
+    """The file of a command."""
+    package = PACKAGES.get(name, "spectrace.core")
+    return import_module(f"{package}.commands.{name}")
+
+
 @cache
 def _command(name: str) -> Any:
     from spectrace.core.commands.help import GroupedCommand  # too slow for `spectrace --help`
 
-    package = PACKAGES.get(name, "spectrace.core")
-    module = import_module(f"{package}.commands.{name}")
+    module = import_command(name)
     single = typer.Typer(add_completion=False, rich_markup_mode=None, context_settings=HELP)
     single.command(name, cls=getattr(module, "Command", GroupedCommand))(module.command)
-    return _with_fast_conversion(typer.main.get_command(single), module.command)
+    return _with_fast_conversion(typer.main.get_command(single), module.command.__annotations__)
 
 
-def _with_fast_conversion(command: Any, function: Callable[..., Any]) -> Any:
+def _with_fast_conversion(command: Any, types: dict[str, Any]) -> Any:
     """Patches a command to bypass typer's conversion of simple values.
 
     That conversion imports pydantic, which takes as long as exploring a small spec.
     """
-    types = get_type_hints(function, include_extras=True)
     params_of = command.get_params
 
     def get_params(ctx: Any) -> Any:
@@ -235,7 +240,9 @@ def _complete(argv: list[str]) -> int:
 
 @cache
 def _top() -> Any:
-    return _with_fast_conversion(typer.main.get_command(app), top)
+    return _with_fast_conversion(
+        typer.main.get_command(app), get_type_hints(top, include_extras=True)
+    )
 
 
 def _check_repeated_flags(argv: list[str]) -> None:

@@ -84,22 +84,15 @@ def drive(
         instance: The name of an instance, instead of the driver's.
         sizes: Overrides for sort sizes and parameters, besides the driver's.
         command: A program that speaks the JSON-lines protocol, and its arguments.
-        faults: Faults to add to the instance.
-        seed: Equal seeds give equal runs.
-        steps: The length of all random walks together.
-        depth: The length of the longest walk.
-        tour: Take every transition after the walks.
-        max_transitions: With more, walks that prefer what is new take the place of the tour.
         time_limit: The seconds of search after which no further behaviour begins.
         step_timeout: The real seconds after which a step counts as hanging.
-        shrink: Look for a shorter failure.
         saved: The folder for failures; True for `.spectrace`, False for none.
         replay: Take only these steps: a result of `check`, a trace, an ITF file or a scenario.
         fixtures: The values for the parameters of `setup`.
         echo: Gets the conversation with the program, and what it writes to stderr.
         threads: Let this many callers overlap. Random schedules replace the walks and the tour.
-        schedules: How many to try with `threads`; by default 2,000.
-        strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace drive --help`.
 
     Raises what `bind` does, and UsageError if the driver does not fit the spec or compares nothing.
     """

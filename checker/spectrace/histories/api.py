@@ -59,14 +59,12 @@ def linearizable(
         whole: treat all keys as one object, and all transactions as those of one store.
         max_states: the maximum number of configurations for each key.
         initial: the initial value, or a dict of values by key (None: every other key).
-        any_initial: keys without an initial value may hold anything.
         uncertainty: the maximum clock skew, in seconds or as "5ms".
-        time_limit: in seconds.
         isolation: check transactions for "serializable", "snapshot-isolation" or "read-committed"
             instead of strict serializability.
-        config, library: for an object in TLA+, as for `check`.
         not_checked: the entries of the result's `not_checked` that are intended.
-        strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace linearizable --help`, with times in seconds.
 
     Raises UsageError for a history that cannot be read, whatever `bind` raises, and NoReplyError
     if the time limit is reached before the search starts.

@@ -89,22 +89,13 @@ def prove(
 
     spec, instance, sizes: as for `bind`. An induction also uses the lemma file beside the spec,
         unless `spec` is a loaded model.
-    method: "induction", "k-induction" or "bmc" (bounded model checking).
-    depth: for "bmc", the maximum length of a counterexample (default 20).
     k: for "k-induction", the number of states in the induction hypothesis (default 2). Other
         methods ignore `depth` and `k`, with a warning.
-    jobs: the number of solver processes.
-    timeout: seconds for each query; with `unbounded`, for each attempt at a query.
-    max_states: limits the search that tells whether a counterexample to induction is reachable.
-    unbounded: prove the spec for all sizes.
-    find_lemmas: search for the lemmas that the proof needs.
-    write: with `find_lemmas`, append the lemmas to the spec's file, or to its lemma file.
     show: "epr", with `unbounded`, returns the quantifier alternation graph instead of a proof.
-    invariants: for TLA+, definitions to prove besides the invariants of the configuration, such as
-        an inductive invariant.
-    max_memory, time_limit, deadlock, faults, progress, audit: as for `check`.
-    config, library, pluscal: likewise, for TLA+.
-    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+    progress: as for `check`.
+
+    The other keywords are like the flags of `spectrace prove --help`, with times in seconds and
+    memory in bytes.
 
     Raises the errors of `bind`, UnsupportedError if the solver cannot represent the instance, and
     AuditError if the audit refutes the result.

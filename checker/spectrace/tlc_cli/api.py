@@ -77,7 +77,6 @@ def tlc(
     - translate: Do what `pcal.trans` does with the arguments.
     - parse: Do what `tla2sany.SANY` does with them.
     - echo: Gets each message as soon as there is one, and the result then has no text.
-    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
 
     As with TLC, a spec may write files, and errors are messages and exit codes, not exceptions.
     """

@@ -52,14 +52,12 @@ def compare(
 
     protocols: names or paths of specs, optionally with an instance (`raft:small`).
     instance: the instance of the protocols that name none (default: the first).
-    nodes: the number of nodes of each kind of process (default: 3).
     seed: one or more seeds; each gives one run under each condition.
     condition: the conditions to measure, named as for `--condition` (default: all).
     sizes: values of sorts and parameters, for the protocols that have them.
-    jobs: the number of parallel runs (default: one per core).
-    store: a SQLite file that keeps the runs.
     progress: as for `sweep`.
-    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace compare --help`.
 
     Raises UsageError.
     """

@@ -145,11 +145,11 @@ def export(
         "itf": the counterexample, the trace to `witness`, or a shortest trace to a deepest state.
         "dot", "svg", "html": the state graph.
         "smt2": the proof obligations of an induction.
-    every_state: do not merge states in the graph.
-    unbounded: export the proof for any size.
     time_limit: for "smt2", the seconds for encoding and solving.
     output: the file to write, or the folder if there are several.
-    config, library, pluscal: for TLA+, as for `check`. Its graphs and traces can be exported.
+    spec: of a TLA+ module, graphs and traces can be exported.
+
+    The other keywords are like the flags of `spectrace export --help`.
 
     Raises the same errors as `bind`, and UsageError if the format cannot represent the instance.
     """

@@ -106,11 +106,8 @@ def new(
     write: write the spec to NAME.spec, or to NAME if it already has the extension of a spec. The
         file must not exist.
     binding: create a binding for this log instead of a spec.
-    spec: the spec of that binding.
-    config, library: if that spec is TLA+, as for `check`.
-    output: the file to write that binding or the driver to.
-    driver: create the outline of a driver for this spec instead.
-    instance: the instance of that driver; by default the first.
+
+    The other keywords are like the flags of `spectrace new --help`.
 
     Raises UsageError.
     """

@@ -72,43 +72,28 @@ def check(
         assert result.verdict == "holds" and result.exhaustive
 
     - spec: A path (`.spec` or `.tla`), the name of a shipped protocol, or a model from `load`.
-    - instance: The name of an instance; by default the first.
     - sizes: Overrides of sort sizes and parameters, or of the constants of a TLA+ module.
-    - symmetry: Use symmetry reduction.
     - reduce: Merge states with equal futures. The counts then differ from TLC's.
-    - deadlock: Report deadlocks.
     - threads: The number of threads. None, as in the command: all cores once the search is large.
     - engine: "python" is the slow reference interpreter. "native" is machine code, except for TLA+
       models that take less time to explore than to compile; "compiled" makes no such exception.
     - max_states: A limit. At any limit the verdict is "unknown", unless a violation was found.
-    - max_depth: A limit on the number of steps.
-    - max_memory: A limit in bytes.
-    - time_limit: A limit in seconds.
     - witnesses: The `reachable` properties whose traces go into `result.witness_traces`.
-    - crosscheck: Compare a sample of the states with the solver's encoding.
-    - faults: Faults in addition to those of the instance, such as "crash(P) <= 1, loss".
     - every: Continue after the first violation; the others are in `result.others`.
-    - watch: Expressions whose values the report shows along traces.
-    - save: A folder for the finished levels.
-    - resume: Such a folder, to continue its search.
     - disk: Where to continue when memory is full: a folder, or True for the cache.
-    - ray: The address of a Ray cluster, or "local" for several processes on this machine.
     - audit: How long the reference interpreter tries to refute `holds`: seconds, "full" or False.
     - profile: Measure which actions and properties take the time, and which variables make the
       states, for `result.profile`.
     - swarm: Give a share of a long search's time to the walks of `simulate(swarm=True)`. If the
       search does not get as far, their counterexample is the result, and `result.swarm` says so.
-    - seed: Of these walks.
     - early_liveness: Look for lassos during a long search, and after one that was stopped.
     - progress: Called now and then during the search.
-    - config: For TLA+, the configuration; by default the `.cfg` with the name of the module.
-    - library: For TLA+, folders with further modules.
-    - allow_writes: Let a TLA+ module write files.
     - on_print: Called with each line that a TLA+ module prints.
     - depth_first: For TLA+, expand the newest state first, with one thread. A trace
       spec then reaches the end of its log sooner; a counterexample need not be a shortest one.
-    - pluscal: Check the "algorithm" of a module, or the "translation" in its file (the default).
-    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace check --help`, with times in seconds and
+    memory in bytes.
 
     Raises what `bind` does, UnsupportedError if the engine cannot represent the instance, and
     AuditError if the reference interpreter refutes the verdict.
@@ -205,7 +190,8 @@ def explore(
 
     deepest: without a counterexample, `trace` is a shortest path to one of the farthest states
     (with one thread).
-    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are those of `check`.
     """
     from spectrace.core.checking.search import check_model
 

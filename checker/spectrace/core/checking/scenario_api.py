@@ -217,8 +217,9 @@ def scenario(
 
     steps: as they are printed, `...` for any steps between, and `expect EXPR` for a condition; or
     the name of a scenario in the spec. By default all scenarios of the spec are checked.
-    config, library, pluscal: for TLA+, as for `check`.
-    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace scenario --help`, with times in seconds and
+    memory in bytes.
 
     Raises what `bind` does, and SpecErrors for errors in the steps.
     """

@@ -63,11 +63,7 @@ def simulate(
     The same seed gives the same walks. Each step first chooses an action among those that can
     change the state, then one of its steps.
 
-    - traces: By default 100; a swarm has no limit.
-    - depth: By default 50, or 10,000 for a swarm.
-    - max_memory: A limit in bytes.
-    - time_limit: A limit in seconds. Both may be given in `limits` instead.
-    - faults: As for `check`.
+    - limits: May hold `max_memory` and `time_limit` instead.
     - weights: The relative probabilities of actions, by name; the default is 1. For example,
       {"Timeout": 0.1} makes time-outs rare.
     - engine: "python" is the slow reference interpreter. "native" falls back to it for instances
@@ -76,8 +72,10 @@ def simulate(
       coverage, which `result.swarm` describes. Without `traces` and a time limit, they end after
       30 s, or when they find no new states.
     - threads: For a swarm and for TLA+; by default all cores. The result does not depend on it.
-    - config, library, allow_writes, on_print, pluscal: For TLA+, as for `check`.
-    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
+    - on_print: As for `check`.
+
+    The other keywords are like the flags of `spectrace simulate --help`, with times in seconds and
+    memory in bytes.
 
     Raises what `bind` does, and TimeLimitExceeded or MemoryLimitExceeded if a limit is hit before
     the first step.

@@ -219,7 +219,9 @@ def state_space(
         assert "RM1: Prepare" in [step.label for step in steps]
         print(len(space.graph().edges))
 
-    config, library, pluscal: for TLA+, as for `check`. Raises what `bind` does.
+    The other keywords are like the flags of `spectrace check --help`.
+
+    Raises what `bind` does.
     """
     loader = choose_loader(spec, LoadOptions(instance, sizes, faults, **tla))
     return StateSpace(loader.open_presenter())
@@ -239,7 +241,9 @@ def graph(
         page = spectrace.graph("die_hard").html()
 
     every: each state is a node; by default, those of a large graph that look alike to the
-    properties are merged. config, library, pluscal: for TLA+, as for `check`.
+    properties are merged.
+
+    The other keywords are like the flags of `spectrace check --help`.
 
     Raises what `bind` does, and UsageError if there are too many states to draw.
     """

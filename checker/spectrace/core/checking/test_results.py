@@ -159,12 +159,12 @@ def test(
         assert tests.verdict == "as_expected", tests
 
     - specs: Files, folders and names of shipped protocols; by default all shipped protocols.
-    - slow: Include the instances that are marked slow.
     - max_memory, time_limit: Limits for each instance, in bytes and seconds.
     - ray: The address of a Ray cluster that checks several instances at a time, or "local".
+    - progress: As for `check`.
     - on_case: Called with the outcome of each instance, as soon as there is one.
-    - pluscal: For the TLA+ modules, as for `check`.
-    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace test --help`.
 
     The result's `junit()`, `sarif()` and `github()` return the reports for CI. Raises UsageError
     if a file is missing; a spec with errors is a failing case.

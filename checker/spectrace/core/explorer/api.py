@@ -41,15 +41,10 @@ def explorer(
 
     Args:
         spec: A file, the name of a shipped spec, a model or an instance.
-        instance: The name of an instance of the spec.
-        sizes: Overrides for sort sizes and parameters.
         start: A trace or an ITF file whose steps are taken first, or a log to resume from.
         step: Resume after this step of `start`, or this line of a log. The default is the last.
-        binding: How the lines of a log map to steps of the spec.
-        faults: Faults to add to the instance.
-        config: For TLA+, the configuration; by default the `.cfg` with the name of the module.
-        library: For TLA+, folders with further modules.
-        pluscal: For TLA+, as for `check`.
+
+    The other keywords are like the flags of `spectrace explore --help`.
 
     Raises what `bind` does, and UsageError.
     """

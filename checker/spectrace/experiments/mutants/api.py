@@ -64,10 +64,10 @@ def weaken(
     - counts: With `all_instances`, that includes its declared numbers of states and steps.
     - kinds: Any of "quorum", "durable", "require", "condition", "send", "assignment",
       "comparison", "reversal" and "extremum".
-    - max_states: The limit for each changed instance.
     - max_memory, time_limit: Limits for all changes together, in bytes and seconds.
     - progress: Called with the number of changes tried, their total, and the text of the last.
-    - strict: Exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace weaken --help`.
 
     Raises what `check` does, and UsageError if the instance does not hold.
     """

@@ -40,13 +40,11 @@ def sweep(
         rows = spectrace.sweep({"run": run}, jobs=1)
         assert [row["orbits"] for row in rows] == [12, 34, 80]
 
-    jobs: the number of parallel runs (default: one per core).
     store: a SQLite file that keeps the runs, so that only new ones are executed the next time
         (default: for a file, the one beside it with the extension .sqlite).
-    retry: repeat the runs that failed.
-    ray: the address of a Ray cluster to run on, or "local".
     progress: called with the number of finished runs, the total, and the title of the last run.
-    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace sweep --help`.
 
     Raises UsageError.
     """

@@ -47,15 +47,12 @@ def mutate(
         scores = spectrace.mutate("two_phase_commit", "run.ndjson", "binding.toml", kinds=["field"])
         print(scores.data()["all"]["rejected"])
 
-    The arguments up to `pluscal` are those of `validate`.
+    The spec, the logs and the binding are given as for `validate`.
 
     Args:
         kinds: any of "field" (another value), "drop", "duplicate" and "swap".
-        limit: the maximum number of mutants of each kind.
-        seed: selects the mutants.
-        horizon: a mutant counts as accepted if this many events after the change are accepted.
-        jobs: the number of processes.
-        strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace mutate --help`.
 
     Raises whatever `validate` raises, and UsageError if the log is rejected.
     """

@@ -79,14 +79,11 @@ def validate(
             `spectrace run`.
         binding: maps lines to steps (default: binding.toml beside the trace). TLA+ needs none
             if each line names an action in `ev`.
-        instance: the name of an instance of the spec.
         sizes: sizes or constants that replace those of the binding and the instance.
-        config, library, pluscal: for TLA+, as for `check`.
-        per: a sort. Each of its identities is checked in a small instance of its own.
         follow: wait for more lines, until Ctrl-C, a rejection, or the end of a pipe.
-        max_memory: in bytes.
-        time_limit: in seconds.
-        strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace validate --help`, with times in seconds and
+    memory in bytes.
 
     Raises UsageError for a log or a binding that cannot be read, and whatever `bind` raises.
     """

@@ -55,11 +55,10 @@ def watch(
         max_finished: the most of these that are at their start or their end.
         max_states: the most candidate states of one key.
         history: the number of steps of each key that a rejection shows.
-        config: for TLA+, the configuration; by default the `.cfg` with the name of the module.
-        library: for TLA+, folders with further modules.
-        pluscal: for TLA+, as for `check`.
         not_checked: the entries of the watcher's `not_checked` that are intended.
         strict: any other entry fails a `watching` block, and gives `seen` the exit code 20.
+
+    The other keywords are like the flags of `spectrace check --help`.
 
     Raises UsageError if the keys share state, and whatever `bind` raises.
     """

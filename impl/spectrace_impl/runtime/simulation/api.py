@@ -77,21 +77,15 @@ def run(
         result = spectrace.run("raft", faults=["crash", "loss"], duration=10)
         assert result.verdict == "nothing_found"
 
-    nodes: the number of nodes of each kind of process.
-    seed: the same seed gives the same run.
     faults: a list of some of "crash", "leader", "partition", "loss", "duplicate", "torn", "delay"
         and "drift", or a dict with their rates.
     timers: after how many seconds nodes try an action, as in {"Timeout": (0.15, 0.3)}. Other
         actions keep the times of the protocol.
     duration: simulated seconds.
-    record: a file for the record of the run.
-    whole_state: record all variables after each step.
     check: also check the properties of the spec.
-    clients: how many clients use the store that the protocol serves.
-    workload: what they do, "store" or "lock".
-    bug: a known bug to inject into the runtime.
     not_checked: the entries of the result's `not_checked` that are intended.
-    strict: exit with 20 after a pass if `not_checked` has an entry that is not intended.
+
+    The other keywords are like the flags of `spectrace run --help`.
 
     Raises the same errors as `bind`.
     """
