@@ -127,9 +127,11 @@ class SpecTest(pytest.Item):
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], style: Any = None) -> Any:
         if not isinstance(excinfo.value, UnexpectedResult):
             return super().repr_failure(excinfo, style)
+        from spectrace.core.base.escaping import printable
+
         case = excinfo.value.case
         is_located = case.file and case.line and not case.diagnostics
-        return f"{case.file}:{case.line}: {case.text}" if is_located else case.text
+        return printable(f"{case.file}:{case.line}: {case.text}" if is_located else case.text)
 
     def reportinfo(self) -> tuple[Path, int | None, str]:
         index = None if self.line is None else self.line - 1

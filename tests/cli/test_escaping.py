@@ -107,6 +107,14 @@ def test_a_command_escapes_them(cli: Command, command: str) -> None:
         assert json.loads(outcome.out)
 
 
+@pytest.mark.parametrize("command", [x for x in COMMANDS if re.match("validate|linear|show", x)])
+def test_a_line_break_in_a_name_begins_no_line(cli: Command, command: str) -> None:
+    for name, text in FILES.items():
+        Path(name).write_text(text.replace("\\u001b", "\\nholds") + "\n", encoding="utf-8")
+    outcome = cli(*command.split())
+    assert not re.search("^ *holds", outcome.out + outcome.err, re.MULTILINE)
+
+
 def test_a_coloured_report_escapes_them(cli: Command, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("FORCE_COLOR", "1")
     monkeypatch.delenv("NO_COLOR", raising=False)

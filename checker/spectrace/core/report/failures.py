@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import sys
 from ctypes import ArgumentError
 from dataclasses import dataclass, field
@@ -10,7 +11,7 @@ from typing import Any
 
 from spectrace.core.base.command_result import CommandResult, fit_to_page
 from spectrace.core.base.errors import BindError, Diagnostic, Error, SpecErrors
-from spectrace.core.base.escaping import printable, shorten_lines
+from spectrace.core.base.escaping import one_line, printable, shorten_lines
 from spectrace.core.base.exits import Exit, system_error
 from spectrace.core.base.stops import describe_bug
 from spectrace.core.report.output import print_json
@@ -50,7 +51,8 @@ class CommandFailure(CommandResult):
         if self.diagnostics:
             return "\n\n".join([*(d.render() for d in self.diagnostics), self.message]) + "\n"
         hint = f"  hint: {self.hint}\n" if self.hint else ""
-        return shorten_lines(f"{self.verdict}: {self.message}\n{self.marked}{hint}")
+        message = re.sub("`[^`]*`", lambda quoted: one_line(quoted[0]), self.message)
+        return shorten_lines(f"{self.verdict}: {message}\n{self.marked}{hint}")
 
     def lines(self) -> list[str]:
         return self.text().removesuffix("\n").split("\n")

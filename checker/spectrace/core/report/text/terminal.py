@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, TextIO
 from rich.text import Text
 
 from spectrace.core.base import cache
-from spectrace.core.base.escaping import UNPRINTABLE, printable
+from spectrace.core.base.escaping import one_line
 from spectrace.core.engines.results import Progress
 from spectrace.core.report.forecast import forecast
 from spectrace.core.report.output import write_stderr
@@ -70,8 +70,9 @@ class Printer:
 
 
 def _escape_line(line: Text | str) -> Text | str:
-    """A line with control characters loses its colours."""
-    return printable(str(line)) if UNPRINTABLE.search(str(line)) else line
+    """A line with control characters, such as a line break in a name, loses its colours."""
+    escaped = one_line(str(line))
+    return line if escaped == str(line) else escaped
 
 
 def wrap_lines(lines: Iterable[Text], width: int) -> Iterator[Text]:
