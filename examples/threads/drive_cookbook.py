@@ -12,6 +12,8 @@ from spectrace.testing import Driver, action
 
 
 class Payment(Driver, spec="specs/payment.spec"):
+    not_checked = ("lines",)  # the calls share nothing in memory
+
     def setup(self):
         create(payments="key text PRIMARY KEY", charges="key text")
 
@@ -46,6 +48,8 @@ VALUE, VERSION = "spectrace_examples:value", "spectrace_examples:version"
 
 
 class Cache(Driver, spec="specs/cache.spec"):
+    not_checked = ("lines",)
+
     def setup(self):
         create(settings="value int")
         execute("INSERT INTO settings VALUES (0)")
@@ -82,6 +86,8 @@ class CacheFixed(Cache):
 
 
 class JobQueue(Driver, spec="specs/job.spec"):
+    not_checked = ("lines",)
+
     def setup(self):
         create(jobs="tries int, taken bool, done bool", effects="try int")
         execute("INSERT INTO jobs VALUES (0, false, false)")
@@ -112,6 +118,8 @@ class JobQueueFixed(JobQueue):
 
 
 class Leader(Driver, spec="specs/leader.spec"):
+    not_checked = ("lines",)
+
     def setup(self):
         create(lease="token int", storage="token int")
         execute("INSERT INTO lease VALUES (0); INSERT INTO storage VALUES (0)")
@@ -137,6 +145,8 @@ class LeaderFixed(Leader):
 
 class OutboxForgotten(Driver, spec="specs/outbox.spec"):
     """The events are in memory."""
+
+    not_checked = ("lines", "variable:orders")
 
     def setup(self):
         key = "id text PRIMARY KEY"
@@ -192,6 +202,7 @@ class OutboxFixed(Outbox):
 
 
 class Pipeline(Driver, spec="specs/pipeline.spec"):
+    not_checked = ("lines",)
     limit = 4
 
     def setup(self):
@@ -227,6 +238,8 @@ class PipelineFixed(Pipeline):
 
 
 class Saga(Driver, spec="specs/saga.spec"):
+    not_checked = ("lines", "variable:cancelled")
+
     def setup(self):
         create(bookings="trip text PRIMARY KEY, cancelled bool")
 

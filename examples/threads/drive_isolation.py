@@ -7,6 +7,7 @@ from spectrace.testing import Driver, action
 
 
 class Isolation(Driver, spec="specs/anomalies.spec"):
+    not_checked = ("lines",)
     level = "READ COMMITTED"
     aborts = (SerializationFailure,)
 

@@ -6,6 +6,8 @@ from spectrace.testing import Driver, action
 
 
 class Quota(Driver, spec="specs/limited.spec"):
+    not_checked = ("lines",)
+
     def setup(self):
         create(quota="key text PRIMARY KEY, used int")
 

@@ -8,6 +8,7 @@ from spectrace.testing import Driver, action
 
 
 class Pool(Driver, spec="specs/limited.spec"):
+    not_checked = ("variable:granted",)
     switch_in = ("redis.connection",)
 
     def setup(self):

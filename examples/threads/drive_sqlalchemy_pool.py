@@ -8,6 +8,7 @@ from spectrace.testing import Driver, action
 
 
 class Pool(Driver, spec="specs/pool.spec"):
+    not_checked = ("lines", "own_code")  # the locks of the library are under test
     callers = "Client"
     overflow = 1
 

@@ -23,6 +23,8 @@ class Page(MP_Node):
 
 
 class Tree(Driver, spec="specs/tree.spec"):
+    not_checked = ("lines",)
+
     def setup(self):
         create(site_page="id serial PRIMARY KEY, path text UNIQUE, depth int, numchild int")
         execute("INSERT INTO site_page VALUES (0, '0001', 1, 0)")

@@ -41,7 +41,7 @@ def drive(target: str, schedules: int, threads: int = 2, **members):
     with load_driver(str(EXAMPLES / target)) as driver:
         driver = type(driver.__name__, (driver,), members)
         return spectrace.drive(
-            driver, threads=threads, schedules=schedules, shrink=False, saved=False
+            driver, threads=threads, schedules=schedules, shrink=False, saved=False, strict=True
         )
 
 
@@ -53,7 +53,7 @@ def test_an_anomaly_is_found_exactly_where_it_is_documented(anomaly: str, level:
     result = drive(
         f"drive_isolation.py:{anomaly}", schedules if is_prevented else 1000, level=level
     )
-    assert result.verdict == "accept" if is_prevented else is_race(result), result
+    assert result.exit == 0 if is_prevented else is_race(result), result
 
 
 COOKBOOK = ["Payment", "Cache", "JobQueue", "Leader", "Outbox", "Pipeline", "Saga"]
@@ -66,7 +66,7 @@ def test_a_race_is_found_and_its_fix_is_accepted(target: str) -> None:
     result = drive(target, 1000)
     assert is_race(result), result
     fixed = drive(f"{target}Fixed", max(20, result.schedules))
-    assert fixed.verdict == "accept", fixed
+    assert fixed.exit == 0, fixed
 
 
 def test_events_in_memory_are_forgotten() -> None:
@@ -86,7 +86,8 @@ import sys, spectrace
 from spectrace.drivers.process.loading import load_driver
 
 with load_driver(sys.argv[1]) as driver:
-    result = spectrace.drive(driver, threads=2, schedules=SCHEDULES, shrink=False, saved=False)
+    options = dict(threads=2, schedules=SCHEDULES, shrink=False, saved=False, strict=True)
+    result = spectrace.drive(driver, **options)
 print(result)
 sys.exit(result.exit)
 """
@@ -123,4 +124,4 @@ def test_the_pool_of_sqlalchemy_stalls_only_with_overflow() -> None:
     pytest.importorskip("sqlalchemy")
     result = drive("drive_sqlalchemy_pool.py:Pool", 2000, 3)
     assert is_race(result), result
-    assert drive("drive_sqlalchemy_pool.py:NoOverflow", result.schedules, 3).verdict == "accept"
+    assert drive("drive_sqlalchemy_pool.py:NoOverflow", result.schedules, 3).exit == 0

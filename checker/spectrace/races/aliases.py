@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import _thread
 import gc
+import sys
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, suppress
-from types import BuiltinFunctionType, CellType, FunctionType
+from types import BuiltinFunctionType, CellType, FunctionType, ModuleType
 from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext
@@ -31,7 +32,12 @@ EXEMPT_MODULES = {
 def _find_holders(functions: list[Any]) -> Iterator[Any]:
     """Dicts, classes, the cells of closures, and functions with defaults."""
     parts = []
-    for holder in gc.get_referrers(*functions):
+    holders = gc.get_referrers(*functions)
+    if gc.get_freeze_count():  # it does not find frozen objects, so search at least the modules
+        wanted = set(map(id, functions))
+        modules = (vars(x) for x in list(sys.modules.values()) if type(x) is ModuleType)
+        holders += [x for x in modules if not wanted.isdisjoint(map(id, list(x.values())))]
+    for holder in holders:
         if type(holder) is tuple or (type(holder) is dict and "__module__" in holder):
             parts.append(holder)  # only its function or class may change it
         elif type(holder) is dict:

@@ -148,6 +148,7 @@ def _put(task: Task, original: Callable[..., Any], queue: Any, /, *args: Any, **
 
 def _receive(task: Task, original: Any, pipe: Any, /, *args: Any, **kwargs: Any) -> Any:
     receive = partial(original, pipe, *args, **kwargs)
+    note_reading(task, pipe.fileno())
     if not CALL.get(None) or task.is_in_client:
         return receive()
     if not is_readable(pipe, ANSWER_SECONDS):
@@ -237,6 +238,9 @@ SYSTEM_FUNCTIONS: list[Patch] = [(os, "system fork forkpty posix_spawn posix_spa
 
 def _patch() -> ExitStack:
     require_members(Pool, "_map_async")
+    require_members(
+        Connection, "_send_bytes", "_recv_bytes"
+    )  # the public ones may be bound already
     wrappers: list[Patch] = [
         (subprocess.Popen, "__init__", _start_child),
         (subprocess.Popen, "wait communicate", _await_child),
@@ -251,8 +255,8 @@ def _patch() -> ExitStack:
     return wrapping_all(
         [
             *((owner, names, as_known(wrapper)) for owner, names, wrapper in wrappers),
-            (Connection.__base__, "send send_bytes", _send),
-            (Connection.__base__, "recv recv_bytes", _receive),
+            (Connection, "_send_bytes", _send),
+            (Connection, "_recv_bytes", _receive),
             (Queue, "put", _put),
             (SimpleQueue, "put", _put),
             *SYSTEM_FUNCTIONS,

@@ -106,7 +106,7 @@ class Findings:
         return True
 
     def note_shared_memory(self) -> None:
-        if CALL.get(None) and local.task and not (self._traced or local.task.is_in_client):
+        if local.task and local.task.is_under_test and not self._traced:
             remedy = "name the modules that use it in `switch_in`"
             self.add_limit("uses `mmap`, whose reads and writes are no switch", remedy)
 

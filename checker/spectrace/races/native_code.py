@@ -19,7 +19,7 @@ from typing import Any
 from spectrace.core.base.not_checked import NotChecked, Unchecked
 from spectrace.drivers.driver import Driver
 from spectrace.drivers.result import shorten_path
-from spectrace.races.events import CALL, classify_file
+from spectrace.races.events import classify_file
 from spectrace.races.findings import AS_ONE_STEP, Findings, find_package
 from spectrace.races.tasks import local
 
@@ -53,7 +53,7 @@ def stop_profiling() -> None:
 def _profile(findings: Findings, frame: FrameType, event: str, function: Any) -> None:
     if not findings.is_profiling:
         sys.setprofile(None)
-    elif local.task is None or local.task.is_in_client or CALL.get(None) is None:
+    elif local.task is None or not local.task.is_under_test:
         return
     elif event == "c_call":
         if name := _find_extension(function.__module__ or type(function.__self__).__module__):

@@ -105,6 +105,13 @@ class Task:
     """How many system calls of its thread are known to have written, while that is counted."""
     cleanups: dict[Hashable, Callable[[], object]] = field(default_factory=dict)
 
+    @property
+    def is_under_test(self) -> bool:
+        """Does it run code of the calls? A plain thread does not know which call it serves."""
+        if self.is_in_client:
+            return False
+        return CALL.get(None) is not None or (self.number != MAIN and self.scheduler.is_settling)
+
     def can_switch(self, place: Place | None = None) -> bool:
         if self.is_stopped or self.is_released or self.scheduler.findings.is_relay(place):
             return False
