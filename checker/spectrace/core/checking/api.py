@@ -16,9 +16,8 @@ from spectrace.core.base.errors import AuditError, UsageError
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.spec_files import is_tla
 from spectrace.core.checking.auditing.budget import parse_budget
-from spectrace.core.checking.loading import choose_loader
+from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.checking.options import SearchOptions, find_end, loading_within
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.cores import choose_threads
 

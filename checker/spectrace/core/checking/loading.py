@@ -5,7 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from spectrace.core.models.loading.tla_options import LoadOptions, find_tla_options
+from spectrace.core.models.loading.tla_options import LoadOptions as LoadOptions
+from spectrace.core.models.loading.tla_options import PlusCalChoice as PlusCalChoice
+from spectrace.core.models.loading.tla_options import TlaKeywords as TlaKeywords
+from spectrace.core.models.loading.tla_options import find_tla_options
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.model import Model
 

@@ -14,10 +14,9 @@ from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.checking.loading import choose_loader
+from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.checking.options import find_end, loading_within, shorten_limits
 from spectrace.core.engines.results import Limits, Trace
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.models.outcomes import ScenarioOutcome
 from spectrace.core.models.presenter import Presenter
 from spectrace.core.report import text as report

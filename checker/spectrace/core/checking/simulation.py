@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Literal, Unpack
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
 from spectrace.core.checking.interface import C, CheckedModel, make_report
-from spectrace.core.checking.loading import choose_loader
+from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.checking.options import SearchOptions, find_end, loading_within
 from spectrace.core.checking.simulation_result import Simulation as Simulation
 from spectrace.core.checking.walk_options import (
@@ -23,7 +23,6 @@ from spectrace.core.checking.walk_options import (
     validate_weights,
 )
 from spectrace.core.engines.results import Limits
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.system.cores import count_cores
 

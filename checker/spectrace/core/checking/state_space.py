@@ -12,10 +12,9 @@ from typing import Any, NamedTuple, Unpack, overload
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.thread_stack import deepen_methods
-from spectrace.core.checking.loading import AnySpec, choose_loader
+from spectrace.core.checking.loading import AnySpec, LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.engines.results import State, Step
 from spectrace.core.models.graph import StateGraph
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.models.opening import make_table
 from spectrace.core.models.presenter import Presenter
 from spectrace.core.models.search import search_breadth_first

@@ -14,9 +14,9 @@ from spectrace.core.base.escaping import one_line
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked
 from spectrace.core.checking import ci_reports
+from spectrace.core.checking.loading import LoadOptions, PlusCalChoice
 from spectrace.core.checking.testing import Case, run_cases
 from spectrace.core.engines.results import Limits, Progress
-from spectrace.core.models.loading.tla_options import LoadOptions, PlusCalChoice
 from spectrace.core.report.account import intend
 from spectrace.core.report.text import BAD, DIM, DOUBT, GOOD, format_count
 from spectrace.core.system.clocks import perf_counter

@@ -21,11 +21,10 @@ from spectrace.core.base.stops import STOPS, format_bugs
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.checking.auditing.budget import Budget
 from spectrace.core.checking.interface import CheckedModel, ModelTest, make_report
-from spectrace.core.checking.loading import choose_loader
+from spectrace.core.checking.loading import LoadOptions, choose_loader
 from spectrace.core.checking.options import SearchOptions, find_end, loading_within
 from spectrace.core.checking.search import check_model
 from spectrace.core.engines.results import Limits, Progress, Result, Verdict
-from spectrace.core.models.loading.tla_options import LoadOptions
 from spectrace.core.report import text as report
 from spectrace.core.report.account import ASKED_ELSEWHERE
 from spectrace.core.report.expectations import find_mismatches, get_count, verdict_of
