@@ -2,7 +2,7 @@
 
     python benchmarks/drive.py [speed] [bugs] [--seeds N]
 
-The bugs are those of the asyncio shard handoff in tests/driving/. Hypothesis tests the same code in
+The bugs are those of the asyncio shard handoff in tests/drivers/. Hypothesis tests the same code in
 the same run, with a `RuleBasedStateMachine` that has the spec's guards and properties.
 """
 
@@ -22,7 +22,7 @@ from measuring import measure
 import spectrace
 from spectrace.testing import Driver, action
 
-sys.path.insert(0, str(Path(__file__).parent.parent / "tests" / "driving"))
+sys.path.insert(0, str(Path(__file__).parent.parent / "tests" / "drivers"))
 
 MAX_STEPS = 20_000  # after which Hypothesis gives up
 REPEATS = 3

@@ -21,7 +21,7 @@ from random import Random
 from measuring import measure
 from tools import spectrace_command
 
-STORE = Path(__file__).resolve().parents[1] / "tests" / "conformance" / "isolation_histories.py"
+STORE = Path(__file__).resolve().parents[1] / "tests" / "histories" / "isolation_histories.py"
 EXPECTED = {"read-committed": "ACCEPT", "snapshot-isolation": "ACCEPT", "serializable": "REJECT"}
 
 

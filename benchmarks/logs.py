@@ -26,7 +26,7 @@ import spectrace
 from spectrace.core.engines.python.compiled import CompiledInstance
 from spectrace.core.spec.typed.values import Id, Rec
 
-HANDOFF = Path(__file__).parent.parent / "tests/driving/handoff.spec"
+HANDOFF = Path(__file__).parent.parent / "tests/drivers/handoff.spec"
 HANDOFF_BINDING = """
 sizes = { Worker = ["Worker1", "Worker2", "Worker3"], max_epoch = { max = "epoch", plus = 1 } }
 names = { self = "Worker = node if node != 'Coordinator' else null", w = "Worker = w" }

@@ -12,6 +12,7 @@ from collections.abc import Generator
 from contextlib import suppress
 from pathlib import Path
 
+import command_fixtures
 import pytest
 import skips
 from hypothesis import core
@@ -55,6 +56,7 @@ def audits_ignore_the_clock(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(skips)
+    config.pluginmanager.register(command_fixtures)
     if config.option.collectonly:  # then no snapshot is used
         config.option.disable_unused_snapshots = True
 

@@ -1,7 +1,12 @@
-"""Runs specs as clusters. `runtime` executes any runnable spec; the package of a protocol adds
-what its spec leaves open.
+"""Runs specs as clusters: `run`, `client` and `compare`.
 
+    spec ─ local_instance.py ─▶ the steps of one node ─ runtime/ ─▶ real or simulated nodes
+    nodes ─▶ record ─ records/ ─▶ the verdict of `validate`; compare/ measures simulated runs
+
+`runtime` executes any runnable spec, and a module in protocols/ adds what its spec leaves open.
 `spectrace_impl` imports `spectrace`, never the other way round.
+
+Tests: python -m pytest tests/impl
 
 PYTEST_DONT_REWRITE: else pytest warns if a program has imported this package before it starts.
 """

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import random
-import sys
 from itertools import islice
 from pathlib import Path
 
 import pytest
+from models import Dice, Impossible, write
 
 import spectrace
 from spectrace.core.base.errors import BindError
@@ -25,9 +25,6 @@ from spectrace.core.spec.semantics.interpreter import (
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.spec.typed.types import BOOL
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
-from models import Dice, Impossible, write
 
 QUORUM = """
 sort Item

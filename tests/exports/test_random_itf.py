@@ -8,12 +8,11 @@ from __future__ import annotations
 import json
 import random
 import re
-import sys
-from pathlib import Path
 from typing import Any
 
 import pytest
 from hypothesis.errors import UnsatisfiedAssumption
+from models import attempted
 from tiers import chunks
 
 import spectrace
@@ -22,9 +21,6 @@ from spectrace.core.base.source import Source
 from spectrace.core.report.trace import read_frames, states_from_itf, to_itf
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
-from models import attempted
 
 TOKEN = re.compile(r"\w+|->|<<|>>|\S")
 

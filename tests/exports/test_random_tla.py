@@ -7,12 +7,12 @@ from __future__ import annotations
 
 import os
 import random
-import sys
 from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, Phase, given, reject, seed, settings
 from hypothesis import strategies as st
+from models import attempted
 from test_tla import agree, is_in_same_level, read_back, run_tlc
 from tiers import chunks
 from tlc import jar
@@ -25,9 +25,6 @@ from spectrace.core.report.export import Exporter, ExportError
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.instance import Instance
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
-from models import attempted
 
 MAX_STATES = 5_000
 SEED = int(os.environ.get("SPECTRACE_SEED", "0"))

@@ -7,12 +7,12 @@ every operator.
 from __future__ import annotations
 
 import dataclasses
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
+from test_constructs import SPECS
 from test_tla import agree, compare, run_tlc
 from tlc import jar
 
@@ -25,9 +25,6 @@ from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.language.parsing.parse import parse
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.operators import TABLE
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
-from test_constructs import SPECS
 
 TEXTS = {
     p.stem: p.read_text(encoding="utf-8")

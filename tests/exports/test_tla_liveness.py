@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import os
 import re
-import sys
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from test_liveness import agree, circling_text, passing_text, small
+from test_nested_liveness import load, measure_lassos, nested_text
 from test_tla import run_tlc
 from tiers import chunks
 from tlc import jar
@@ -21,10 +22,6 @@ from spectrace.core.base.source import Source
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.operators.table import apply
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
-from test_liveness import agree, circling_text, passing_text, small
-from test_nested_liveness import load, measure_lassos, nested_text
 
 SEED, SPECS = (
     int(os.environ.get(f"SPECTRACE_{name}", default))

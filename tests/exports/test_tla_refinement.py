@@ -6,18 +6,15 @@ SPECTRACE_SEED (a number) selects other specs, and SPECTRACE_SPECS sets how many
 from __future__ import annotations
 
 import os
-import sys
 from pathlib import Path
 
 import pytest
+from test_refinement import load, pair
 from test_tla import run_tlc
 from tiers import chunks
 from tlc import jar
 
 from spectrace.core.spec.semantics.refinement import find_fairness_violation, find_violation
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
-from test_refinement import load, pair
 
 SEED, SPECS = (
     int(os.environ.get(f"SPECTRACE_{name}", default))

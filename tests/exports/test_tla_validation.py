@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 import re
-import sys
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
@@ -17,6 +16,7 @@ from random import Random
 from typing import Any, NamedTuple
 
 import pytest
+from models import Dice, Impossible, write
 from shipped import load
 from tiers import chunks, long
 from tlc import printed
@@ -31,9 +31,6 @@ from spectrace.core.report.export.names import module_name
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.model import Model
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / "engines"))
-from models import Dice, Impossible, write
 
 pytestmark = pytest.mark.slow
 

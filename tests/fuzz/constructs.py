@@ -74,7 +74,7 @@ OTHER_FLAGS = {  # those of `check` and `prove` that no mode stands for
     "--instance": "a generated spec has one instance, and the rewrites move items into it",
     "--time-limit": "every proof has one; for `check` the result would depend on the clock",
     "--timeout": "the result would depend on the clock",
-    "--ray": "a cluster takes seconds to start; tests/engines/test_spread.py compares the search",
+    "--ray": "a cluster takes seconds to start; tests/distributed/test_spread.py compares the search",
     "--no-swarm": "the walks of `check` start by the clock; the mode `swarm` runs them alone",
     "--seed": "as for --no-swarm",
     "--follow": "it repeats the check; test_edits.py draws the edits",

@@ -7,7 +7,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
-from engines.agreement import renamed, renamings
+from agreement import renamed, renamings
 
 import spectrace
 from spectrace.core.engines.python.explore import state_key

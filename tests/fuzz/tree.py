@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 
-from engines.open_specs import WORDS
+from open_specs import WORDS
 
 from fuzz import naming
 from spectrace.core.spec.typed.operators import CALLS

@@ -11,4 +11,8 @@ TLA+ has shares of its own (tla/), with the same coordinator and workers.
 
 Specs are sent as pickles. Ray itself uses pickle, so whoever has the cluster's ports and token can
 already run code there.
+
+This part extends the search, so it may import the internals of the core.
+
+Tests: python -m pytest tests/distributed
 """

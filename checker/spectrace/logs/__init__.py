@@ -1,19 +1,22 @@
-"""Checks an implementation's logs, records and histories against a spec.
+"""Checks the logs of an implementation against a spec: `validate`, `watch`, `extract`, `mutate`.
 
-Each subpackage imports only those listed before it:
+    file ─ files/ ─▶ lines ─ events/ ─▶ events ─ validation/ ─▶ verdict ─ diagnosis/ ─▶ report
 
-logs        log files: encodings, layouts, lines
+Each package imports only those listed before it:
+
+files       log files: encodings, layouts, lines
 events      lines as events in one order, as a binding or a file of rules describes them
-objects     histories of clients against a sequential object: linearizability
-isolation   histories of transactions against an isolation level
-validation  logs against a spec, by a binding
+compiled    a `.spec` instance as Python code that takes one given step
+validation  the search for a behaviour of the spec that explains the events
 watching    steps of running code, as they happen
 diagnosis   why a log is rejected
 guessing    a first binding for a log
 mutation    small changes of a log: how many are rejected
-spec        what only `.spec` offers: types, messages, footprints, records of `spectrace run`
+spec        what only `.spec` offers: types, messages, footprints
 tla         what TLA+ needs: constants from the log, and lines without a binding
 api         the library functions and their results
+
+Tests: python -m pytest tests/logs
 """
 
 from spectrace.logs.files.event_log import EventLog

@@ -1,1 +1,10 @@
-"""Races."""
+"""Finds races: `drive --threads` overlaps the calls of a driver, and the spec is the judge.
+
+    spec ─ scenarios.py ─▶ calls ─ scheduler.py ─▶ one schedule ─ judge.py ─▶ result.py
+
+runner.py repeats this with other seeds. Real threads run one at a time. They may switch wherever a
+patch says so: at locks (primitives.py), lines (lines.py), sockets, files and databases (clients/).
+Users import the public names from `spectrace.testing.concurrent`.
+
+Tests: python -m pytest tests/races
+"""

@@ -1,6 +1,6 @@
 // Checks that the grammar highlights exactly the words that the parser reads as keywords.
 // SPECTRACE_TOKENS is the path of a file with the parser's tokens for each shipped spec.
-// tests/editor/test_vscode.py writes it.
+// tests/editors/test_vscode.py writes it.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

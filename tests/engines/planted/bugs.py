@@ -6,8 +6,8 @@ misses it. If its line changes, plant the same mistake in the new line.
 
 from typing import NamedTuple
 
-SPEC = "engines.native.codegen"
-TLA = "engines.native.tla"
+SPEC = "core.engines.native.codegen"
+TLA = "core.engines.native.tla"
 
 
 class Bug(NamedTuple):
@@ -63,28 +63,32 @@ SYMMETRY = {
 
 REDUCTION = {
     "properties do not tell local states apart": Bug(
-        "engines.reduction.classes", "in visible_positions), residues", "in visible_positions), ()"
+        "core.engines.reduction.classes",
+        "in visible_positions), residues",
+        "in visible_positions), ()",
     ),
     "a message is useful only if it can be received now": Bug(
-        "engines.reduction.classes", "worklist = list(range(len(masks)))", "worklist = []"
+        "core.engines.reduction.classes", "worklist = list(range(len(masks)))", "worklist = []"
     ),
     "a message counts as sent in the whole class": Bug(
-        "engines.reduction.classes", "sent_in_class[c] &= ", "sent_in_class[c] = "
+        "core.engines.reduction.classes", "sent_in_class[c] &= ", "sent_in_class[c] = "
     ),
     "refining the classes stops early": Bug(
-        "engines.reduction.classes", "max(finer) == max(self.of)", "max(finer) <= max(self.of) + 2"
+        "core.engines.reduction.classes",
+        "max(finer) == max(self.of)",
+        "max(finer) <= max(self.of) + 2",
     ),
     "steps that send different messages are alike": Bug(
-        "engines.reduction.classes", "received, newly_sent, target_c", "received, 0, target_c"
+        "core.engines.reduction.classes", "received, newly_sent, target_c", "received, 0, target_c"
     ),
     "messages that a property reads are dropped": Bug(
-        "engines.reduction.build", "hidden - observed.queried - ", "hidden - "
+        "core.engines.reduction.build", "hidden - observed.queried - ", "hidden - "
     ),
     "a copy of a process uses the messages of the first": Bug(
-        "engines.reduction.build", "frozenset(map(rename, useful))", "useful"
+        "core.engines.reduction.build", "frozenset(map(rename, useful))", "useful"
     ),
     "the table of useful messages has the wrong word": Bug(
-        "engines.native.reduction_tables",
+        "core.engines.native.reduction_tables",
         "at = slot.shift + rank(m.full, x)",
         "at = rank(m.full, x)",
     ),
@@ -92,13 +96,15 @@ REDUCTION = {
 
 PACKING = {
     "a number lacks a bit": Bug(
-        "spec.lower.layout", "(n - 1).bit_length()", "(n - 2).bit_length()"
+        "core.spec.lower.layout", "(n - 1).bit_length()", "(n - 2).bit_length()"
     ),
     "a length lacks a bit": Bug(
-        "spec.lower.layout", "count = cap.bit_length()", "count = (cap - 1).bit_length()"
+        "core.spec.lower.layout", "count = cap.bit_length()", "count = (cap - 1).bit_length()"
     ),
-    "a word has 65 bits": Bug("spec.lower.layout", "u + bits <= WORD)", "u + bits <= WORD + 1)"),
-    "fields overlap by a bit": Bug("spec.lower.layout", "at += b\n", "at += b - (b > 2)\n"),
+    "a word has 65 bits": Bug(
+        "core.spec.lower.layout", "u + bits <= WORD)", "u + bits <= WORD + 1)"
+    ),
+    "fields overlap by a bit": Bug("core.spec.lower.layout", "at += b\n", "at += b - (b > 2)\n"),
     "a slice keeps the bits behind it": Bug(
         f"{SPEC}.values.operators", "fn.and_(elements, mask)", "elements"
     ),
@@ -136,10 +142,12 @@ MEMOS = {
     "footprints share their slots": Bug(f"{SPEC}.memos", "SCREEN_WORDS, i))", "SCREEN_WORDS))"),
     "a group keeps its first footprint": Bug(f"{SPEC}.memos", "masks = union", "masks = group"),
     "a footprint has the first entry of a map": Bug(
-        "spec.lower.footprints", "array.at(rank(t.key, key.value))", "array.at(0)"
+        "core.spec.lower.footprints", "array.at(rank(t.key, key.value))", "array.at(0)"
     ),
     "a footprint has one element of a set": Bug(
-        "spec.lower.footprints", "for i in _ranks(t.elem, x):", "for i in [min(_ranks(t.elem, x))]:"
+        "core.spec.lower.footprints",
+        "for i in _ranks(t.elem, x):",
+        "for i in [min(_ranks(t.elem, x))]:",
     ),
     "one reader of the same variables is woken": Bug(
         f"{SPEC}.predicates", "readers.get(masks, 0) | 1 << k", "1 << k"
@@ -193,7 +201,9 @@ CODE = {
         f"{SPEC}.values.operators", "fn.mul(a_length, shape", "fn.mul(b_length, shape"
     ),
     "a split quantifier skips the last value": Bug(
-        "spec.lower.footprints", "in values(q.domain.attr):", "in list(values(q.domain.attr))[:-1]:"
+        "core.spec.lower.footprints",
+        "in values(q.domain.attr):",
+        "in list(values(q.domain.attr))[:-1]:",
     ),
     "< in TLA+ is <=": Bug(
         f"{TLA}.expressions",

@@ -165,7 +165,11 @@ def classify(model, area, bug):
 def main(tries_all):
     for module in ("spec.audit", "tla.audit"):  # imported once, and not in each child
         importlib.import_module(f"spectrace.core.checking.{module}")
-    for module in ("checking.spec.loader", "checking.tla.loader", "engines.native.codegen.compile"):
+    for module in (
+        "core.checking.spec.loader",
+        "core.checking.tla.loader",
+        "core.engines.native.codegen.compile",
+    ):
         importlib.import_module(f"spectrace.{module}")
     listed = {} if tries_all else json.loads(WRONG.read_text())
     wrong = {}

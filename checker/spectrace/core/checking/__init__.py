@@ -8,6 +8,5 @@ A `check` passes through the same modules in both languages:
    may be saved (saving.py), and its `holds` is audited (auditing/).
 
 `simulate` (simulation.py), `test` (testing.py, test_results.py) and `scenario` (scenario_api.py)
-load and use a model in the same way. spec/ and tla/ implement the interface. Only `.spec` files
-have `weaken` (mutants/), and searches on several machines (distributed/).
+load and use a model in the same way. spec/ and tla/ implement the interface.
 """

@@ -1,7 +1,7 @@
 """`spectrace completion`: shell scripts that complete commands, flags, specs and instances.
 
 The scripts call `spectrace` with the words so far and `_SPECTRACE_COMPLETE` set;
-tools/completion.py finds the candidates.
+candidates.py finds the candidates.
 """
 
 from __future__ import annotations

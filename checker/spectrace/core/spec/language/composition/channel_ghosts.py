@@ -4,7 +4,7 @@
 counts those that q has received. They exist if the lemma file names one of them.
 
 Invariant: without losses, duplicates and forgeries, the fifo channel from p to q is the log from
-its head onwards. A proof for any size relies on this (engines/smt/unbounded/channels.py).
+its head onwards. A proof for any size relies on this (proofs/smt/unbounded/channels.py).
 """
 
 from __future__ import annotations

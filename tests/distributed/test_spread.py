@@ -14,7 +14,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from test_search import lattice, successors, two_phase_kernel
+from engines.test_search import lattice, successors, two_phase_kernel
 
 from spectrace.core.engines.native.searching import blockfile, external, worker
 from spectrace.core.engines.native.searching.checkpoint import SearchFolder

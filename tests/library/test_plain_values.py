@@ -1,7 +1,6 @@
 """Drivers, `watch`, `validate` and histories read plain values alike."""
 
 import enum
-import json
 import random
 import uuid
 from collections import Counter, deque, namedtuple
@@ -12,6 +11,7 @@ from types import SimpleNamespace
 
 import numpy as np
 import pytest
+from sequential_calls import write_calls
 from tiers import long
 
 import spectrace
@@ -152,12 +152,6 @@ def read_by_watcher(model, folder, value, form):
     except spectrace.Rejection as rejection:
         return "refuse" if rejection.data()["kind"] == "unreadable" else "reject"
     return watcher.verdict
-
-
-def write_calls(folder, *calls):
-    lines = [{**call, "start": 2 * i, "end": 2 * i + 1} for i, call in enumerate(calls)]
-    (folder / "log").write_text("".join(json.dumps(x, default=list) + "\n" for x in lines))
-    return folder / "log"
 
 
 def read_by_validate(model, folder, value, form):

@@ -6,13 +6,13 @@ from collections import Counter
 from itertools import product
 
 import pytest
+from sequential_calls import write_calls
 from tiers import long
 
 import spectrace
 from spectrace.histories.isolation.anomalies import LEVELS
 
 from .isolation_histories import draw_history, satisfies, write_history
-from .test_plain_values import write_calls
 
 BOTH = pytest.mark.parametrize("level", [None, "serializable"])
 WRITE = {"op": "txn", "value": [["w", "x", 1]]}

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from code_blocks import read_blocks
 
-PAGE = Path(__file__).parents[2] / "docs" / "how-to" / "watch.md"
+PAGE = Path(__file__).parents[3] / "docs" / "how-to" / "watch.md"
 
 
 @pytest.fixture

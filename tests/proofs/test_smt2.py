@@ -8,10 +8,11 @@ import pytest
 import z3
 from other_solver import cvc5_confirms
 
+from spectrace.core.authoring.export import export
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.errors import UnsupportedError, UsageError
 from spectrace.proofs.api import prove
-from spectrace.proofs.export_api import export, export_smt2
+from spectrace.proofs.export_api import export_smt2
 
 
 def z3_answer(text: str) -> str:

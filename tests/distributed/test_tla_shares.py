@@ -11,8 +11,8 @@ from types import SimpleNamespace
 
 import pytest
 from random_tla import RandomTla
-from test_tla_disk import BARE, MESSAGES, REDUCED, check, draw_config, explore
 from tiers import chunks
+from tla.test_tla_disk import BARE, MESSAGES, REDUCED, check, draw_config, explore
 from tla_text import module_text
 
 from spectrace.core.base.errors import UsageError
