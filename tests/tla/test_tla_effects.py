@@ -14,6 +14,7 @@ from tla_text import evaluator_for, module_text
 import spectrace
 from spectrace.core.checking import early_liveness
 from spectrace.core.checking.tla import temporal
+from spectrace.core.engines.native.tla.fallback import Fallback
 from spectrace.core.engines.native.tla.run import TlaExploration
 from spectrace.core.tla.effects import EffectRule
 
@@ -42,7 +43,7 @@ NEWER_THAN_TLC = [
 INEXACT = [
     "(TLCSet(1, TLCGet(1) + 1) /\\ TLCGet(1) > 0)",
     "TLCGetAndSet(1, +, 1, 0) >= 0",
-    "(TLCSet(2, y) /\\ TLCGetOrDefault(2, 0) = y)",
+    "(TLCSet(5, y) /\\ TLCGetOrDefault(5, 0) = y)",
     'TLCGet("level") >= 0',
     'TLCGet("distinct") >= 0',
     'TLCGet("queue") >= 0',
@@ -254,11 +255,10 @@ def test_exact_effects_give_the_verdict_of_tlc(chunk: int, tmp_path: Path, monke
         saved = tmp_path / f"saved{seed}"
         with monkeypatch.context() as patch:
             patch.setattr(temporal.TemporalCheck, "_build_reference_graph", refuse)
-            if seed % 4 < 2:
+            is_resumed = seed % 4 < 2 and reference.depth > 1
+            if is_resumed:
                 spectrace.check(path, save=saved, max_depth=1, early_liveness=False)
-            result = spectrace.check(
-                path, engine="compiled", resume=saved if seed % 4 < 2 else None
-            )
+            result = spectrace.check(path, engine="compiled", resume=saved if is_resumed else None)
         assert (result.exit, result.engine, list_undecided(result)) == (expected, "native", [])
         assert seed % 2 or result.distinct_states == reference.distinct_states
     assert exits <= {0, 13} and (chunk or len(exits) == 2)
@@ -322,6 +322,24 @@ def test_endless_walks_are_checked_from_the_first(tmp_path: Path, monkeypatch) -
     path = write(tmp_path, CYCLE.replace("STEP", "TRUE"), "SPECIFICATION Spec PROPERTY Leaves")
     run = spectrace.tlc(["-Dtlc2.TLC.stopAfter=600", "-simulate", "-depth", "9", path])
     assert run.exit == 13 and int(re.search(r"(\d+) traces generated", str(run))[1]) < 10_000
+
+
+@pytest.mark.slow(drafts=True)
+def test_steps_are_taken_again_without_their_effects(tmp_path: Path, monkeypatch) -> None:
+    """Each request to exit calls Python, and after a time limit every step would make one."""
+    requests = []
+    evaluate = Fallback._evaluate_unit
+
+    def count(self, context, unit):
+        requests.append(unit)
+        return evaluate(self, context, unit)
+
+    monkeypatch.setattr(Fallback, "_evaluate_unit", count)
+    body = CYCLE.replace("STEP", 'TLCSet("exit", n = 3)') + '\nStop == TLCSet("exit", n = 4)'
+    for claim in ("", "PROPERTY Returns"):
+        path = write(tmp_path, body, f"SPECIFICATION Spec CONSTRAINT Stop {claim}")
+        assert spectrace.check(path, engine="compiled").stopped_by == "exit"
+    assert len(requests) == 2 * 2
 
 
 @pytest.mark.slow(drafts=True)

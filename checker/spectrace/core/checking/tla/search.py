@@ -278,7 +278,8 @@ def complete_search(
         result.omit(*draws)
     if is_whole and not result.distinct_states:
         reason = "there is no initial state within the constraints, so nothing was explored"
-        _omit_states(result, reason, "weaken them, or correct the initial predicate")
+        remedy = "weaken them, or correct the initial predicate"
+        result.omit(NotChecked(Unchecked.STATES, "states", reason, remedy, warning=reason))
     elif is_whole and (unused := [name for name, times in result.fired.items() if not times]):
         result.warnings.append(f"never enabled: {', '.join(unused)}")
     has_passed = conclusion.failure is None and result.stopped_by in (None, "exit")
@@ -311,7 +312,3 @@ def check_postconditions(evaluator: Evaluator) -> Failure | None:
         except EvaluationError as error:
             return Failure("postcondition", formula=formula, error=error)
     return None
-
-
-def _omit_states(result: Result, reason: str, remedy: str) -> None:
-    result.omit(NotChecked(Unchecked.STATES, "states", reason, remedy, warning=reason))

@@ -184,8 +184,8 @@ class TemporalCheck:
             return TemporalOutcome(stopped_by="interrupt")
 
     def run(self, searched: TlaSearchResult | TlaExploration, may_compile: bool) -> TemporalOutcome:
-        is_reference = isinstance(searched, TlaSearchResult)
-        has_edges = not self.has_symmetry and (is_reference or searched.is_sequential)
+        is_recorded = isinstance(searched, TlaSearchResult) or searched.is_sequential
+        has_edges = is_recorded and not self.has_symmetry
         if not (self.model.temporal_properties and (has_edges or self.rule.has_fixed_graph)):
             return TemporalOutcome()
         fairness, properties = self._translate_all()

@@ -124,16 +124,9 @@ class TlaGraph:
             empty = [column[:0] for column in columns]
             return self._collect_chunk(states, enlarge(empty, degree * len(states)))
 
-        # The steps were taken before, so they print and write nothing now.
-        fallback = self._machine.fallback
-        evaluator = fallback.evaluator
-        fallback.evaluator = evaluator.copy(quiet=True) if self._machine.has_effects else evaluator
-        try:
-            with self._watching(len(self._rows)):
-                whole = EdgeChunk(self.ends, columns)
-                done = join_edges(self._partition.pool, whole, collect, self._end_round)
-        finally:
-            fallback.evaluator = evaluator
+        with self._machine.erase_effects(), self._watching(len(self._rows)):
+            whole = EdgeChunk(self.ends, columns)
+            done = join_edges(self._partition.pool, whole, collect, self._end_round)
         if is_whole and done < len(self.ends) - 1:
             raise NotCompilable("the steps from a state are not the same each time")
         self.ends[done:] = self.ends[done]

@@ -38,6 +38,7 @@ from spectrace.core.engines.native.tla.rewriting import Rewriter
 from spectrace.core.engines.native.tla.units import ACTION_NUMBER, Goal, Mode, Units
 from spectrace.core.system.cores import count_cores
 from spectrace.core.system.memory import UNLIMITED, address_space_left
+from spectrace.core.tla.effects import EffectRule, list_terms
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.expressions import literal_value
@@ -331,6 +332,27 @@ class Machine:
         ]
         self._linker.compile_pending()
         return [unit.number for unit in units]
+
+    @contextmanager
+    def erase_effects(self) -> Iterator[None]:
+        """A block for taking steps again, in which they print, count and write nothing."""
+        words = self.heap.words
+        evaluator = self.fallback.evaluator
+        plain = EffectRule(self.model).plain
+        bounds = {h.CONSTRAINT: plain.constraints, h.STEP_CONSTRAINT: plain.action_constraints}
+        units = {field: words[field] for field in (h.STEPS, *bounds)}
+        try:
+            if self.has_effects and plain.next:
+                self.fallback.evaluator = evaluator.copy(quiet=True)
+                words[h.STEPS] = self.add_actions([plain.next])[0]
+                for field, formulas in bounds.items():
+                    conjunction = make(Kind.AND, *list_terms(*formulas))
+                    words[field] = self.add_formulas([conjunction])[0] if formulas else 0
+            yield
+        finally:
+            self.fallback.evaluator = evaluator
+            for field, unit in units.items():
+                words[field] = unit
 
     def optimise(self) -> None:
         """Optimises the code that has been busy, if there is enough of it."""
