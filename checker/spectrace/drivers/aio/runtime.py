@@ -212,7 +212,7 @@ class Runtime:
             elif inspect.isawaitable(result):
                 result = _await(result)
             else:
-                self.steps_with_values.add(self.scope.step)
+                self.steps_with_values.add(self.scope.step or "")
         if type(result) is CoroutineType:
             name = self._name_of(result)
             task = self._start(result)
@@ -222,7 +222,7 @@ class Runtime:
             if task.done() and not task.cancelling():
                 refuse_generator(value := _result_of(task))
                 if value is not None:
-                    self.steps_with_values.add(self.scope.step)
+                    self.steps_with_values.add(self.scope.step or "")
         elif (loop.callbacks or loop.timers) and self._driver.settle:
             self._settle()
         if loop.tasks or self.scope.errors:
