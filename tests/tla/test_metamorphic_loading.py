@@ -209,6 +209,14 @@ def test_a_built_in_module_exports_the_definitions_of_a_file(tmp_path: Path) -> 
     assert list_values(tmp_path, ["SequencesExt"], "Range(x)", "Range(n) == n")[0] == [1, 2, 3]
 
 
+def test_a_spec_may_have_the_name_of_a_community_module(tmp_path: Path) -> None:
+    write_modules(tmp_path, {"Functions": "CONSTANT N\nRange(f) == N"})
+    assert list_values(tmp_path, ["SequencesExt"], "Cardinality(Range(<<x>>))")[0] == [1, 1, 1]
+    write_modules(tmp_path, {"Functions": "Range(f) == 1\nRange(f) == 2"})
+    with pytest.raises(SpecErrors, match="`Range` is already defined"):
+        list_values(tmp_path, [*BASIC, "Functions"], "1")
+
+
 def test_two_built_in_modules_with_one_name_give_a_warning(tmp_path: Path) -> None:
     call = CALLS["U!Path"][1].replace("U!", "")
     values, warnings = list_values(tmp_path, ["UndirectedGraphs", "Graphs"], call)

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.escaping import printable
 
 
 class Mismatch(AssertionError):
@@ -34,7 +35,7 @@ class DriverError(UsageError):
     """The driver does not fit its spec: a missing method, a wrong name, a value's wrong shape."""
 
     def __str__(self) -> str:
-        return f"{self.text}\nhint: {self.hint}" if self.hint else self.text
+        return printable(f"{self.text}\nhint: {self.hint}" if self.hint else self.text)
 
 
 def describe_exception(error: BaseException) -> str:

@@ -54,7 +54,7 @@ class Failure:
     """`file:line` of that exception, or else of the driver's method for the last step."""
 
     def lines(self) -> list[str]:
-        lines = [self.text]
+        lines = self.text.split("\n")  # it may end with a program's stderr
         if self.expected is not None:
             lines += [f"    expected: {self.expected}", f"    actual:   {self.actual}"]
         return lines

@@ -43,7 +43,7 @@ def limit_json(text: AnyStr) -> AnyStr:
     if len(text) <= MAX_NESTING:
         return text
     data = text.encode(errors="replace") if isinstance(text, str) else text
-    if len(data.translate(None, b"[{")) >= len(data) - MAX_NESTING:
+    if data.count(b"[") + data.count(b"{") <= MAX_NESTING:
         return text
     marks = data.replace(b"\\\\", b"").replace(b'\\"', b"").translate(_STEPS, _OTHER_BYTES)
     outside_strings = b"".join(marks.replace(b'""', b"").split(b'"')[::2])

@@ -156,11 +156,9 @@ class ModuleLoader:
         exported = builtins.exported_by(name).values()
         # As in TLC, a built-in module extends the user's copies of other ones.
         others = {builtin.module for builtin in exported} - {name, *self._open}
-        copies = {
-            other: self.find(replace(reference, name=other)).exports
-            for other in sorted(others - builtins.STANDARD_MODULES)
-            if self._read(other)
-        }
+        supplied = filter(self._read, sorted(others - builtins.STANDARD_MODULES))
+        loaded = [self.find(replace(reference, name=other)) for other in supplied]
+        copies = {other.name: other.exports for other in loaded if not other.declarations}
         for builtin in exported:
             copy = copies.get(builtin.module, {}).get(builtin.name)
             module.exports[builtin.name] = copy or self.get_native(builtin)

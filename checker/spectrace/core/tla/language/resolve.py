@@ -127,7 +127,7 @@ class Resolver:
     def add(self, symbol: Symbol, is_local: bool = True) -> None:
         known = self.scope.get(symbol.name)
         if known and known is not symbol:
-            if not _may_be_shadowed(known, self.module.fixed_modules):
+            if not _may_be_shadowed(known, self.module.fixed_modules) or known in self.module.units:
                 assert symbol.location is not None
                 message = f"`{symbol.name}` is already defined {_describe_origin(known)}"
                 raise errors.error(errors.DECLARED_TWICE, message, symbol.location, "rename one")
