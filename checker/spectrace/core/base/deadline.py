@@ -25,7 +25,7 @@ from spectrace.core.system.memory import memory_in_use
 
 RETRY_SECONDS = 0.02  # until the next alarm, if the block continues after its limit
 DEFER_SECONDS = 0.0005  # until the next alarm, if this one could not raise its exception
-MIN_LOADING_SECONDS = 3
+MIN_LOADING_SECONDS = 5
 MEMORY_INTERVAL = 0.05  # seconds between checks of the memory
 
 # Python ignores exceptions in these functions (`cb`: in importlib), or wraps them in another.
