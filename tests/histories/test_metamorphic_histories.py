@@ -12,7 +12,19 @@ import pytest
 import spectrace
 
 SEEDS = [*range(36), *(pytest.param(n, marks=pytest.mark.long) for n in range(36, 1000))]
-WORDS = ["shard", "seen", "version", "zone", "got", "status_code", "session", "id", "path", "ts"]
+WORDS = [
+    "shard",
+    "seen",
+    "version",
+    "zone",
+    "got",
+    "status_code",
+    "session",
+    "id",
+    "path",
+    "ts",
+    "phase",
+]
 SPEC = """protocol total
 var total: 0..99 = 0
 action Add(d: 1..3, result: 0..99)
@@ -165,3 +177,11 @@ def test_an_object_leaves_its_properties_and_spare_arguments(tmp_path: Path) -> 
     (tmp_path / "history").write_text(f"{json.dumps(header)}\n{json.dumps(line)}")
     entries = spectrace.linearizable(tmp_path / "history", spec).not_checked
     assert [(x.subject, x.intended) for x in entries] == [("Zero", True), ("args.times", False)]
+
+
+def test_the_fields_around_a_history_and_an_unknown_status_are_listed(tmp_path: Path) -> None:
+    call = {"process": 0, "type": "invoke", "f": "write", "value": 1}
+    lines = [call, {**call, "type": "ok", "status": "buffered"}]
+    (tmp_path / "history").write_text(json.dumps({"history": lines, "initial": 5}))
+    entries = spectrace.linearizable(tmp_path / "history").not_checked
+    assert [entry.subject for entry in entries] == ["initial", "status"]

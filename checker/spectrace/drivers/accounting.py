@@ -4,6 +4,7 @@ run has used. `judging` adds the doubts about what it did use.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 
@@ -40,9 +41,13 @@ def _enter_steps(account: Account, result: DriveResult, graph: InputGraph) -> No
     # The coverage tells the handlers of one message apart, but it has no faults.
     gaps = result.coverage.data()["never_taken"]
     places = {x["action"]: f"{x['file']}:{x['line']}" for x in gaps if x["kind"] != "branch"}
+    counts = Counter(signature.name for signature in graph.spec.actions)
     for signature in graph.spec.actions:
         name = signature.name
         place = places.get(f"on {name}" if signature.kind == "handler" else name)
+        if counts[name] > 1 and signature.process:
+            name = f"{signature.process}.{name}"
+            place = None if signature in graph.taken_steps else place
         if signature.is_switched_off or (signature in graph.taken_steps and not place):
             continue
         is_skipped = signature in graph.methods.skipped

@@ -49,7 +49,8 @@ def _write_file(spec: str, keywords: str, methods: list[list[str]], has_handlers
         f'"""Tests the code with the spec {spec}. `spectrace docs drive` is the guide."""\n\n'
         f"from spectrace.testing import Driver, action{', on' if has_handlers else ''}\n\n\n"
         f"class {name}(Driver, {keywords}):\n"
-        "    outputs = []  # actions that the code takes by itself, and reports with self.did\n\n"
+        "    outputs = []  # actions that the code takes by itself, and reports with self.did\n"
+        "    not_checked = []  # what the test leaves out on purpose, such as a variable\n\n"
         f"{body}\n\n\n"
         f"def test_{python_name(spec).lower()}(spectrace):\n"
         f"    report = spectrace.drive({name}, strict=True)\n"

@@ -19,7 +19,7 @@ from spectrace.histories.objects.transactions import is_delete, kind
 from spectrace.histories.objects.unread import has_unread_argument, only_acknowledges
 from spectrace.logs.events.expressions import MISSING
 
-STATUS_FIELDS = (*fields.OUTCOMES, "ok", *fields.ERRORS, *fields.CHANGED)
+STATUS_FIELDS = ("ok", *fields.ERRORS, *fields.CHANGED)
 VALUE_FIELDS = {*fields.KEYS, *fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}
 UNREAD = "no operation reads it"
 REMEDY = f"make it a part of `key`, the argument or the result, or {DECLARE}"
@@ -61,11 +61,13 @@ def _find_unread(operations: list[ClientOperation], name: str) -> str | None:
 
 
 def _is_read(op: ClientOperation, data: dict[str, Any], name: str) -> bool:
+    is_reply = op.done is not None and data is op.done.data
+    if is_reply and name in fields.OUTCOMES and fields.parse_outcome(data[name]):
+        return True
     copies = [op.key, op.title, op.process]
     copies += [op.given, op.answer] if name in VALUE_FIELDS else []
     if fields.is_blank(data[name]) or any(is_same(data[name], value) for value in copies):
         return True
-    is_reply = op.done is not None and data is op.done.data
     if is_reply and name == (fields.find_answer(data) or "value"):
         return True
     if is_reply and name in EXISTED and is_delete(op.title):
@@ -91,7 +93,7 @@ def _list_unused_parts(operations: list[ClientOperation]) -> Iterator[NotChecked
         for is_reply, part in ((False, op.given), (True, op.envelope)):
             if type(part) is not dict or part is op.answer:
                 continue
-            spare = list_spare(op.f, op.taken or (), is_reply, *part)
+            spare = list_spare(op.title, op.taken or (), is_reply, *part)
             for name in spare and [name for name in spare if not fields.is_blank(part[name])]:
                 spare.remove(name)  # once is enough
                 line = op.done if is_reply and op.done else op.at
@@ -104,7 +106,8 @@ def _list_spare(f: str, taken: tuple[str, ...], is_reply: bool, *names: str) -> 
     parts = dict.fromkeys(map(fields.field_name, names))
     read: list[str | None] = list(map(fields.field_name, taken))
     if is_reply:
-        read += [fields.first_name(parts, CONTENTS), *PRESENCE, *STATUS_FIELDS, *EXISTED, "unknown"]
+        read += [fields.first_name(parts, CONTENTS), *PRESENCE, "unknown"]
+        read += [*STATUS_FIELDS, *fields.OUTCOMES, *(EXISTED if is_delete(f) else ())]
     elif not taken and kind(f) == "cas":
         read += _list_old_and_new(parts)
     elif not taken:  # it is one value, or else an argument that is not read at all

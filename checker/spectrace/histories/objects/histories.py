@@ -104,7 +104,9 @@ def _read(logs: Sequence[Log], whole: bool, uncertainty: float, initial: Sequenc
         file_lines = list(read_lines(log))
         if not file_lines:
             raise UsageError(f"{log.name}: there are no lines to read", HINT)
-        history.omissions += [doubt(Unchecked.FIELD, "field", x) for x in log.warnings.values()]
+        for cause, text in log.warnings.items():
+            subject = cause if cause.isidentifier() else "fields"
+            history.omissions.append(doubt(Unchecked.FIELD, subject, text))
         if log.truncated_line:
             reason = f"{log.name}:{log.truncated_line} is cut off, and was left out"
             history.omissions.append(doubt(Unchecked.EVENT, "truncated", reason))

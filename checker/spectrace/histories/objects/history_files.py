@@ -33,6 +33,8 @@ def read_lines(log: Log) -> Iterator[LogLine]:
         may_be_wrapper = len(lines) == 1 and not any(n in lines[0].data for n in CLIENTS)
         lists = [v for v in lines[0].data.values() if _is_object_list(v)] if may_be_wrapper else []
         if len(lists) == 1:  # `{"history": [...]}`
+            for name in (name for name, x in lines[0].data.items() if x is not lists[0]):
+                log.warnings[name] = f"{log.name}: `{name}` beside the operations is not read"
             yield from (LogLine(log.name, n, x) for n, x in enumerate(lists[0], 1))
         else:
             yield from lines
