@@ -102,11 +102,11 @@ def audit_translation(
 
     unbounded = bridge.constants.unbounded
     given, *others = usual = _list_instances(bridge, model)
-    audit.includes_configured = audit.includes_theorem = compare(
-        given, witnesses.load_stated, is_configured=not unbounded
-    )
-    if not bridge.constants.dropped:  # otherwise `check` explores another spec, as the verdict says
-        audit.includes_configured = compare(given, witnesses.load_configured, is_configured=True)
+    if bridge.constants.dropped:  # then `check` explores another spec, as the verdict says
+        audit.includes_configured = audit.includes_theorem = compare(given, witnesses.load_stated)
+    elif compare(given, witnesses.load_configured, is_configured=True):
+        audit.includes_configured = True
+        audit.includes_theorem = compare(given, witnesses.load_stated, is_configured=not unbounded)
     for instance in chain(others, _list_spares(model, usual, audit)):
         if unbounded:
             audit.includes_theorem |= compare(instance, witnesses.load_stated)
