@@ -5,9 +5,10 @@ What can only make the claim stronger is no entry, such as a view or a bound tha
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from itertools import chain
+from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
 from spectrace.core.report.account import NO_DEADLOCK, list_omitted_properties
@@ -33,7 +34,9 @@ def list_unproved(instance: Instance, proved: Collection[str], deadlock: bool) -
     account = Account()
     for entry in list_omitted_properties(instance):
         account.supply(entry)
-    for each in (*model.properties, *model.temporal, *model.refinements, *instance.scenarios):
+    groups: tuple[Sequence[Any], ...]
+    groups = (model.properties, model.temporal, model.refinements, instance.scenarios)
+    for each in chain(*groups):
         place = model.source.locate(each.span)
         account.supply(NotChecked(Unchecked.PROPERTY, each.name, NOT_PROVABLE, USE_CHECK, place))
     account.use(Unchecked.PROPERTY, *proved)

@@ -266,7 +266,7 @@ class _Comparison:
         if not typed.get(cut_off) and inspector.allows_state(state, 1):
             real_steps = inspector.list_steps(state, 1)
             expected = {step.state: step.action for step in real_steps}
-            self.actions.update(step.action for step in real_steps)
+            self.actions.update(str(step.action) for step in real_steps)
         for successor, action in expected.items():
             if successor not in successors or (
                 successors[successor].get(cut_off) and inspector.allows_step(state, successor, 1)
