@@ -127,43 +127,45 @@ class Ordering:
         """What the order takes from the fields of an event."""
         yield self.grouping.read_keys
         yield lambda data: [x for x in self.agreement.content(data) if MISSING not in x]
-        if self.reorders:
+        is_checked = self.binding.order.checks_clocks and self._read_own_clock(
+            event.lines[-1].data, event.node
+        )
+        if is_checked or self.reorders:
             yield self.node
-        if event.clock and self.kind == "clock":
+        if is_checked or (event.clock and self.kind == "clock"):
             yield lambda data: self.clock(data["last"] if len(event.lines) > 1 else data)
-        elif self.binding.order.checks_clocks:
-            yield lambda data: self.read_own_clock(data["last"] if len(event.lines) > 1 else data)
         if self.kind == "time":
             yield from (self.time, self.until, self.loose, self.sent_id, self.received_id)
         elif self.only_ties and self.reorders:
             yield self.time
 
-    def read_own_clock(self, data: Fields) -> dict[str, int]:
+    def _read_own_clock(self, data: Fields, node: Any) -> dict[str, int]:
         """The vector clock of a line; empty unless it is one, with an entry for the line's node."""
         clock = self.clock(data)
         is_clock = type(clock) is dict and INTEGERS.issuperset(map(type, clock.values()))
-        return clock if is_clock and key_of(self.node(data)) in clock else {}
+        return clock if is_clock and node in clock else {}
 
     def _with_clock_errors(self, events: Iterator[LogEvent]) -> Iterator[LogEvent]:
         """Marks the events of one file that happened before an earlier line, by their clocks."""
         own: dict[str, int] = {}  # node → its count in its last line
-        known: dict[str, tuple[int, LogEvent]] = {}  # node → its highest count in any line
+        known: dict[str, int] = {}  # node → its highest count in any line
+        first: dict[str, LogEvent] = {}  # node → the first line with that count
         name = self.binding.order.clock
         for e in events:
-            clock = self.read_own_clock(e.lines[-1].data)
-            if e.node in clock:
-                count, later = known.get(e.node, (-1, e))
-                is_early = own.get(e.node) != clock[e.node] <= count
+            clock = self._read_own_clock(e.lines[-1].data, e.node)
+            if clock:
+                is_early = own.get(e.node) != clock[e.node] <= known.get(e.node, -inf)
                 # The field may also be a variable of the spec, with rules of its own.
                 if is_early and not any(name in log.checked_fields for log in self.reader.logs):
                     e.clock_error = (
-                        f"its vector clock says that it happened before {later.place}; "
+                        f"its vector clock says that it happened before {first[e.node].place}; "
                         '`by = "file"` in [order] of a binding disregards the clocks'
                     )
                 own[e.node] = clock[e.node]
             for node, count in clock.items():
-                if count and (node not in known or known[node][0] < count):
-                    known[node] = count, e
+                if count > known.get(node, 0):
+                    known[node] = count
+                    first[node] = e
             yield e
 
     def is_ignored(self, e: LogEvent) -> bool:

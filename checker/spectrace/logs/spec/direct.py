@@ -146,7 +146,8 @@ class DirectSteps:
     ) -> list[Value] | None:
         """The parameters of the step, if the event gives all of them."""
         arguments = self.rules.arguments(decoded, direct.call, 0)
-        self.rules.note_taken(direct.call, arguments, decoded.event)
+        if len(arguments) < len(direct.params):
+            self.rules.note_taken(direct.call, arguments, decoded.event)
         if message is not None and direct.receiver_at is not None:
             receiver = message.values[direct.receiver_at]
             if arguments.setdefault("self", receiver) != receiver:

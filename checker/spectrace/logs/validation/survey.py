@@ -56,12 +56,19 @@ class Shape:
             if not self.keys.issuperset(value) and len(self.keys) < MAX_KEYS:
                 return False
             for key, shape in self.inner.items():
-                if (part := value.get(key)) and not shape.covers(part):
+                part = value.get(key)
+                if not part or (
+                    not shape.inner and type(part) is dict and shape.keys.issuperset(part)
+                ):
+                    continue
+                if not shape.covers(part):
                     return False
         elif type(value) is list and value:
-            if min(len(value), POSITIONS) - 1 not in self.keys:
+            if len(value) > len(self.keys) < POSITIONS:
                 return False
-            return ITEM not in self.inner or all(map(self.inner[ITEM].covers, value))
+            for item in value if ITEM in self.inner else ():
+                if not self.inner[ITEM].covers(item):
+                    return False
         return True
 
     def extend(self, value: Any) -> None:
@@ -81,16 +88,23 @@ class FieldSurvey:
         self.samples: list[tuple[DecodedEvent, int, Shape]] = []  # with the index of the line
 
     def add(self, decoded: DecodedEvent, event: LogEvent) -> Shape:
-        """Notes an event, and returns the shape of its last line."""
+        """Notes an event, and returns the shape of its first line."""
         received = decoded.received and decoded.received.patterns[0].message.name
         kind = id(decoded.kind), len(decoded.before), len(decoded.after), received, *decoded.env
-        for n, line in enumerate(event.lines):
-            shape = self._shapes[kind, n == 0, line is event.lines[-1], len(line.data)]
-            if not (shape.keys and shape.covers(line.data)):
-                shape.extend(line.data)
-                shape.keys.add(OTHER)  # even an empty line is kept once
-                self.samples.append((replace(decoded, event=event), n, shape))
+        lines = event.lines
+        shape = self._shapes[kind, len(lines[0].data)]
+        if not (shape.keys and shape.covers(lines[0].data)):
+            self._keep(decoded, event, 0, shape)
+        for n in range(1, len(lines)) if len(lines) > 1 else ():
+            later = self._shapes[kind, len(lines[n].data), n == len(lines) - 1]
+            if not later.covers(lines[n].data):
+                self._keep(decoded, event, n, later)
         return shape
+
+    def _keep(self, decoded: DecodedEvent, event: LogEvent, n: int, shape: Shape) -> None:
+        shape.extend(event.lines[n].data)
+        shape.keys.add(OTHER)  # so an empty line, too, is kept only once
+        self.samples.append((replace(decoded, event=event), n, shape))
 
     def judge(self) -> Iterator[tuple[str, bool, DecodedEvent]]:
         """Each field by its path, whether it is read, and an event in which that is so."""
