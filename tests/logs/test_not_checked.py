@@ -109,6 +109,53 @@ def test_only_a_value_that_matters_is_read(comparison, value, unread):
     assert listed(validate([ON | {"seen": value}], f'after.uses = "{comparison}"')) == unread
 
 
+def test_an_argument_of_a_step_that_is_never_taken_is_not_read():
+    binding = 'event = [{ do = "On(r = room) | Off(r = other)" }]'
+    assert listed(validate([{"room": "den", "other": "attic"}], binding)) == ["field:other"]
+
+
+def test_the_values_of_a_large_map_are_judged_alike():
+    bulbs = {f"r{n}": {"lit": n == 0, "watts": 40} for n in range(3000)}
+    binding = (
+        f'sizes.Room = {json.dumps([*bulbs])}\nafter.bulb = "all"\n[[event]]\ndo = "On(r = r)"'
+    )
+    result = validate([{"r": "r0", "all": bulbs, "copy": bulbs}], binding, "lamps.spec")
+    assert listed(result) == ["field:all.r0.watts", "field:copy"]
+
+
+def test_a_message_of_another_process_is_not_one_of_a_single_process():
+    Path("m.spec").write_text(
+        """protocol m
+sort Node
+message Ping
+single process Hub
+    action Call
+        send Ping
+process Node
+    action Echo
+        send Ping
+    on Ping
+        require true
+"""
+    )
+    binding = """
+        sizes.Node = ["a", "b"]
+        names.self = "Node = node if node != 'Hub' else null"
+        send = { each = "get(sent, [])", id = "it.id" }
+        receive = { when = "has(id)", message = "missing", id = "id", from = "src" }
+        event = [{ when = "ev == 'call'", do = "Call" }, { when = "ev == 'echo'", do = "Echo" }]
+    """
+
+    def relay(ev, node, source):
+        sending = {"ev": ev, "node": node, "sent": [{"type": "Ping", "id": 1}]}
+        return validate([sending, {"node": "b", "id": 1, "src": source}], binding, "m.spec")
+
+    assert listed(relay("call", "Hub", "Hub")) == ["rule:Echo"]
+    assert relay("echo", "a", "a").verdict == "accept"
+    assert "the log says by a single process" in str(relay("echo", "a", "Hub"))
+    assert "comparison:src" in listed(relay("call", "Hub", "a"))
+
+
 def test_a_comparison_without_its_name_is_listed():
     binding = 'names.x = "at"\nafter."lit[x]" = "bright"'
     result = validate([ON | {"at": "hall", "bright": True}, {"ev": "Off", "bright": 7}], binding)

@@ -385,8 +385,11 @@ class BindingRules:
         plans = [*kind.plans, *(rule.plan for rule in self.silent_rules if rule.when(e.data))]
         plans += self.unlogged.plans if self.unlogged and self.is_restart(e) else []
         yield from (item.count for plan in plans for item in plan if item.count)
+        own = {call for call in calls_in(kind.plans) if call.action.kind != "handler"}
+        taken = own.intersection(call for call, *_ in self.given)
+        untaken = own - taken if taken else set()  # alternatives that no line stands for
         for call in calls_in(plans):
-            if call.only_received and not self.handles(call, decoded):
+            if call in untaken or (call.only_received and not self.handles(call, decoded)):
                 continue
             names.update(call.named, call.where.names if call.where else ())
             for i in range(len(decoded.args.get(call, ())) or 1):

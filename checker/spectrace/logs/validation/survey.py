@@ -21,6 +21,7 @@ from spectrace.logs.events.expressions import Fields, Getter
 from spectrace.logs.validation.rules import DecodedEvent
 
 MAX_KEYS = 200  # of one object; one with more is a map, whose further keys are like the others
+MAX_NAMED = 16  # a larger object of which nothing is read is named as a whole
 POSITIONS = 4  # of a list, that are told apart; a longer one is a sequence of like items
 ITEM = "[]"  # in a path, for the items of a list
 OTHER = "\N{REPLACEMENT CHARACTER}"  # a value, and a key, that no binding expects
@@ -47,8 +48,6 @@ class Shape:
     def __init__(self) -> None:
         self.keys: set[Any] = set()  # of a list, its positions
         self.inner: dict[str, Shape] = defaultdict(Shape)  # of the parts that may have parts
-        self.judged: set[Any] = set()  # the keys that were given other values
-        self.is_map: bool | None = None  # it is read with all its keys, whatever they are
 
     def covers(self, value: Any) -> bool:
         """Has the value no new field? This runs for every line."""
@@ -73,10 +72,20 @@ class Shape:
 
     def extend(self, value: Any) -> None:
         for key, label, part in _list_parts(value):
+            position = min(key, POSITIONS - 1) if type(value) is list else key
             if len(self.keys) < MAX_KEYS:
-                self.keys.add(key if label != ITEM else min(key, POSITIONS - 1))
-            if type(part) in (dict, list) or part is None:
+                self.keys.add(position)
+            if position in self.keys and (type(part) in (dict, list) or part is None):
                 self.inner[label].extend(part)
+
+
+class Progress:
+    """How far the fields at one place have been given other values."""
+
+    def __init__(self) -> None:
+        self.judged: set[Any] = set()  # keys, or positions
+        self.parts: dict[str, Progress] = defaultdict(Progress)
+        self.is_map: bool | None = None  # it is read with all its keys, so its values are alike
 
 
 class FieldSurvey:
@@ -108,10 +117,11 @@ class FieldSurvey:
 
     def judge(self) -> Iterator[tuple[str, bool, DecodedEvent]]:
         """Each field by its path, whether it is read, and an event in which that is so."""
+        progress: dict[Shape, Progress] = defaultdict(Progress)
         for decoded, n, shape in self.samples:
             probe = LineProbe(decoded.event, n, self.list_uses(decoded))
             data = decoded.event.lines[n].data
-            for path, is_read in _judge_parts(data, shape, probe.is_changed_by, ""):
+            for path, is_read in _judge_parts(data, progress[shape], probe.is_changed_by, ""):
                 yield path, is_read, decoded
 
 
@@ -143,21 +153,25 @@ def _try(use: Getter, data: Fields) -> list[Any]:
 
 
 def _judge_parts(
-    value: Any, shape: Shape, matters: Callable[[Any], bool], path: str
+    value: Any, done: Progress, matters: Callable[[Any], bool], path: str
 ) -> Iterator[tuple[str, bool]]:
     """The paths below a value that are new. `matters`: does a value in its place change a use?"""
-    if shape.is_map is None and type(value) is dict:
-        shape.is_map = bool(path) and matters(value | {OTHER: OTHER})
+    if path and len(value) > MAX_NAMED and not any(map(matters, PROBES)):
+        yield path, False
+        return
+    if done.is_map is None and type(value) is dict:
+        done.is_map = bool(path) and matters(value | {OTHER: OTHER})
     for key, label, part in _list_parts(value):
+        position = min(key, POSITIONS - 1) if type(value) is list else key
         part_matters = partial(_matters_within, matters, value, key)
-        part_path = f"{path}.{key}" if path and label != ITEM else path + label
-        position = min(key, POSITIONS - 1) if label == ITEM else key
+        part_path = path + ITEM if type(value) is list else f"{path}.{key}" if path else key
         if part and type(part) in (dict, list):
-            yield from _judge_parts(part, shape.inner[label], part_matters, part_path)
-        elif position not in shape.judged and len(shape.judged) < MAX_KEYS:
-            is_read = bool(shape.is_map and shape.judged) or any(map(part_matters, PROBES))
-            shape.is_map = shape.is_map and is_read
-            shape.judged.add(position)
+            inner = done.parts[ITEM if done.is_map else label]
+            yield from _judge_parts(part, inner, part_matters, part_path)
+        elif position not in done.judged and len(done.judged) < MAX_KEYS:
+            is_read = bool(done.is_map and done.judged) or any(map(part_matters, PROBES))
+            done.is_map = done.is_map and is_read
+            done.judged.add(position)
             yield part_path, is_read
 
 
