@@ -403,3 +403,10 @@ def test_a_value_on_the_command_line_keeps_the_override_of_a_namesake(prove, tmp
 def test_an_assertion_in_a_value_before_a_false_guard_is_checked(prove, value, guard):
     module = state("x >= 0").replace("x' = x", rf"x' = ({value}) /\ {guard}")
     assert prove(module, audit=False).verdict == "spec_fault"
+
+
+@pytest.mark.parametrize(("claims", "entries"), [((), ["configuration:N"]), ("x < N", [])])
+def test_a_constant_is_listed_unless_a_claim_reads_it(prove, claims, entries):
+    options = {"unbounded": False, "audit": False, "invariants": claims}
+    result = prove(state("x = 0", constants="CONSTANT N"), "CONSTANT N = 2", **options)
+    assert list_entries(result) == entries

@@ -54,7 +54,7 @@ def _list_unloaded(opened: OpenModel, bridge: Bridge) -> Iterator[NotChecked]:
     satisfied = bridge.constants.instantiated
     places = set(map(_locate_assumption, satisfied))
     places -= {_locate_assumption(symbol) for symbol in instantiated if symbol not in satisfied}
-    for entry in opened.model.omissions:
+    for entry in opened.module.list_omissions():
         if entry.kind not in (Unchecked.ASSUMPTION, Unchecked.PROPERTY):
             yield entry
         elif entry.kind is Unchecked.ASSUMPTION and entry.place not in places:

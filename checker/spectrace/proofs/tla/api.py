@@ -77,6 +77,8 @@ def open_request(tla: TlaOptions, invariants: Sequence[str], options: ProveArgum
     module, lemmas = opened.module, list[str]()
     if options.method != "bmc":
         module, lemmas = lemma_module.with_lemmas(module)
+    for text in invariants:
+        module.predicate(text)  # so that a constant which only this reads counts as used
     return Request(opened, module, lemmas, invariants, options)
 
 

@@ -298,6 +298,11 @@ class LoadedSpec:
         formula = self._expand_symbol(symbol, symbol.location or self._root.location)
         return replace(formula, term=self._finish(formula.term))
 
+    def list_omissions(self) -> tuple[NotChecked, ...]:
+        """Those of the model, without the entries that expressions have read since."""
+        read = set(self._unused).difference(list_unused_entries(self._expander))
+        return tuple(entry for entry in self.model.omissions if entry not in read)
+
     def check_expression(self, text: str) -> None:
         """Raises SpecErrors unless it is valid in a module that extends the root module."""
         resolver = Resolver(replace(self._root, symbols=self._public), self._loader.find, [])
@@ -544,8 +549,8 @@ class LoadedSpec:
             data_hashes=self._data_hashes,
             constant_draws=self._constant_draws,
         )
-        unused = list_unused_entries(self._expander)
-        return replace(model, omissions=(*self._loader.omissions, *unused, *skipped))
+        self._unused = list(list_unused_entries(self._expander))
+        return replace(model, omissions=(*self._loader.omissions, *self._unused, *skipped))
 
 
 _LEVEL_HINTS = {
