@@ -320,7 +320,9 @@ class DriveResult(CommandResult):
         heading: Lines = [Text(self.title), verdict]
         heading += [Text(f"  {line}") for line in self._list_details(verbose)]
         heading += [Text(f"  {line}") for line in self.format_not_checked()]
-        lines = to_lines([*heading, *format_warnings(self.list_other_warnings())])
+        lines = to_lines(heading)
+        for warning in format_warnings(self.list_other_warnings()):
+            lines += to_lines(list(warning.split("\n")))  # one may end with the stacks of threads
         if self.report:
             lines += ["", *to_lines(self.report.lines())]
         if self.failure:
