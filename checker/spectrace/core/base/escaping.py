@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import sys
 
 # U+202A to U+202E and U+2066 to U+2069 change the order in which text is shown.
 UNPRINTABLE = re.compile(
@@ -50,3 +51,9 @@ def quote_line(line: str, start: int, end: int) -> tuple[str, str]:
 def one_line(text: str) -> str:
     """Like `printable`, but also escapes newlines."""
     return printable(text).replace("\n", "\\n")
+
+
+def write_stderr(text: str) -> None:
+    """Writes text to stderr, without control characters, and flushes it."""
+    sys.stderr.write(printable(text))
+    sys.stderr.flush()

@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.core.authoring.export import export
+from spectrace.core.base.escaping import write_stderr
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import Flag, reword
 from spectrace.core.report.document import print_document
-from spectrace.core.report.output import write_stderr
 
 FLAGS = [
     Flag(

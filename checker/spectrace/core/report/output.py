@@ -107,12 +107,6 @@ def write_stdout(text: str) -> None:
         raise StdoutError(error) from None
 
 
-def write_stderr(text: str) -> None:
-    """Writes text to stderr, without control characters, and flushes it."""
-    sys.stderr.write(printable(text))
-    sys.stderr.flush()
-
-
 def print_json(data: dict[str, Any]) -> None:
     """Prints one JSON object. It is escaped to ASCII if the encoding of stdout is not UTF-8."""
     import msgspec

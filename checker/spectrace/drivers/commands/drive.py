@@ -7,11 +7,11 @@ from contextlib import ExitStack, redirect_stdout
 from pathlib import Path
 from typing import Any
 
+from spectrace.core.base.escaping import write_stderr
 from spectrace.core.base.stops import REPORTS_INTERRUPT
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import REPORT_FLAGS, Flag, reword
 from spectrace.core.commands.printing import Printer
-from spectrace.core.report.output import write_stderr
 from spectrace.core.spec.language.settings import parse_duration
 from spectrace.drivers.api import drive
 

@@ -6,12 +6,13 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.escaping import write_stderr
 from spectrace.core.base.files import exists
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import REPORT_FLAGS, Flag
 from spectrace.core.commands.printing import Printer
-from spectrace.core.report.output import is_stdout, write_output, write_stderr
+from spectrace.core.report.output import is_stdout, write_output
 from spectrace.logs.api.validate import validate
 
 BINDING = Flag("--binding -b FILE", "Maps lines to steps (default: binding.toml beside the trace).")

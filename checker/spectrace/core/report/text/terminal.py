@@ -12,10 +12,9 @@ from typing import TYPE_CHECKING, TextIO
 from rich.text import Text
 
 from spectrace.core.base import cache
-from spectrace.core.base.escaping import one_line
+from spectrace.core.base.escaping import one_line, write_stderr
 from spectrace.core.engines.results import Progress
 from spectrace.core.report.forecast import forecast
-from spectrace.core.report.output import write_stderr
 from spectrace.core.report.text.styles import COLUMNS
 from spectrace.core.report.units import (
     format_bytes,
