@@ -36,7 +36,7 @@ EXACT = [
 ]
 NEWER_THAN_TLC = [
     "AssertEq(y, y)",
-    'TLCGet("config").worker > 0',
+    'TLCGet("config").deadlock',
     "TLCGetOrDefault(8, 7) = 7",
     'TLCSet("exit", TLCGet("stats").distinct > 9999)',
 ]

@@ -41,7 +41,6 @@ Model checking completed. No error has been found.
   because two distinct states had the same fingerprint:
   calculated (optimistic):  val = 0.0"""
 CONTINUED = "Model checking completed. It has found the violations above."
-UNDECIDED = "The search has found no violation, but a temporal property remains undecided."
 NOT_ALL_SHOWN = "Further states may violate the same properties. They are not shown."
 MIN_ADVISED_SECONDS = 0.5  # of a search whose speed is worth a warning
 LISTED_STATES = 100_000  # -continue shows each violation among these
@@ -308,8 +307,7 @@ class Search:
         session = self.session
         status: int = Status.SUCCESS
         if result.stopped_by == "effects":
-            session.verdict = "unknown"
-            self.writer.write_warning(UNDECIDED, is_urgent=True)
+            session.verdict = "unknown"  # a warning will name the properties
         elif result.stopped_by not in (None, "event"):
             status = self._write_stop(result)
         if failure:

@@ -108,13 +108,6 @@ class EffectRule:
         """Does every breadth-first search find the same states and edges?"""
         return self.name_remaining(*self.plain.list_searched_terms()) <= {LEVEL}
 
-    @property
-    def needs_order(self) -> bool:
-        """Can a lasso be found only in a graph that is recorded in the order of TLC?"""
-        refutable = self.list_refutable(has_queue=True)
-        reads_queue = refutable != self.list_refutable(has_queue=False)
-        return bool(refutable) and (reads_queue or not self.has_fixed_graph)
-
     @cached_property
     def obstacles(self) -> dict[Formula, Term]:
         """Each temporal property that is not exact, with the first effect that prevents it."""
@@ -134,7 +127,7 @@ class EffectRule:
     def list_refutable(self, has_queue: bool) -> tuple[Formula, ...]:
         """The temporal properties for which a lasso can be confirmed, exact or not.
 
-        A replay knows its level, and can draw again. has_queue: is the graph that of the search?
+        A replay knows its level, and can draw again. has_queue: is the order that of TLC?
         """
         plain = self.plain
         if not self.name_remaining(plain.init, plain.next) <= {LEVEL, *DRAWS}:

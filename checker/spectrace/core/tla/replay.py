@@ -12,12 +12,12 @@ from itertools import pairwise
 from typing import Literal
 
 from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.tla.effects import list_effects, writes_file
+from spectrace.core.tla.effects import LEVEL, list_effects, name_effect, writes_file
 from spectrace.core.tla.semantics.errors import EvaluationError, SetTooLarge
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.symmetry import Canonicalizer
-from spectrace.core.tla.semantics.terms import Kind, Term, string, walk
+from spectrace.core.tla.semantics.terms import Kind, Term, walk
 from spectrace.core.tla.semantics.values import State
 
 OUTPUT_OPERATORS = ("Print", "PrintT", "AssertEq", "TLCSet", "_Track")
@@ -79,8 +79,7 @@ class ReplayError(Exception):
 
 def is_level(term: Term) -> bool:
     """Is it `TLCGet("level")`?"""
-    is_get = term.kind is Kind.EFFECT and term.data == "TLC!TLCGet"
-    return is_get and term.operands[0] is string("level")
+    return term.kind is Kind.EFFECT and name_effect(term) == LEVEL
 
 
 def reads_history(effect: Term) -> bool:

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from abc import ABC, abstractmethod
 from bisect import bisect_right
 from collections.abc import Callable
 from contextlib import suppress
 from itertools import accumulate
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 
 import numpy as np
 
@@ -16,12 +15,8 @@ from spectrace.core.checking.tla.formulas import Translator
 from spectrace.core.engines.native.liveness.graph import Array, StateGraph
 from spectrace.core.engines.python.tla import TlaSearchResult
 from spectrace.core.spec.semantics.lasso import shortest_paths
-from spectrace.core.tla.effects import list_effects
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.values import State
-
-if TYPE_CHECKING:
-    from spectrace.core.engines.native.tla.graph import TlaGraph
 
 
 class ModelGraph(StateGraph, Protocol):
@@ -29,57 +24,14 @@ class ModelGraph(StateGraph, Protocol):
         """The state that was stored. With a VIEW it stands for others, too."""
 
 
-class EvaluatedGraph(ABC):
-    """A graph whose atoms the reference evaluator gives, with the `TLCGet` of TLC's search.
-
-    parents: as in `TlaSearchResult`.
-    """
-
-    ends: Array
-    targets: Array
-    initial: Array
-
-    def __init__(self, translator: Translator, parents: list[int]) -> None:
-        self.translator = translator
-        self._sorted_parents = sorted(parents)
-        self._levels: list[int] = []
-        for parent in parents:
-            self._levels.append(1 if parent < 0 else self._levels[parent] + 1)
-
-    @abstractmethod
-    def _read_state(self, number: int) -> State: ...
-
-    @abstractmethod
-    def _read_successor(self, edge: int) -> State: ...
-
-    def state(self, number: int) -> State:
-        """Also sets the level and the queue to what they are when TLC has just expanded the state.
-
-        Trace specs ask for the length of the queue in a temporal property.
-        """
-        evaluator = self.translator.evaluator
-        evaluator.level = self._levels[number]
-        evaluator.statistics.queue = bisect_right(self._sorted_parents, number) - number - 1
-        return self._read_state(number)
-
-    def state_truth(self, atom: int, states: Array) -> Array:
-        holds = self.translator.evaluator.holds
-        term = self.translator.state_terms[atom]
-        return np.array([holds(term, self.state(state)) for state in states.tolist()])
-
-    def step_truth(self, atom: int, sources: Array, edges: Array) -> Array:
-        holds = self.translator.evaluator.holds
-        term = self.translator.action_terms[atom]
-        steps = zip(sources.tolist(), edges.tolist(), strict=True)
-        return np.array([holds(term, self.state(n), self._read_successor(e)) for n, e in steps])
-
-
-class ReferenceGraph(EvaluatedGraph):
+class ReferenceGraph:
     """The graph of a reference search with `keep_graph`. States not expanded have no edges."""
 
     def __init__(self, searched: TlaSearchResult, translator: Translator) -> None:
-        super().__init__(translator, searched.parents)
+        self.translator = translator
         self._states = searched.states
+        self._levels = searched.list_levels()
+        self._sorted_parents = sorted(searched.parents)
         # With the level in the VIEW, even a step that changes nothing leads to another node.
         edges = [
             dict.fromkeys(
@@ -90,43 +42,31 @@ class ReferenceGraph(EvaluatedGraph):
             for source, steps in enumerate(searched.edges)
         ]
         edges += [{}] * (searched.distinct - len(edges))
-        self.ends = np.array([0, *accumulate(map(len, edges))], np.int64)
-        self.targets = np.array([target for row in edges for target, _ in row], np.int32)
-        self.initial = np.array(searched.initial, np.int32)
+        self.ends: Array = np.array([0, *accumulate(map(len, edges))], np.int64)
+        self.targets: Array = np.array([target for row in edges for target, _ in row], np.int32)
+        self.initial: Array = np.array(searched.initial, np.int32)
         self._successors = [state for row in edges for _, state in row]
 
-    def _read_state(self, number: int) -> State:
+    def state(self, number: int) -> State:
+        """Also sets the level and the queue to what they are when TLC has just expanded the state.
+
+        Trace specs ask for the length of the queue in a temporal property.
+        """
+        evaluator = self.translator.evaluator
+        evaluator.level = self._levels[number]
+        evaluator.statistics.queue = bisect_right(self._sorted_parents, number) - number - 1
         return self._states[number]
 
-    def _read_successor(self, edge: int) -> State:
-        return self._successors[edge]
-
-
-class MixedGraph(EvaluatedGraph):
-    """The graph of a native search. Atoms that read the level or the queue are not compiled."""
-
-    def __init__(self, native: TlaGraph, translator: Translator) -> None:
-        super().__init__(translator, native.list_parents())
-        self._native = native
-        self.ends = native.ends
-        self.targets = native.targets
-        self.initial = native.initial
-
-    def _read_state(self, number: int) -> State:
-        return self._native.state(number)
-
-    def _read_successor(self, edge: int) -> State:
-        return self._native.successor(edge)
-
     def state_truth(self, atom: int, states: Array) -> Array:
-        if list_effects([self.translator.state_terms[atom]]):
-            return super().state_truth(atom, states)
-        return self._native.state_truth(atom, states)
+        holds = self.translator.evaluator.holds
+        term = self.translator.state_terms[atom]
+        return np.array([holds(term, self.state(state)) for state in states.tolist()])
 
     def step_truth(self, atom: int, sources: Array, edges: Array) -> Array:
-        if list_effects([self.translator.action_terms[atom]]):
-            return super().step_truth(atom, sources, edges)
-        return self._native.step_truth(atom, sources, edges)
+        holds = self.translator.evaluator.holds
+        term = self.translator.action_terms[atom]
+        steps = zip(sources.tolist(), edges.tolist(), strict=True)
+        return np.array([holds(term, self.state(n), self._successors[e]) for n, e in steps])
 
 
 class UndefinedAtom(Exception):

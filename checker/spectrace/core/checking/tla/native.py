@@ -144,10 +144,9 @@ class NativeModelSearch:
             name = self.model.temporal_properties[0].name
             conclusion.stop("memory")
             conclusion.result.message = f"{name} needs all states on one machine, without --ray"
-        elif conclusion.holds:
-            check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
-        elif conclusion.result.stopped_by == "exit" and not self.model.symmetry:
-            # A trace spec that stops itself may still reject its log by a temporal property.
+        elif conclusion.holds or (
+            conclusion.result.stopped_by == "exit" and not self.model.symmetry
+        ):
             check_liveness(self.evaluator, exploration, conclusion, self.options, self.end)
         budget = self.options.audit
         if conclusion.holds and budget and self.inspector.is_repeatable():

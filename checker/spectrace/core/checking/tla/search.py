@@ -28,7 +28,14 @@ from spectrace.core.engines.results import Limits, Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
 from spectrace.core.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
 from spectrace.core.system.clocks import perf_counter
-from spectrace.core.tla.effects import DRAWS, EffectRule, list_effects, list_terms, name_effect
+from spectrace.core.tla.effects import (
+    DRAWS,
+    QUEUE,
+    EffectRule,
+    list_effects,
+    list_terms,
+    name_effect,
+)
 from spectrace.core.tla.replay import Behaviour, Failure, FailureKind, Inspector, rehearse
 from spectrace.core.tla.semantics.context import Statistics
 from spectrace.core.tla.semantics.errors import EvaluationError
@@ -119,7 +126,10 @@ class ModelSearch:
 
         context = self.evaluator.context
         registers = dict(context.registers)
+        temporal = list_effects(list_terms(*EffectRule(self.model).plain.temporal_properties))
         try:
+            if QUEUE in map(name_effect, temporal) and not self._is_saved:
+                raise NotCompilable(f"a temporal property reads `{QUEUE}`")
             native = NativeModelSearch(self.inspector, options, self.end)
             with self._open_exploration() as exploration:
                 conclusion = native.run(exploration, *folders)

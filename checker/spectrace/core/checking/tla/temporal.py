@@ -31,7 +31,6 @@ from spectrace.core.checking.options import find_end
 from spectrace.core.checking.tla.audit_temporal import BehaviourSearch, Edge
 from spectrace.core.checking.tla.formulas import Translator
 from spectrace.core.checking.tla.graphs import (
-    MixedGraph,
     ModelGraph,
     PartialGraph,
     ReferenceGraph,
@@ -41,7 +40,7 @@ from spectrace.core.checking.tla.prefixes import find_decisive_prefix, measure_n
 from spectrace.core.engines.native.liveness.formula_search import FormulaSearch
 from spectrace.core.engines.python.tla import TlaSearchOptions, TlaSearchResult, search
 from spectrace.core.spec.semantics.lasso import Lasso
-from spectrace.core.tla.effects import DRAWS, EffectRule, list_effects
+from spectrace.core.tla.effects import DRAWS, EffectRule
 from spectrace.core.tla.replay import Behaviour, Failure, Inspector, ReplayError
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
@@ -99,7 +98,10 @@ def check_temporal(
 
     Raises BindError for a formula that is not valid, FormulaTooLarge, and ReplayError.
     """
-    check = TemporalCheck(evaluator, limits, threads, has_queue=not evaluator.model.symmetry)
+    is_recorded = isinstance(searched, TlaSearchResult) and not evaluator.model.symmetry
+    check = TemporalCheck(evaluator, limits, threads, has_queue=is_recorded)
+    if not (check.model.temporal_properties and (is_recorded or check.rule.has_fixed_graph)):
+        return TemporalOutcome()
     outcome = check.catch_stops(lambda: check.run(searched, may_compile))
     return replace(outcome, caveats=(*check.caveats, *outcome.caveats))
 
@@ -157,6 +159,7 @@ class TemporalCheck:
         options = replace(evaluator.context.options, quiet=True)
         self.evaluator = Evaluator(self.model, options, evaluator.order)
         self.evaluator.context.registers = dict(evaluator.context.registers)
+        self.evaluator.context.model = evaluator.model  # for `TLCGet("config")`
         self.evaluator.statistics.mode = evaluator.statistics.mode
         self.evaluator.statistics.configuration = evaluator.statistics.configuration
         self.translator = Translator(self.evaluator)
@@ -184,10 +187,6 @@ class TemporalCheck:
             return TemporalOutcome(stopped_by="interrupt")
 
     def run(self, searched: TlaSearchResult | TlaExploration, may_compile: bool) -> TemporalOutcome:
-        is_recorded = isinstance(searched, TlaSearchResult) or searched.is_sequential
-        has_edges = is_recorded and not self.has_symmetry
-        if not (self.model.temporal_properties and (has_edges or self.rule.has_fixed_graph)):
-            return TemporalOutcome()
         fairness, properties = self._translate_all()
         is_native = True
         if isinstance(searched, TlaSearchResult):
@@ -296,12 +295,10 @@ class TemporalCheck:
 
     def _build_native_graph(self, searched: TlaSearchResult | TlaExploration | None) -> ModelGraph:
         translator = self.translator
-        has_effects = list_effects([*translator.state_terms, *translator.action_terms])
         if self.has_symmetry or searched is None or isinstance(searched, TlaSearchResult):
             searched = self._explore_natively()
         assert searched.search
-        graph = searched.build_graph(translator.state_terms, translator.action_terms)
-        return MixedGraph(graph, translator) if has_effects else graph
+        return searched.build_graph(translator.state_terms, translator.action_terms)
 
     def _explore_natively(self) -> TlaExploration:
         from spectrace.core.engines.native.tla.run import TlaExploration

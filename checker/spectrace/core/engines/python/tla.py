@@ -87,12 +87,15 @@ class TlaSearchResult:
     def initial(self) -> list[int]:
         return [number for number in range(self.distinct) if self.parents[number] < 0]
 
-    def list_deepest(self, count: int) -> list[tuple[State, int]]:
-        """The states with the highest levels, and these."""
+    def list_levels(self) -> list[int]:
         levels: list[int] = []
         for parent in self.parents:
             levels.append(1 if parent < 0 else levels[parent] + 1)
-        return nlargest(count, zip(self.states, levels), key=lambda pair: pair[1])
+        return levels
+
+    def list_deepest(self, count: int) -> list[tuple[State, int]]:
+        """The states with the highest levels, and these."""
+        return nlargest(count, zip(self.states, self.list_levels()), key=lambda pair: pair[1])
 
     def keep_expanded(self) -> TlaSearchResult:
         """The graph of the expanded states. `parents` stays whole, as it gives the queue."""

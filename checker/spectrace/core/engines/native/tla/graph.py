@@ -23,8 +23,6 @@ from spectrace.core.engines.native.searching.worker import Rows
 from spectrace.core.engines.native.tla.heap import STEPS, NotCompilable, reserve
 from spectrace.core.engines.native.tla.machine import Machine
 from spectrace.core.engines.native.tla.search import TlaMemorySearch
-from spectrace.core.engines.native.tla.sequential import SequentialSearch
-from spectrace.core.tla.effects import list_effects
 from spectrace.core.tla.semantics.terms import Term
 from spectrace.core.tla.semantics.values import State
 
@@ -45,8 +43,7 @@ def _allocate(dtype: type[np.integer], count: int) -> Array:
 class TlaGraph:
     """A `StateGraph` (../liveness/graph.py).
 
-    state_atoms, action_atoms: formulas without free bound names, each list numbered from 0. Those
-        with effects are not compiled, and cannot be evaluated here.
+    state_atoms, action_atoms: formulas without free bound names, each list numbered from 0.
     searched: if it was stopped, the edges end before the first state with an unknown successor.
 
     Everything raises EvaluationError, TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt.
@@ -69,15 +66,11 @@ class TlaGraph:
         self._compile(state_atoms)
         self._partition = search.plain_partition
         self._rows = self._partition.rows()
-        self._parents = self._partition.parent_ids().view(np.int32)
         self._arrivals: Rows | None = None  # the successor of each edge, if a view may hide it
-        self._build(searched, bool(machine.model.view and action_atoms))
-
-    def _build(self, searched: SearchOutcome, keeps_arrivals: bool) -> None:
         max_edges = searched.transitions
         self.initial = np.arange(sum(self._search.level_sizes[:1]), dtype=np.int32)
         self.ends = np.zeros(len(self._rows) + 1, np.int64)
-        if keeps_arrivals:
+        if machine.model.view and action_atoms:
             size = (max_edges + 1) * self._machine.state_words
             self._arrivals = _allocate(np.uint64, size).reshape(max_edges + 1, -1)
         self.targets = self._collect_edges(max_edges, searched.exhausted)
@@ -91,11 +84,6 @@ class TlaGraph:
         key = np.zeros(self._machine.key_words, np.uint64)
         return self._machine.decode_row(np.concatenate([key, self._arrivals[edge]]))
 
-    def list_parents(self) -> list[int]:
-        """The state from which each was first reached, or -1."""
-        parents: list[int] = self._parents.tolist()
-        return parents
-
     def state_truth(self, atom: int, states: Numbers) -> NDArray[np.bool_]:
         return self._evaluate(atom, states, NO_EDGES)
 
@@ -105,8 +93,7 @@ class TlaGraph:
         return self._evaluate(self._first_action + atom, sources, edges)
 
     def _compile(self, atoms: Sequence[Term]) -> None:
-        pure = [atom for atom in atoms if not list_effects([atom])]
-        self._units.update(zip(pure, self._machine.add_formulas(pure), strict=True))
+        self._units.update(zip(atoms, self._machine.add_formulas(atoms), strict=True))
 
     def _locate_successors(self, edges: Edges) -> NDArray[np.int64]:
         machine = self._machine
@@ -195,27 +182,3 @@ class TlaGraph:
         if self._since_optimising >= ROUND:
             self._since_optimising = 0
             self._machine.optimise()
-
-
-class RecordedGraph(TlaGraph):
-    """The states that a sequential search has expanded, numbered in that order."""
-
-    def _build(self, _searched: SearchOutcome, keeps_arrivals: bool) -> None:
-        assert isinstance(self._search, SequentialSearch)
-        records = np.concatenate(self._search.edges)
-        self._search.edges = [records]
-        sources, targets = records.view(np.int32).T[:2]
-        expanded = sources[np.diff(sources, prepend=np.int32(-1)) != 0]
-        order = np.concatenate([expanded, np.delete(np.arange(len(self._rows)), expanded)])
-        numbers = np.full(len(order) + 1, -1, np.int32)  # -1 stays -1
-        numbers[order] = np.arange(len(order))
-        is_kept = sources != targets
-        if keeps_arrivals:
-            is_kept |= (records[:, 1:] != self._rows[sources, self._machine.key_words :]).any(1)
-        is_kept &= (targets >= 0) & (numbers[targets] < len(expanded))
-        self._arrivals = np.ascontiguousarray(records[is_kept, 1:]) if keeps_arrivals else None
-        self.ends = np.searchsorted(numbers[sources[is_kept]], np.arange(len(expanded) + 1))
-        self.targets = numbers[targets[is_kept]]
-        self._rows = self._rows[expanded]
-        self._parents = numbers[self._parents[order]]
-        self.initial = np.flatnonzero(self._parents[: len(expanded)] < 0).astype(np.int32)

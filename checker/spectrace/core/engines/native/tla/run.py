@@ -28,7 +28,7 @@ from spectrace.core.engines.native.searching.search import (
     memory_budget,
 )
 from spectrace.core.engines.native.searching.worker import Kernel, Rows
-from spectrace.core.engines.native.tla.graph import RecordedGraph, TlaGraph
+from spectrace.core.engines.native.tla.graph import TlaGraph
 from spectrace.core.engines.native.tla.heap import MIN_HEAP_BYTES, STEPS, Context
 from spectrace.core.engines.native.tla.heap import NotCompilable as NotCompilable
 from spectrace.core.engines.native.tla.machine import Machine, Tuning, limit_threads
@@ -129,7 +129,7 @@ class TlaExploration(SearchRunner):
         self.end = None if limits.time_limit is None else perf_counter() + limits.time_limit
         self._memory = memory_budget(limits)
         threads = limit_threads(threads)
-        self.machine = machine = self._make_machine(threads, is_saved=bool(folder))
+        self.machine = machine = self._make_machine(threads)
         tally = ActionTally(machine)
         if machine.has_effects or self.is_sequential:  # the order of evaluation matters
             threads = 1
@@ -172,11 +172,9 @@ class TlaExploration(SearchRunner):
             self.close()
             raise
 
-    def _make_machine(self, threads: int, is_saved: bool) -> Machine:
+    def _make_machine(self, threads: int) -> Machine:
         start = self.model, self.evaluator, self._memory
-        # Otherwise the graph is made by taking the steps again.
-        records_edges = self.model.temporal_properties and EffectRule(self.model).needs_order
-        if not (self.depth_first or self.continues or (records_edges and not is_saved)):
+        if not (self.depth_first or self.continues):
             with suppress(NotCompilable):  # the spec may need exact statistics
                 return Machine(*start, threads, self._tuning, bool(self.on_actions))
         return SequentialMachine(*start, 1, self._tuning, bool(self.on_actions))
@@ -235,8 +233,6 @@ class TlaExploration(SearchRunner):
         if self.is_sequential:
             exact = SequentialSearch(self.machine, kernel, limits, *others)
             exact.depth_first, exact.continues = self.depth_first, self.continues
-            if self.model.temporal_properties and not (self.model.symmetry or self.continues):
-                exact.edge_words = 1 + self.machine.state_words * bool(self.model.view)
             return exact
         search = TlaMemorySearch(self.machine, kernel, limits, *others)
         search.may_compress = not (self.model.temporal_properties or self.on_actions)
@@ -377,5 +373,4 @@ class TlaExploration(SearchRunner):
     def build_graph(self, state_atoms: Sequence[Term], action_atoms: Sequence[Term]) -> TlaGraph:
         """The graph of a search in memory."""
         assert isinstance(self.search, TlaMemorySearch)
-        make_graph = RecordedGraph if self.is_sequential else TlaGraph
-        return make_graph(self.machine, self.search, state_atoms, action_atoms, self._searched)
+        return TlaGraph(self.machine, self.search, state_atoms, action_atoms, self._searched)

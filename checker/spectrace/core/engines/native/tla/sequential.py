@@ -2,8 +2,7 @@
 
 The usual search inserts the successors of many states together. That is faster, but it cannot go
 depth first, nor tell a constraint the exact `TLCGet("distinct")`. Here such a statistic is a
-register that the kernel keeps up to date. Steps may then not be repeatable, so the edges for
-temporal properties are recorded on the way.
+register that the kernel keeps up to date. For dumps, it can record the edges on the way.
 """
 
 from __future__ import annotations
