@@ -53,5 +53,5 @@ def test_the_imports_of_released_examples():
 
 
 def test_the_cache_follows_folders_that_exist(pytestconfig):
-    package = pytestconfig.rootpath / "checker/spectrace"
+    package = pytestconfig.rootpath / "checker/spectrace/core"
     assert [folder for folder in cache_keys.FOLDERS if not (package / folder).is_dir()] == []
