@@ -1,0 +1,96 @@
+"""Every command that gives a verdict accounts for what it has not checked, in the same way."""
+
+import json
+from pathlib import Path
+
+import pytest
+from called import Command
+
+from spectrace.core.base.not_checked import Unchecked
+
+LAMP = """protocol lamp
+single process Lamp
+    var lit: bool = false
+    action Toggle
+        lit := not lit
+invariant Either: lit or not lit
+"""
+DRIVER = """from spectrace.testing import Driver, action
+
+class LampDriver(Driver, spec="{spec}"):
+    def setup(self):
+        self.lit = False
+
+    @action
+    def Toggle(self):
+        self.lit = not self.lit
+
+    def observe(self):
+        return {{"lit": self.lit}}
+"""
+WRITE = {"client": 0, "op": "write", "value": 1, "start": 0, "end": 1}
+READ = {"client": 0, "op": "read", "result": 1, "start": 2, "end": 3}
+STEP = {"action": "Toggle"}
+MODULE = "---- MODULE Lamp ----\nVARIABLE lit\nInit == lit = TRUE\nToggle == lit' = ~lit\n===="
+
+
+def format_lines(*lines: dict) -> str:
+    return "".join(f"{json.dumps(line)}\n" for line in lines)
+
+
+# Each `whole` input is checked completely, and each `partial` one has something more.
+FILES = {
+    "whole.spec": f"{LAMP}instance one: expect holds\n",
+    "partial.spec": f"{LAMP}liveness Never: eventually false\ninstance one: view lit\n",
+    "Lamp.tla": MODULE,
+    "whole.cfg": "INIT Init NEXT Toggle",
+    "partial.cfg": "INIT Init NEXT Toggle CONSTANT Watts = 40",
+    "whole.toml": '[[run]]\nspec = "whole.spec"\n',
+    "partial.toml": '[[run]]\nspec = "partial.spec"\n',
+    "whole.ndjson": format_lines(STEP, STEP),
+    "partial.ndjson": format_lines(STEP, {**STEP, "watts": 40}),
+    "whole_history.ndjson": format_lines(WRITE, READ),
+    "partial_history.ndjson": format_lines({**WRITE, "unless": 2}, READ),
+    "whole.py": DRIVER.format(spec="whole.spec"),
+    "partial.py": DRIVER.format(spec="partial.spec"),
+}
+COMMANDS = [
+    "check {}.spec",
+    "check Lamp.tla --config {}.cfg",
+    "simulate {}.spec --seed 1 --engine python",
+    "test {}.spec",
+    "scenario Lamp.tla Toggle --config {}.cfg",
+    "weaken {}.spec",
+    "tlc -config {}.cfg Lamp.tla",
+    "prove {}.spec",
+    "validate whole.spec {}.ndjson",
+    "linearizable {}_history.ndjson",
+    "drive {}.py",
+    "run {}.spec --simulate --duration 1s",
+    "sweep {}.toml --jobs 1",
+]
+KEYS = {"kind", "subject", "reason", "remedy", "place", "intended"}
+
+
+@pytest.mark.mostly_slow(every=4)
+@pytest.mark.parametrize("command", COMMANDS)
+def test_the_account(
+    command: str, cli: Command, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    for name, text in FILES.items():
+        Path(name).write_text(text)
+    name, *whole = command.format("whole").split()
+    _, *partial = command.format("partial").split()
+
+    assert cli(name, "--json", *whole).json["not_checked"] == []
+    text = cli(name, "--strict", *whole)
+    assert text.code == 0 and "not checked" not in text.out, text.out
+
+    lenient = cli(name, "--json", *partial)
+    entries = lenient.json["not_checked"]
+    assert lenient.code == 0 and not all(entry["intended"] for entry in entries)
+    assert all(entry.keys() == KEYS and Unchecked(entry["kind"]) for entry in entries)
+    text = cli(name, "--strict", *partial)
+    assert text.code == 20 and "not checked" in text.out and "--strict" in text.out, text.out
+    assert all(entry["subject"] in text.out for entry in entries if not entry["intended"])
