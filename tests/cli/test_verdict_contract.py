@@ -11,22 +11,25 @@ from spectrace.core.base.not_checked import Unchecked
 LAMP = """protocol lamp
 single process Lamp
     var lit: bool = false
+    var used: bool = false
     action Toggle
         lit := not lit
-invariant Either: lit or not lit
+        used := true
+invariant Either: used or not lit
 """
 DRIVER = """from spectrace.testing import Driver, action
 
-class LampDriver(Driver, spec="{spec}"):
+class LampDriver(Driver, spec="whole.spec"):
     def setup(self):
-        self.lit = False
+        self.lit = self.used = False
 
     @action
     def Toggle(self):
         self.lit = not self.lit
+        self.used = True
 
     def observe(self):
-        return {{"lit": self.lit}}
+        return {{name: getattr(self, name) for name in {observed}}}
 """
 WRITE = {"client": 0, "op": "write", "value": 1, "start": 0, "end": 1}
 READ = {"client": 0, "op": "read", "result": 1, "start": 2, "end": 3}
@@ -41,7 +44,7 @@ def format_lines(*lines: dict) -> str:
 # Each `whole` input is checked completely, and each `partial` one has something more.
 FILES = {
     "whole.spec": f"{LAMP}instance one: expect holds\n",
-    "partial.spec": f"{LAMP}liveness Never: eventually false\ninstance one: view lit\n",
+    "partial.spec": f"{LAMP}liveness Never: eventually false\ninstance one: view lit, used\n",
     "Lamp.tla": MODULE,
     "whole.cfg": "INIT Init NEXT Toggle",
     "partial.cfg": "INIT Init NEXT Toggle CONSTANT Watts = 40",
@@ -51,13 +54,13 @@ FILES = {
     "partial.ndjson": format_lines(STEP, {**STEP, "watts": 40}),
     "whole_history.ndjson": format_lines(WRITE, READ),
     "partial_history.ndjson": format_lines({**WRITE, "unless": 2}, READ),
-    "whole.py": DRIVER.format(spec="whole.spec"),
-    "partial.py": DRIVER.format(spec="partial.spec"),
+    "whole.py": DRIVER.format(observed=["lit", "used"]),
+    "partial.py": DRIVER.format(observed=["lit"]),
 }
 COMMANDS = [
     "check {}.spec",
     "check Lamp.tla --config {}.cfg",
-    "simulate {}.spec --seed 1 --engine python",
+    "simulate {}.spec --seed 1",
     "test {}.spec",
     "scenario Lamp.tla Toggle --config {}.cfg",
     "weaken {}.spec",

@@ -195,5 +195,5 @@ def test_only_tlc_skips_the_initial_predicate_of_a_property(tmp_path: Path) -> N
     body = "VARIABLE x\nInit == x = 5\nNext == x' = x + 1\nCounts == x = 0 /\\ [][x' > x]_x"
     path = write(tmp_path, body, "PROPERTY Counts")
     run = spectrace.tlc(["-simulate", "num=1", path])
-    assert run.exit == 0 and "does not check what Counts says of the first state" in str(run)
+    assert run.exit == 0 and "does not check what it says of the first state" in str(run)
     assert spectrace.simulate(path).result.property == "Counts"
