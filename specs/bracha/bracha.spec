@@ -111,6 +111,7 @@ instance three: Party = 3, Value = 2, f = 1, echo_quorum = 2, ready_quorum = 2, 
 # The leader equivocates. A message arrives only when it is about to have an effect.
 instance two_values: Party = 4, Value = 2, fault byzantine(Party) <= 1
     bound leader in byzantine(Party) and pending() <= 1
+    not_checked "Broadcast", not_checked "Integrity"
     expect holds
     orbits 3006 by "TLC with SYMMETRY"
 

@@ -152,6 +152,7 @@ reachable Ideal: ideal()
 # A node joins, while the others stabilize concurrently.
 instance joins: n = 3, r = 1
     asks BecomesIdeal
+    not_checked "on NoAnswer", not_checked "on Dead", not_checked "Fail"
     expect holds
     states 782 by "TLC"
 
@@ -182,6 +183,7 @@ instance four: n = 4, mortal = 4
 # The ring closes after a failure.
 instance heals: n = 3, mortal = 1
     asks BecomesIdeal
+    not_checked "Join", not_checked "StabilizeFromPredecessor"
     expect holds
     states 644 by "TLC"
 
@@ -194,11 +196,13 @@ instance concurrent: n = 4, mortal = 4
 # The successor lists name the whole ring, so it can shrink to one node.
 instance two_failures: n = 3, r = 3, base = 3, mortal = 3
     bound failures() <= 2
+    not_checked "Join"
     expect holds
     states 6680 by "TLC"
 
 # Without failures, the 2001 version also reaches the ideal ring.
 instance original_joins: n = 3, r = 1, original = true
     asks BecomesIdeal
+    not_checked "action"
     expect holds
     states 707 by "TLC"

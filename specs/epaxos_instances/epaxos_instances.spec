@@ -275,6 +275,7 @@ reachable AllExecuted: n > 2 or exists r: Replica. len(log[r]) == n * rows
 terminal: true
 
 instance small: n = 2, rows = 1, Command = 1
+    not_checked "on Accept", not_checked "on AcceptOK"
     expect holds
     states 514 by "TLC"
 
@@ -297,6 +298,7 @@ instance blind: n = 2, rows = 1, Command = 2, merges = false
 # nothing is executed.
 instance three: rows = 1, rounds = 1, Command = 1
     bound in_flight <= 3 and forall r: Replica. known[r][2] == 0 and ballots[r][0] in {0, 5} and ballots[r][1] == 0 and forall s: Replica. group[r][s] == 0 and reach[r][s] == {t: 0 for t in Replica}
+    not_checked "Execute"
     expect holds
     states 3761 by "TLC"
 
@@ -304,12 +306,14 @@ instance three: rows = 1, rounds = 1, Command = 1
 # command, which replica 1 may recover; replica 4 is silent, and nothing is executed.
 instance five: n = 5, rows = 1, rounds = 1, Command = 1
     bound in_flight <= 4 and votes[4][0] == none and ballots[4][0] == 0 and forall r: Replica. ballots[r][0] in {0, 6} and sum(known[r][s] for s in Replica) == known[r][0] and group[r][0] == 0
+    not_checked "Follow", not_checked "Execute"
     expect holds
     states 1680 by "TLC"
 
 # A recovery is itself recovered. To save states there is one command, and nothing is executed.
 instance recovers_twice: rows = 1, rounds = 2, Command = 1
     bound in_flight <= 3 and forall r: Replica. ballots[r][0] in {0, 4, 5, 7} and known[r][1] + known[r][2] == 0 and group[r][0] == 0
+    not_checked "Follow", not_checked "Execute"
     expect holds
     states 1112 by "TLC"
 
@@ -318,12 +322,14 @@ def executes(r: Replica) = exists s: Replica. group[r][s] > 0 or reach[r][s] != 
 # Two commands may depend on each other with different sequence numbers. Only replica 0 executes.
 instance cycle: rows = 1, Command = 1
     bound forall r in {1, 2}. not executes(r) and known[r][2] == 0 and not final(r, 0)
+    not_checked "on Accept", not_checked "on AcceptOK"
     expect holds
     states 439 by "TLC"
 
 # Replicas 1 and 2 know a second command, so the answers to replica 0 differ.
 instance five_differ: n = 5, rows = 1, Command = 1
     bound five_differ_bound()
+    not_checked "Execute"
     expect holds
     states 772 by "TLC"
 
@@ -338,6 +344,7 @@ def five_differ_bound() =
 # With two replicas silent there is no fast quorum, but a majority for a recovery.
 instance five_recover: n = 5, rows = 1, rounds = 1, Command = 1
     bound five_recover_bound()
+    not_checked "Follow", not_checked "Execute"
     expect holds
     states 129 by "TLC"
 
@@ -352,6 +359,7 @@ def five_recover_bound() =
 # Replicas 0 and 2 recover an instance with different dependencies, and a third recovery finds both votes.
 instance two_accepted: rows = 1, rounds = 2, Command = 1
     bound two_accepted_bound()
+    not_checked "action"
     expect holds
     states 1532 by "TLC"
 
@@ -370,6 +378,7 @@ def two_accepted_bound() =
 # Replica 0 knows the second instance of replica 1 only as a dependency, and recovers it.
 instance no_op: rows = 2, rounds = 1, Command = 1
     bound no_op_bound()
+    not_checked "Execute"
     expect holds
     states 27 by "TLC"
 
@@ -395,12 +404,14 @@ scenario commits_no_op in no_op
 # Replica 0 finds a dependency of a dependency, which it has not heard of yet.
 instance two_rows: n = 2, rows = 2, Command = 1
     bound not executes(1) and not final(1, 0) and not final(1, 2) and known[0][0] <= 1 + done[0][0]
+    not_checked "on Accept", not_checked "on AcceptOK"
     expect holds
     states 3362 by "TLC"
 
 # A command and a no-op are independent, and still are executed one after the other.
 instance independent: rows = 2, rounds = 1, Command = 1
     bound independent_bound()
+    not_checked "Follow"
     expect holds
     states 76 by "TLC"
 

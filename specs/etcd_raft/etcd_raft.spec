@@ -643,6 +643,7 @@ terminal: exists a: Server. len(log[a]) == max_index     # a new leader has no p
 
 instance election: Server = 2, max_term = 1, max_index = 1
     bound in_flight <= 2 and forall a: Server. len(outbox[a]) <= (1 if role[a] == leader else 2)
+    not_checked "action"
     expect holds
     states 87472 by "TLC"
 
@@ -653,38 +654,45 @@ instance careless: Server = 2, max_term = 1, max_index = 1, stores = false
 
 instance joins: Server = 2, max_term = 2, max_index = 3, starts = true, check_quorum = true
     bound in_flight <= 1 and len({a for a in Server if peers[a] > 0}) <= 1 and forall a: Server. len(outbox[a]) <= 1 and starts_alone(a, peers[a], log[a]) and forall i in indices(proposal[a]). adds_one(proposal[a][i].change)
+    not_checked "action"
     expect holds
     states 97047 by "TLC"
 
 instance alone: Server = 1, max_term = 2, max_index = 2, pre_vote = true, fault crash(Server) <= 1
     bound in_flight <= 2 and forall a: Server. len(outbox[a]) <= 2
+    not_checked "action"
     expect holds
     states 8886 by "TLC"
 
 instance stale: Server = 2, max_term = 2, max_index = 1, check_quorum = true
     bound in_flight <= 2 and forall a: Server. disk[a].term < 2 and commit[a] == 0 and len(outbox[a]) <= (1 if role[a] == leader else 3 if term[a] == 2 else 2)
+    not_checked "action"
     expect holds
     states 94128 by "TLC"
 
 instance filled: Server = 1, max_term = 1, max_index = 2, starts = true, filled = true, late = true
     fault crash(Server) <= 1
     bound in_flight <= 2 and forall a: Server. len(outbox[a]) <= 2 and peers[a] <= 1
+    not_checked "action"
     expect holds
     states 1097 by "TLC"
 
 instance changes: Server = 1, max_term = 2, max_index = 4, starts = true, explicit = true, pre_vote = true
     fault crash(Server) <= 1
     bound in_flight <= 1 and forall a: Server. len(outbox[a]) <= 1 and peers[a] <= 1
+    not_checked "action"
     expect holds
     states 24495 by "TLC"
 
 instance rivals: Server = 3, max_term = 1, max_index = 1
     bound in_flight <= 4 and forall a: Server. len(outbox[a]) <= (3 if disk[a].term == 0 and role[a] == candidate else 1) and proposal[a] == [] and len({b for b in Server if vote[b] == b}) <= 2
+    not_checked "action"
     expect holds
     states 8029 by "TLC"
 
 instance elections: Server = 2, max_term = 2, max_index = 1, pre_vote = true
     bound in_flight <= 2 and forall a: Server. len(outbox[a]) <= 2 and proposal[a] == []
+    not_checked "action"
     expect holds
     states 16033 by "TLC"
 
@@ -706,11 +714,13 @@ def fixed_members() = forall a: Server. forall e in elems(proposal[a]). e.change
 
 instance reelected: Server = 2, max_term = 2, max_index = 2, partial = true
     bound in_turns() and fixed_members() and (traffic() == 0 or traffic()' <= traffic())
+    not_checked "action"
     expect holds
     orbits 4637 by "TLC with SYMMETRY"
 
 instance overtaken: Server = 2, max_term = 1, max_index = 2, reports = true
     bound overtaken_bound() and (traffic() <= 1 or traffic()' <= traffic())
+    not_checked "action"
     expect holds
     orbits 5085 by "TLC with SYMMETRY"
 
@@ -718,6 +728,7 @@ def overtaken_bound() = in_turns() and fixed_members() and sends_no({MsgHeartbea
 
 instance lease: Server = 2, max_term = 2, max_index = 1, check_quorum = true, pre_vote = true
     bound lease_bound() and (traffic() <= 1 or traffic()' <= traffic())
+    not_checked "action"
     expect holds
     orbits 28761 by "TLC with SYMMETRY"
 
@@ -725,6 +736,7 @@ def lease_bound() = in_turns() and fixed_members() and sends_no({MsgApp, MsgSnap
 
 instance loser: Server = 3, max_term = 1, max_index = 1
     bound loser_bound() and (traffic() <= 1 or traffic()' <= traffic())
+    not_checked "action"
     expect holds
     orbits 17500 by "TLC with SYMMETRY"
 
@@ -737,6 +749,7 @@ def loser_bound() =
 
 instance conflicts: Server = 3, max_term = 3, max_index = 3
     bound conflicts_bound() and (traffic() == 0 or traffic()' <= traffic())
+    not_checked "action"
     expect holds
     orbits 9231 by "TLC with SYMMETRY"
 
@@ -763,6 +776,7 @@ def conflicts_bound() =
 
 instance bootstrapped: Server = 2, max_term = 2, max_index = 2, starts = true, fault crash(Server) <= 1
     bound bootstrapped_bound() and (traffic() == 0 or traffic()' <= traffic())
+    not_checked "action"
     expect holds
     orbits 600 by "TLC with SYMMETRY"
 
@@ -774,6 +788,7 @@ def bootstrapped_bound() =
 
 instance leaves: Server = 1, max_term = 2, max_index = 5, explicit = true
     bound leaves_bound() and (traffic() <= 1 or traffic()' <= traffic())
+    not_checked "action"
     expect holds
     states 15624 by "TLC"
 
@@ -783,6 +798,7 @@ def leaves_bound() =
 
 instance joint_election: Server = 2, max_term = 2, max_index = 3, explicit = true
     bound joint_election_bound() and (traffic() <= 1 or traffic()' <= traffic())
+    not_checked "action"
     expect holds
     orbits 16676 by "TLC with SYMMETRY"
 
@@ -797,6 +813,7 @@ def joint_election_bound() =
 
 instance learner: Server = 2, max_term = 1, max_index = 3, explicit = true
     bound learner_bound() and (traffic() == 0 or traffic()' <= traffic())
+    not_checked "action"
     expect holds
     orbits 1197 by "TLC with SYMMETRY"
 

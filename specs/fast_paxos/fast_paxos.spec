@@ -137,6 +137,7 @@ terminal: true
 
 # A fast round needs all three acceptors, and a classic round recovers from its collisions.
 instance three: Acceptor = 3, Value = 2, rounds = 2
+    not_checked "SendAny"
     expect holds
     orbits 785 by "TLC with SYMMETRY"
 
@@ -152,6 +153,7 @@ instance classic_rule: Acceptor = 4, Value = 2, rounds = 2, checks_o4 = false
 
 # With four acceptors, three are a quorum of either kind.
 instance four: Acceptor = 4, Value = 2, rounds = 2
+    not_checked "SendAny"
     expect holds
     orbits 2040 by "TLC with SYMMETRY"
 

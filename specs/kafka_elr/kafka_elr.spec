@@ -181,6 +181,7 @@ instance no_maximal_isr: Replica = 2, min_isr = 1, max_changes = 2, max_log = 1,
 # The KIP's own example, with three replicas and a MinISR of two.
 instance three: Replica = 3, max_changes = 4, max_log = 1, fault crash(Replica) <= 1
     bound in_flight <= (1 if is_fetching() else 3)
+    not_checked "on AlterPartition", not_checked "on Refused", not_checked "on IneligibleReplica"
     expect holds
     orbits 14255 by "TLC with SYMMETRY"
 
@@ -192,18 +193,21 @@ instance three_before: Replica = 3, max_changes = 4, max_log = 1, kip_966 = fals
 
 # The correct version of `no_maximal_isr`, with logs that diverge.
 instance diverging: Replica = 2, min_isr = 1, max_changes = 3, max_log = 2
+    not_checked "on Register", not_checked "on Registered", not_checked "on IneligibleReplica"
     expect holds
     orbits 12629 by "TLC with SYMMETRY"
 
 # A follower rejoins the ISR, which empties the ELR.
 instance rejoins: Replica = 3, max_changes = 3, max_log = 1
     bound in_flight <= (2 if is_fetching() else 3)
+    not_checked "on Register", not_checked "on Registered", not_checked "on IneligibleReplica"
     expect holds
     orbits 4460 by "TLC with SYMMETRY"
 
 # With MinISR unclean shutdowns the partition may stay without a leader, but none is incomplete.
 instance two_crashes: Replica = 2, max_changes = 2, max_log = 1, fault crash(Replica) <= 2
     bound in_flight <= (1 if is_fetching() else 3)
+    not_checked "on AlterPartition", not_checked "on Refused", not_checked "on IneligibleReplica"
     expect holds
     states 2279 by "TLC"
     orbits 2279 by "TLC with SYMMETRY"
@@ -211,5 +215,6 @@ instance two_crashes: Replica = 2, max_changes = 2, max_log = 1, fault crash(Rep
 # A follower rejoins an ISR that stays below MinISR, so the other one stays in the ELR.
 instance below_min_isr: Replica = 3, min_isr = 3, max_changes = 3, max_log = 1
     bound in_flight <= (2 if is_fetching() else 3)
+    not_checked "on Register", not_checked "on Registered", not_checked "on IneligibleReplica"
     expect holds
     orbits 2687 by "TLC with SYMMETRY"

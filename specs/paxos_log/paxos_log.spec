@@ -89,6 +89,7 @@ refines replicated_log
 terminal: true
 
 instance one_slot: Acceptor = 3, Replica = 2, Command = 2, max_ballot = 1, max_slot = 0
+    not_checked "NoGaps"
     expect holds
     states 11217 by "TLC"
     orbits 959 by "TLC with SYMMETRY"
@@ -107,6 +108,7 @@ instance proposes_freely: Acceptor = 3, Replica = 2, Command = 2, max_ballot = 1
 instance executed: Acceptor = 3, Replica = 1, Command = 1, max_ballot = 1, max_slot = 0
     fair Begin, fair Join, fair Propose, fair Vote, fair Execute
     asks Executed
+    not_checked "NoGaps"
     expect holds
     states 2737 by "TLC"
 
@@ -119,6 +121,7 @@ instance leader_stops: Acceptor = 3, Replica = 1, Command = 1, max_ballot = 1, m
 # All replicas execute the same commands in the same order.
 instance one_log: Acceptor = 2, Replica = 2, Command = 2, max_ballot = 1, max_slot = 0
     asks replicated_log
+    not_checked "NoGaps"
     expect holds
     states 253 by "TLC"
 
@@ -126,5 +129,6 @@ instance one_log: Acceptor = 2, Replica = 2, Command = 2, max_ballot = 1, max_sl
 # To save states, a ballot begins after the one before has proposed, and only a quorum promises.
 instance three_ballots: Acceptor = 3, Replica = 1, Command = 2, max_ballot = 2, max_slot = 0
     bound forall b: Ballot. (b > 0 and sent Prepare(b) implies sent Accept(b - 1, _, _)) and len({a for a in Acceptor if sent Promise(a, b)}) <= 2
+    not_checked "NoGaps"
     expect holds
     orbits 7576 by "TLC with SYMMETRY"

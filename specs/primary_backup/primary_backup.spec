@@ -127,6 +127,7 @@ instance fenced: Value = 2, servers = 2, mortal = 2, suspects = 2
     orbits 7136 by "TLC with SYMMETRY"
 
 instance perfect: Value = 2, servers = 2, mortal = 2, view_service = false
+    not_checked "on NewView"
     expect holds
     states 568 by "TLC"
     orbits 288 by "TLC with SYMMETRY"
@@ -137,6 +138,7 @@ instance three: Value = 2, servers = 3, mortal = 1, suspects = 1
     orbits 15629 by "TLC with SYMMETRY"
 
 instance three_perfect: Value = 2, servers = 3, mortal = 2, view_service = false
+    not_checked "on NewView"
     expect holds
     states 17479 by "TLC"
     orbits 8757 by "TLC with SYMMETRY"

@@ -444,6 +444,7 @@ terminal: exists a: Server. life[a] == down
 
 instance election: Server = 2, Command = 1, max_term = 1, max_index = 3
     bound in_flight <= 2
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     states 5099 by "TLC"
     orbits 2551 by "TLC"
@@ -453,6 +454,7 @@ instance handed_on: Server = 2, Command = 1, max_term = 1, max_index = 3, starts
     max_call = 1
     max_queue = 1
     bound in_flight <= 1
+    not_checked "on Snapshot", not_checked "CommitsWhatMatches"
     expect holds
     states 57573 by "TLC"
     orbits 28791 by "TLC"
@@ -465,6 +467,7 @@ instance forgets: Server = 3, Command = 1, max_term = 1, max_index = 2, fault cr
 
 instance compacted: Server = 2, Command = 1, max_term = 1, max_index = 3, compacts = true, parts = true
     bound in_flight <= 2
+    not_checked "action"
     expect holds
     states 33989 by "TLC"
     orbits 16996 by "TLC"
@@ -476,12 +479,14 @@ instance premature: Server = 3, Command = 1, max_term = 2, max_index = 3, compac
 
 instance pieced: Server = 2, Command = 1, max_term = 1, max_index = 3, max_pieces = 2
     bound in_flight <= 1
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     states 4811 by "TLC"
     orbits 2406 by "TLC"
 
 instance in_a_tick: Server = 2, Command = 1, max_term = 1, max_index = 3, compacts = true, broken = true
     bound in_flight <= 2
+    not_checked "action"
     expect holds
     states 321321 by "TLC"
     orbits 160662 by "TLC"
@@ -489,6 +494,7 @@ instance in_a_tick: Server = 2, Command = 1, max_term = 1, max_index = 3, compac
 instance pieces_in_a_tick: Server = 2, Command = 1, max_term = 1, max_index = 3, broken = true, max_pieces = 1
     max_taken = 1
     bound in_flight <= 1
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     states 2057 by "TLC"
     orbits 1029 by "TLC"
@@ -497,6 +503,7 @@ instance in_a_call: Server = 2, Command = 1, max_term = 1, max_index = 3, client
     max_call = 1
     max_queue = 1
     bound in_flight <= 1
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     states 64665 by "TLC"
     orbits 32334 by "TLC"
@@ -508,17 +515,20 @@ instance restarted: Server = 2, Command = 1, max_term = 1, max_index = 3, compac
     max_taken = 2
     fault crash(Server) <= 1
     bound in_flight <= 1
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     states 116613 by "TLC"
 
 instance two_terms: Server = 2, Command = 1, max_term = 2, max_index = 3, compacts = true, max_pieces = 2
     bound in_flight <= 1
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     states 115477 by "TLC"
 
 instance single: Server = 1, Command = 2, max_term = 2, max_index = 4, starts = true, broken = true
     max_taken = 2
     fault crash(Server) <= 1
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     states 739 by "TLC"
 
@@ -539,11 +549,13 @@ def keeps_role(a: Server) = (vote[a] == a) == (role[a] != follower)     # until 
 
 instance four: Server = 4, Command = 1, max_term = 1, max_index = 2
     bound in_flight == 0 or in_flight' <= in_flight
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     orbits 2299 by "TLC with SYMMETRY"
 
 instance late_votes: Server = 3, Command = 1, max_term = 2, max_index = 2, max_pieces = 1
     bound late_votes_bound()
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     orbits 11417 by "TLC with SYMMETRY"
 
@@ -553,6 +565,7 @@ def late_votes_bound() =
 
 instance only_pieces: Server = 2, Command = 1, max_term = 1, max_index = 3, max_pieces = 3, tears = true
     bound in_flight <= 1 and not sent AppendEntries
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     orbits 742 by "TLC with SYMMETRY"
 
@@ -571,6 +584,7 @@ impossible scenario skips_piece in only_pieces
 instance refused: Server = 2, Command = 2, max_term = 1, max_index = 3, starts = true, clients = true
     broken = true, refuses = true, tears = true, max_call = 1, max_queue = 1
     bound refused_bound() and (life' == life or in_flight == 0)
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     orbits 4582 by "TLC with SYMMETRY"
 
@@ -603,6 +617,7 @@ impossible scenario confuses_commands in refused
 instance lagging: Server = 3, Command = 1, max_term = 1, max_index = 3, starts = true, compacts = true
     parts = true, broken = true, max_pieces = 1
     bound lagging_bound() and (life' == life or in_flight == 0)
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     orbits 4838 by "TLC with SYMMETRY"
 
@@ -630,6 +645,7 @@ impossible scenario sends_compacted_entry in lagging
 instance reloaded: Server = 2, Command = 1, max_term = 1, max_index = 4, compacts = true
     fault crash(Server) <= 1
     bound reloaded_bound()
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     orbits 4129 by "TLC with SYMMETRY"
 
@@ -644,6 +660,7 @@ def reloaded_bound() =
 instance stale_reset: Server = 2, Command = 1, max_term = 1, max_index = 4, compacts = true, max_pieces = 2
     fault loss(AppendEntries) <= 1
     bound stale_reset_bound()
+    not_checked "action"
     expect holds
     orbits 1598 by "TLC with SYMMETRY"
 
@@ -660,6 +677,7 @@ def stale_reset_bound() =
 instance stale_leader: Server = 3, Command = 1, max_term = 2, max_index = 3, compacts = true, max_pieces = 1
     fault loss(RequestVote) <= 2
     bound stale_leader_bound() and (in_flight == 0 or in_flight' <= in_flight)
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     orbits 2103 by "TLC with SYMMETRY"
 
@@ -676,6 +694,7 @@ def stale_leader_bound() =
 instance deposed: Server = 3, Command = 1, max_term = 2, max_index = 3, compacts = true, max_pieces = 2
     fault loss(RequestVote) <= 2
     bound deposed_bound() and (in_flight == 0 or in_flight' <= in_flight)
+    not_checked "action", not_checked "CommitsWhatMatches"
     expect holds
     orbits 10828 by "TLC with SYMMETRY"
 

@@ -123,6 +123,7 @@ instance inversion: Server = 2, Reader = 2, writes = 1, read_quorum = 1, write_q
 # An operation ends as long as a majority of the servers answers.
 instance one_stops: Server = 3, Reader = 1, writes = 0, fault stop(Server) <= 1, fair Server, fair Reader
     asks Returns
+    not_checked "Write", not_checked "EndWrite"
     expect holds
     states 608 by "TLC"
 

@@ -499,6 +499,7 @@ instance one_log: Server = 2, Value = 2, max_term = 2, max_log = 2
 # A server that is a majority by itself waits for no reply.
 instance single: Server = 1, Value = 1, max_term = 2, max_log = 2, pre_votes = true, max_reads = 1
     fault crash(Server) <= 1
+    not_checked "action"
     expect holds
     states 24 by "TLC"
 

@@ -122,5 +122,6 @@ instance chain_pre_vote: links = chain, pre_vote = true
 
 # Half of the servers are not a majority.
 instance two_servers: servers = 2
+    not_checked "Heartbeat"
     expect holds
     states 7 by "TLC"

@@ -72,6 +72,7 @@ liveness Acquired: (exists c: Client. start[c] == 0) leads_to exists c: Client. 
 terminal: true
 
 instance synchronous: Server = 3, Client = 2
+    not_checked "Gain"
     expect holds
     states 91509 by "TLC"
     orbits 8857 by "TLC with SYMMETRY"
@@ -94,6 +95,7 @@ instance pause: Server = 3, Client = 2, pause = true
 # Of two clients that ask at the same time one has a majority at once, if the number of servers is odd.
 instance one_wins: Server = 3, Client = 2, horizon = 1, ttl = 1
     asks Acquired
+    not_checked "Gain"
     expect holds
     states 17829 by "TLC"
 

@@ -133,6 +133,7 @@ terminal: true
 
 # Two validators, which need each other's votes, in two rounds.
 instance two: n = 2, Value = 2, rounds = 2
+    not_checked "UponNilPolka"
     expect holds
     orbits 4077 by "TLC with SYMMETRY"
 
@@ -151,12 +152,14 @@ instance remembers: n = 2, Value = 2, rounds = 2, extra_power = 2, fault crash(V
 
 # Three validators in one round.
 instance three: n = 3, Value = 1, rounds = 1
+    not_checked "UponNilPolka", not_checked "SkipRounds", not_checked "OnTimeoutPrecommit"
     expect holds
     states 8682 by "TLC"
 
 # A Byzantine proposer equivocates, and claims polkas that never were.
 instance faulty_proposer: n = 2, Value = 2, rounds = 2, extra_power = 2, fault byzantine(Validator) <= 1
     bound 1 in byzantine(Validator) and not (sent Prevote from 1 or sent Precommit from 1) and len({(v, vr) for v in Value for vr in {none, 0, 1} if sent Proposal(1, v, vr)}) <= 2
+    not_checked "SkipRounds", not_checked "on Prevote", not_checked "on Precommit"
     expect holds
     states 2967 by "TLC"
     orbits 1487 by "TLC with SYMMETRY"
@@ -164,16 +167,19 @@ instance faulty_proposer: n = 2, Value = 2, rounds = 2, extra_power = 2, fault b
 # The Byzantine proposer has the power for a polka, and claims one of the current round.
 instance strong_proposer: n = 2, Value = 1, rounds = 1, extra_power = 2, fault byzantine(Validator) <= 1
     bound 0 in byzantine(Validator)
+    not_checked "Propose", not_checked "SkipRounds", not_checked "OnTimeoutPrecommit"
     expect holds
     states 2807 by "TLC"
 
 # Exactly a third of the power does not make a validator skip a round.
 instance exact_third: n = 2, Value = 1, rounds = 2, extra_power = 1
+    not_checked "UponNilPolka"
     expect holds
     states 1957 by "TLC"
 
 # The Byzantine proposer makes polkas for two values, whether or not it has proposed them.
 instance two_polkas: n = 2, Value = 2, rounds = 1, extra_power = 2, fault byzantine(Validator) <= 1
     bound 0 in byzantine(Validator) and in_flight <= 6
+    not_checked "Propose", not_checked "SkipRounds", not_checked "OnTimeoutPrecommit"
     expect holds
     orbits 25347 by "TLC with SYMMETRY"

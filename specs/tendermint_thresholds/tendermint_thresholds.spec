@@ -96,5 +96,6 @@ instance three_rounds: Correct = 3, Value = 2, rounds = 3
 
 # Of six validators, a quorum is five.
 instance six: Correct = 5, Value = 2, rounds = 1
+    not_checked "StartRound"
     expect holds
     orbits 31 by "TLC with SYMMETRY"

@@ -261,16 +261,19 @@ refines replicated_log
 terminal: true
 
 instance small: replicas = 3, Op = 2, max_view = 1, max_ops = 1
+    not_checked "Recover", not_checked "on Recovery", not_checked "on RecoveryResponse"
     expect holds
     states 14811 by "TLC"
     orbits 7583 by "TLC with SYMMETRY"
 
 instance two_changes: replicas = 3, Op = 1, max_view = 2, max_ops = 1
+    not_checked "Recover", not_checked "on Recovery", not_checked "on RecoveryResponse"
     expect holds
     states 105559 by "TLC"
 
 instance two_ops: replicas = 3, Op = 2, max_view = 2, max_ops = 1
     bound in_flight <= 4
+    not_checked "action"
     expect holds
     states 46545 by "TLC"
     orbits 24201 by "TLC with SYMMETRY"
@@ -287,6 +290,7 @@ instance longest: replicas = 3, Op = 2, max_view = 2, max_ops = 1, largest_view 
 # A primary that nobody deposes eventually commits a request.
 instance answers: replicas = 3, Op = 1, max_view = 0, max_ops = 1, fair Replica
     asks Answers
+    not_checked "action"
     expect holds
     states 26 by "TLC"
 
@@ -299,6 +303,7 @@ instance primary_stops: replicas = 3, Op = 1, max_view = 0, max_ops = 1, fault s
 # All replicas execute the same commands in the same order. What it forgets in a view change it would execute again.
 instance one_log: replicas = 3, Op = 1, max_view = 1, max_ops = 1, advances = true
     asks replicated_log
+    not_checked "Recover", not_checked "on Recovery", not_checked "on RecoveryResponse"
     expect holds
     states 7115 by "TLC"
 
@@ -310,6 +315,7 @@ instance taken_back: replicas = 3, Op = 1, max_view = 1, max_ops = 1
 # What was lost is sent again, and so are some answers.
 instance repeated: replicas = 3, Op = 1, max_view = 1, max_ops = 1, repeats = true, advances = true
     bound in_flight <= 4
+    not_checked "Recover", not_checked "on Recovery", not_checked "on RecoveryResponse"
     expect holds
     states 4515 by "TLC"
 
@@ -317,6 +323,7 @@ instance repeated: replicas = 3, Op = 1, max_view = 1, max_ops = 1, repeats = tr
 instance no_disk: replicas = 3, Op = 1, max_view = 1, max_ops = 1, recovers = true, recoveries = 1
     fault crash(Replica) <= 1, volatile status, volatile lastNormal, volatile log
     bound in_flight <= 4
+    not_checked "on GetState", not_checked "on NewState"
     expect holds
     states 21819 by "TLC"
 
@@ -329,16 +336,19 @@ instance forgotten_view: replicas = 3, Op = 1, max_view = 1, max_ops = 1, recove
 
 # Two requests in one view, whose messages may overtake each other.
 instance two_requests: replicas = 3, Op = 2, max_view = 0, max_ops = 2
+    not_checked "action"
     expect holds
     orbits 351 by "TLC with SYMMETRY"
 
 # With f = 2 a quorum takes two answers. To save states, replicas 3 and 4 are silent.
 instance five: replicas = 5, Op = 1, max_view = 1, max_ops = 1
     bound view[3] + view[4] + len(log[3]) + len(log[4]) == 0
+    not_checked "Recover", not_checked "on Recovery", not_checked "on RecoveryResponse"
     expect holds
     states 2880 by "TLC"
 
 instance single: replicas = 1, Op = 2, max_view = 0, max_ops = 2, fault crash(Replica) <= 1
+    not_checked "action"
     expect holds
     orbits 8 by "TLC with SYMMETRY"
 
@@ -346,6 +356,7 @@ instance single: replicas = 1, Op = 2, max_view = 0, max_ops = 2, fault crash(Re
 instance recovers_twice: replicas = 3, Op = 1, max_view = 0, max_ops = 1, recovers = true, recoveries = 2
     fault crash(Replica) <= 2, volatile status, volatile lastNormal, volatile log
     bound nonce[0] + nonce[2] == 0
+    not_checked "action"
     expect holds
     states 4244 by "TLC"
 
@@ -353,16 +364,19 @@ instance recovers_twice: replicas = 3, Op = 1, max_view = 0, max_ops = 1, recove
 instance transfer: replicas = 3, Op = 1, max_view = 1, max_ops = 1, recovers = true, recoveries = 1
     fault crash(Replica) <= 1, volatile status, volatile lastNormal, volatile log
     bound status[0] != view_change and not sent Recovery and nonce[2] == 0 and nonce[0] + nonce[1] <= lastNormal[2]
+    not_checked "on Recovery", not_checked "on RecoveryResponse"
     expect holds
     states 3682 by "TLC"
 
 # Two of four replicas are no quorum, although f = 1.
 instance four: replicas = 4, Op = 1, max_view = 1, max_ops = 1
     bound view[3] + commit[3] == 0 and in_flight <= 7
+    not_checked "Recover", not_checked "on Recovery", not_checked "on RecoveryResponse"
     expect holds
     states 3951 by "TLC"
 
 # With its disk, a replica continues after a crash in or after a view change.
 instance crash: replicas = 2, Op = 1, max_view = 1, max_ops = 1, fault crash(Replica) <= 1
+    not_checked "action"
     expect holds
     states 274 by "TLC"

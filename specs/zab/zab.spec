@@ -360,6 +360,7 @@ terminal: forall s: Server. elections[s] == max_elections
 # At most four elections in all: one more than when each server takes part in one.
 instance small: Server = 3, Value = 1
     bound sum(elections[s] for s in Server) <= 4
+    not_checked "Log"
     expect holds
     states 36507 by "TLC"
     orbits 6128 by "TLC with SYMMETRY"
@@ -370,17 +371,20 @@ instance every_election: Server = 3, Value = 1
     slow
 
 instance one_epoch: Server = 3, Value = 2, max_elections = 1, max_epoch = 1, max_txns = 2
+    not_checked "Log", not_checked "PrimaryIntegrity"
     expect holds
     states 24474 by "TLC"
     orbits 2106 by "TLC with SYMMETRY"
 
 instance five: Server = 5, Value = 1, max_elections = 1, max_epoch = 1
+    not_checked "Log", not_checked "PrimaryIntegrity"
     expect holds
     states 522470 by "TLC"
     orbits 5810 by "TLC with SYMMETRY"
 
 instance crash: Server = 3, Value = 1, fault crash(Server) <= 1
     bound sum(elections[s] for s in Server) <= 4
+    not_checked "Log"
     expect holds
     states 178392 by "TLC"
     orbits 29846 by "TLC with SYMMETRY"
@@ -428,6 +432,7 @@ instance zk4646: Server = 3, Value = 1, queue = 2, logging = after_ack, fault cr
 # What a leader proposes is delivered, if no election comes between.
 instance delivers: Server = 3, Value = 1, max_elections = 1, max_epoch = 1, fair Server
     asks Delivers
+    not_checked "Log", not_checked "PrimaryIntegrity"
     expect holds
     states 1230 by "TLC"
 
@@ -439,24 +444,28 @@ instance interrupted: Server = 2, Value = 1, max_epoch = 1, fair Server
 # All replicas execute the same commands in the same order.
 instance one_log: Server = 2, Value = 2
     asks replicated_log
+    not_checked "Log"
     expect holds
     states 1519 by "TLC"
 
 # A new epoch may begin when a follower has only the first of two transactions.
 instance two_txns: Server = 3, Value = 1, max_txns = 2
     bound sum(elections[s] for s in Server) <= 4
+    not_checked "Log"
     expect holds
     orbits 38389 by "TLC with SYMMETRY"
 
 # With four servers, a follower can rejoin while its leader is still in discovery.
 instance rejoin: Server = 4, Value = 1, max_epoch = 1
     bound sum(elections[s] for s in Server) <= 4 and len({leader[s] for s in Server} - {none}) <= 1
+    not_checked "Log", not_checked "PrimaryIntegrity"
     expect holds
     orbits 725 by "TLC with SYMMETRY"
 
 # A follower elects the same leader again and again, while its earlier messages are in flight.
 instance reconnects: Server = 3, Value = 1, max_elections = 3, max_epoch = 1
     bound sum(elections[s] for s in Server) <= 5 and len({leader[s] for s in Server} - {none}) <= 1 and forall s: Server. leader[s] == s implies elections[s] == 1
+    not_checked "Log", not_checked "PrimaryIntegrity"
     expect holds
     orbits 25270 by "TLC with SYMMETRY"
 

@@ -728,15 +728,18 @@ reachable Established: exists s: Server. primary(s) or not oracle and role[s] ==
 terminal: exists s: Server. round[s] == max_round
 
 instance once: servers = 2, oracle = true, max_epoch = 1, max_log = 1
+    not_checked "action"
     expect holds
     states 571 by "TLC"
 
 instance pair: servers = 2, oracle = true, max_round = 2
+    not_checked "action"
     expect holds
     states 49507 by "TLC"
 
 instance crash: servers = 2, oracle = true, max_round = 2, max_crashes = 1, logs_first = true
     bound round[1] + round[2] <= 3 and leader[1] != 1
+    not_checked "action"
     expect holds
     states 76290 by "TLC"
 
@@ -775,20 +778,24 @@ instance steps: servers = 2, oracle = true, max_round = 2, max_epoch = 1, max_lo
 # With notifications instead of the oracle; server 1 comes when the others have elected 3.
 instance election: servers = 3, max_epoch = 1, max_log = 1
     bound len(said) <= 11 and (forall s: Server. len(heard[s]) <= 2 and phase[s] == election) and (role[1] == off or role[2] == following and role[3] == leading)
+    not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 77038 by "TLC"
 
 instance once_by_steps: servers = 2, oracle = true, max_epoch = 1, max_txns = 2, one_by_one = true
+    not_checked "action"
     expect holds
     states 43903 by "TLC"
 
 instance notified: servers = 2, max_epoch = 1, max_log = 1, one_by_one = true
     bound len(said) <= 6 and forall s: Server. phase[s] == election
+    not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 15525 by "TLC"
 
 instance reelected: servers = 2, max_epoch = 1, max_log = 1, max_round = 2, one_by_one = true
     bound len(said) <= 6 and forall s: Server. phase[s] == election and len(heard[s]) <= 2
+    not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 25808 by "TLC"
 
@@ -808,21 +815,25 @@ def backlog() = sum(len(down[s]) + steps_to_discovery(s) for s in Server)
 
 instance election_crash: servers = 2, max_epoch = 1, max_log = 1, one_by_one = true, max_crashes = 1
     bound len(said) <= 4 and forall s: Server. phase[s] == election
+    not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 4883 by "TLC"
 
 instance rounds: servers = 2, max_epoch = 1, max_log = 1, max_round = 2
     bound len(said) <= 8 and len(heard[1]) + len(heard[2]) <= 2 and forall s: Server. phase[s] == election
+    not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 32363 by "TLC"
 
 instance answered: servers = 2, max_epoch = 1, max_log = 1, one_by_one = true
     bound len(said) <= 6 and len(heard[1]) + len(heard[2]) <= 2 and phase[1] == election and quits(2) == 0
+    not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 6031 by "TLC"
 
 instance restarted: servers = 2, max_epoch = 1, max_log = 1, max_round = 2, max_crashes = 1
     bound restarted_bound()
+    not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 14521 by "TLC"
 
@@ -839,6 +850,7 @@ def restarted_bound() =
 
 instance two_leaders: servers = 3, max_epoch = 1, max_log = 1
     bound two_leaders_bound()
+    not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 5105 by "TLC"
 
@@ -856,6 +868,7 @@ def two_leaders_bound() =
 
 instance newcomer: servers = 3, max_epoch = 1, max_log = 1, max_round = 2
     bound others_elect_twice() and first_listens_last()
+    not_checked "action", not_checked "OneLeader", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 20419 by "TLC"
 
@@ -895,6 +908,7 @@ def first_listens_last() =
 
 instance offered: servers = 3, oracle = true, max_epoch = 1, max_log = 1, one_by_one = true, max_crashes = 1
     bound offered_bound() and (backlog() == 0 or backlog()' < backlog())
+    not_checked "action", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 1336 by "TLC"
 
@@ -907,6 +921,7 @@ def offered_bound() =
 
 instance rivals: servers = 3, oracle = true, max_round = 3, max_log = 1
     bound rivals_bound() and (backlog() == 0 or backlog()' < backlog())
+    not_checked "action", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 3776 by "TLC"
 
@@ -923,6 +938,7 @@ def rivals_bound() =
 
 instance four: servers = 4, oracle = true, max_round = 2, max_log = 1
     bound four_bound() and (backlog() == 0 or backlog()' < backlog())
+    not_checked "action", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 382 by "TLC"
 
@@ -936,6 +952,7 @@ def four_bound() =
 
 instance diverged: servers = 3, oracle = true, max_round = 2, max_txns = 2
     bound diverged_bound() and (backlog() == 0 or backlog()' < backlog())
+    not_checked "action"
     expect holds
     states 20639 by "TLC"
 
@@ -952,6 +969,7 @@ def diverged_bound() =
 instance truncated: servers = 2, oracle = true, max_round = 3, max_txns = 2, max_crashes = 1
     committed_log = 0, most_recent = false, logs_first = true
     bound truncated_bound() and end(history[2]).epoch < 2 and (backlog() == 0 or backlog()' < backlog())
+    not_checked "action"
     expect holds
     states 19426 by "TLC"
 
@@ -972,6 +990,7 @@ def truncated_bound() =
 instance catches_up: servers = 2, oracle = true, max_round = 2, max_txns = 2, max_crashes = 2
     committed_log = 1, logs_first = true
     bound catches_up_bound() and (backlog() == 0 or backlog()' < backlog())
+    not_checked "action", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 1201 by "TLC"
 
@@ -989,6 +1008,7 @@ def catches_up_bound() =
 instance slow_disk: servers = 2, oracle = true, max_round = 2, max_epoch = 1, max_log = 1, max_crashes = 1
     disk_stops = false
     bound slow_disk_bound() and (backlog() == 0 or backlog()' < backlog())
+    not_checked "action", not_checked "Agreement", not_checked "Stored"
     expect holds
     states 6119 by "TLC"
 
@@ -1004,6 +1024,7 @@ def slow_disk_bound() =
 
 instance rejoined: servers = 2, oracle = true, max_round = 2, max_txns = 2, one_by_one = true
     bound rejoined_bound() and (backlog() == 0 or backlog()' < backlog())
+    not_checked "action"
     expect holds
     states 2535 by "TLC"
 
@@ -1017,6 +1038,7 @@ def rejoined_bound() =
 
 instance late: servers = 3, oracle = true, max_epoch = 1, max_txns = 2, committed_log = 1, one_by_one = true
     bound late_bound()
+    not_checked "action"
     expect holds
     states 5620 by "TLC"
 

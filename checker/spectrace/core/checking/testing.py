@@ -245,6 +245,9 @@ def _record_result(case: Case, expect: Expect, checked: SearchReport) -> None:
     case.caveat = checked.caveat
     # The other instances are tested too.
     case.not_checked = [entry for entry in checked.not_checked if entry.reason != ASKED_ELSEWHERE]
+    if checked.has_failed:  # a counterexample needs no further actions or properties
+        needless = (Unchecked.ACTION, Unchecked.PROPERTY)
+        case.not_checked = [entry for entry in case.not_checked if entry.kind not in needless]
     if result.reduced:
         case.orbits = None
     elif result.symmetry:
