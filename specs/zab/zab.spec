@@ -366,6 +366,7 @@ instance small: Server = 3, Value = 1
     orbits 6128 by "TLC with SYMMETRY"
 
 instance every_election: Server = 3, Value = 1
+    not_checked "Log"
     expect holds
     orbits 258864 by "TLC with SYMMETRY"
     slow

@@ -48,8 +48,9 @@ FILES = {
     "Lamp.tla": MODULE,
     "whole.cfg": "INIT Init NEXT Toggle",
     "partial.cfg": "INIT Init NEXT Toggle CONSTANT Watts = 40",
-    "whole.toml": '[[run]]\nspec = "whole.spec"\n',
-    "partial.toml": '[[run]]\nspec = "partial.spec"\n',
+    "whole_sweep.toml": '[[run]]\nspec = "whole.spec"\n',
+    "partial_sweep.toml": '[[run]]\nspec = "partial.spec"\n',
+    "binding.toml": '[[event]]\nwhen = \'action == "Toggle"\'\ndo = "Toggle"\n',
     "whole.ndjson": format_lines(STEP, STEP),
     "partial.ndjson": format_lines(STEP, {**STEP, "watts": 40}),
     "whole_history.ndjson": format_lines(WRITE, READ),
@@ -70,7 +71,7 @@ COMMANDS = [
     "linearizable {}_history.ndjson",
     "drive {}.py",
     "run {}.spec --simulate --duration 1s",
-    "sweep {}.toml --jobs 1",
+    "sweep {}_sweep.toml --jobs 1",
 ]
 KEYS = {"kind", "subject", "reason", "remedy", "place", "intended"}
 

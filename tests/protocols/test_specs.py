@@ -26,6 +26,7 @@ from spectrace.core.engines.python import graph_checks
 from spectrace.core.engines.python.explore import ReferenceSearch, state_key
 from spectrace.core.engines.results import Limits
 from spectrace.core.models.spec.scenarios import follow_scenario
+from spectrace.core.report.spec import SpecReport
 from spectrace.core.sizing.exploring import explore_with
 
 SPECS = Path(__file__).resolve().parents[2] / "specs"
@@ -162,6 +163,10 @@ def test_instance_is_as_expected(name: str, instance: str) -> None:
     reduced, plain, states = explore(name, instance)
     for result in (reduced, plain):
         assert (result.verdict, result.property) == (VERDICT[expect.verdict], expect.property)
+    if expect.verdict == "holds":  # so it passes with --strict
+        bound = spectrace.bind(name, instance)
+        entries = SpecReport(bound, reduced).not_checked
+        assert [entry for entry in entries if not entry.intended] == []
     counts = actual_counts(plain, reduced)
     assert {key: counts[key] for key in expect.counts} == {
         key: c.number for key, c in expect.counts.items()

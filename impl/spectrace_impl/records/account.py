@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from spectrace.core.base.not_checked import Account, NotChecked, Unchecked, mark_intended
 from spectrace.core.models.machine import NEEDS_CHECK
@@ -36,5 +37,6 @@ def list_unchecked_properties(
         account.use(Unchecked.PROPERTY, *evaluated - follower.sampled - set(follower.unchecked()))
     supply(safety, reason, remedy)
     declared = model.instances.get(instance.name, InstanceDecl(instance.name))
+    declared = replace(declared, view=())  # a run has no view, so that is no reason to omit them
     supply([name for name in others if model.checks(name, declared)], NEEDS_CHECK)
     return mark_intended(account.list_unused(), instance.intended)
