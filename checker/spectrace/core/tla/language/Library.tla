@@ -206,8 +206,9 @@ Graphs_SimplePath(G) == UNION {Extensions(Forwards(G), <<a>>) : a \in Nodes(G)}
 Graphs_AreConnectedIn(a, b, G) == a \in Nodes(G) /\ b \in Reach(Forwards(G), {a})
 Graphs_IsStronglyConnected(G) == IsConnecting(Forwards(G), Nodes(G))
 Graphs_ConnectionsIn(G) == Connections(Forwards(G), Nodes(G))
-Graphs_Descendants(G, a) == Reach(Forwards(G), Forwards(G)[a])
-Graphs_Ancestors(G, a) == Reach(Backwards(G), Backwards(G)[a])
+Beyond(table, a) == IF DOMAIN table = {} THEN {} ELSE Reach(table, table[a])
+Graphs_Descendants(G, a) == Beyond(Forwards(G), a)
+Graphs_Ancestors(G, a) == Beyond(Backwards(G), a)
 Graphs_HasCycle(G) == \E a \in Nodes(G) : a \in Descendants(G, a)
 Graphs_IsDag(G) == IsDirectedGraph(G) /\ ~HasCycle(G)
 Graphs_IsTreeWithRoot(G, root) ==
