@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
-from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
@@ -34,9 +33,9 @@ def list_unproved(instance: Instance, proved: Collection[str], deadlock: bool) -
     account = Account()
     for entry in list_omitted_properties(instance):
         account.supply(entry)
-    groups: tuple[Sequence[Any], ...]
-    groups = (model.properties, model.temporal, model.refinements, instance.scenarios)
-    for each in chain(*groups):
+    groups: list[Sequence[Any]]
+    groups = [model.properties, model.temporal, model.refinements, instance.scenarios]
+    for each in (each for group in groups for each in group):
         place = model.source.locate(each.span)
         account.supply(NotChecked(Unchecked.PROPERTY, each.name, NOT_PROVABLE, USE_CHECK, place))
     account.use(Unchecked.PROPERTY, *proved)
