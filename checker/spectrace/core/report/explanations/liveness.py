@@ -18,29 +18,13 @@ from spectrace.core.spec.semantics.interpreter import successors
 from spectrace.core.spec.semantics.liveness import FairnessCondition, conditions_met
 from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.ir import base_name
-from spectrace.core.spec.typed.model import Fairness, InstanceDecl
+from spectrace.core.spec.typed.model import Fairness
 from spectrace.core.spec.typed.values import Rec
 
 
 def temporal_property_names(instance: Instance) -> list[str]:
     """The names of the temporal properties that the instance checks."""
     return [temporal.name for temporal in instance.temporal]
-
-
-def skipped_lines(instance: Instance) -> list[str]:
-    """Lines that list the properties that only `check` and `test` check."""
-    model = instance.model
-    declaration = model.instances.get(instance.name, InstanceDecl(instance.name))
-    skipped = {
-        "liveness": temporal_property_names(instance),
-        "refinements": [r.name for r in model.refinements if model.checks(r.name, declaration)],
-        "scenarios": [scenario.name for scenario in instance.scenarios],
-    }
-    return [
-        f"not checked: {', '.join(names)} (use `spectrace check` for {kind})"
-        for kind, names in skipped.items()
-        if names
-    ]
 
 
 def describe_lasso(trace: Trace) -> str:
