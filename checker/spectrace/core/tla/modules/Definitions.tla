@@ -6,7 +6,9 @@ on them as `Op` does in TLC.
 EXTENDS Functions
 RestrictDomain_(f, P(_)) == Restrict(f, {k \in DOMAIN f : P(k)})
 RestrictValues_(f, P(_)) == Restrict(f, {k \in DOMAIN f : P(f[k])})
-Inverse_(f, S, T) == [t \in T |-> CHOOSE s \in S : t \in Range(f) => f[s] = t]
+Inverse_(f, keys, values) ==
+    LET Fits(key, value) == IF value \in Range(f) THEN f[key] = value ELSE TRUE
+    IN [value \in values |-> CHOOSE key \in keys : Fits(key, value)]
 Injection_(S, T) == {f \in [S -> T] : IsInjective(f)}
 Bijection_(S, T) == Injection(S, T) \cap Surjection(S, T)
 ExistsInjection_(S, T) == Injection(S, T) # {}
@@ -41,7 +43,8 @@ IsConnected_(R, S) == \A p \in S \X S : ReflexiveTransitiveClosure(R, S)[p]
 ---- MODULE Graphs_ ----
 EXTENDS Graphs
 Path_(G) ==
-    {p \in Seq(G.node) : p # <<>> /\ \A i \in 1..(Len(p) - 1) : <<p[i], p[i + 1]>> \in G.edge}
+    LET Gaps(walk) == {k \in 1..(Len(walk) - 1) : <<walk[k], walk[k + 1]>> \notin G.edge}
+    IN {walk \in Seq(G.node) : IF walk = <<>> THEN FALSE ELSE Gaps(walk) = {}}
 Closure(G) == TransitiveClosure([p \in G.node \X G.node |-> p \in G.edge], G.node)
 Ancestors_(G, a) == {b \in G.node : Closure(G)[b, a]}
 Descendants_(G, a) == {b \in G.node : Closure(G)[a, b]}
@@ -57,5 +60,6 @@ Roots_(G) == {a \in G.node : Predecessors(G, a) = {}}
 LOCAL INSTANCE Naturals
 LOCAL INSTANCE Sequences
 Path_(G) ==
-    {p \in Seq(G.node) : p # <<>> /\ \A i \in 1..(Len(p) - 1) : {p[i], p[i + 1]} \in G.edge}
+    LET Gaps(walk) == {k \in 1..(Len(walk) - 1) : {walk[k], walk[k + 1]} \notin G.edge}
+    IN {walk \in Seq(G.node) : IF walk = <<>> THEN FALSE ELSE Gaps(walk) = {}}
 ====
