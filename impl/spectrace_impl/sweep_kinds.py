@@ -7,12 +7,9 @@ from collections.abc import Sequence
 from statistics import fmean, median, quantiles
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.deadline import enforce_limits, memory_limit
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import Exit, UsageError, suggest_name
+from spectrace.core.interface.runtime import enforce_limits, memory_limit, perf_counter
+from spectrace.core.interface.spec import Model
 from spectrace.experiments.sweeps.costs import message_figures
 from spectrace.experiments.sweeps.kind import (
     OMISSIONS,

@@ -8,10 +8,9 @@ from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 
-from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
-from spectrace.core.models.machine import NEEDS_CHECK, ModelError, Property
-from spectrace.core.models.step_table import Key, StepTable
+from spectrace.core.interface.machine import NEEDS_CHECK, Key, ModelError, Property, StepTable
+from spectrace.core.interface.reports import Account, NotChecked, Unchecked
+from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
 from spectrace.drivers.assertions import list_used_names
 from spectrace.drivers.driver import MARKS, Driver
 from spectrace.drivers.graph import InputGraph

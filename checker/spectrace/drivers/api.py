@@ -9,15 +9,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base import arguments
-from spectrace.core.base.command_result import CommandResult
-from spectrace.core.base.deadline import limit_loading
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import require_posix
-from spectrace.core.base.hooks import load_hook
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.engines.results import Trace
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.errors import UsageError, arguments, require_posix
+from spectrace.core.interface.reports import CommandResult, NotChecked, Unchecked
+from spectrace.core.interface.runtime import limit_loading, perf_counter
+from spectrace.core.interface.search import Trace
 from spectrace.drivers.accounting import list_unused
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.driver import Driver

@@ -12,8 +12,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.report.units import format_count
+from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.drivers.aio.loop import Incarnation
 from spectrace.drivers.graph import AbstractInput, Situation
 

@@ -9,14 +9,14 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, ClassVar, TypeVar, overload
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.files import is_file
+from spectrace.core.interface.errors import suggest_name
+from spectrace.core.interface.files import is_file
 from spectrace.drivers.aio.controls import AsyncControls
 from spectrace.drivers.errors import DriverError, suggest
 from spectrace.drivers.values import snapshot
 
 if TYPE_CHECKING:
-    from spectrace.core.models.step_table import Key
+    from spectrace.core.interface.machine import Key
     from spectrace.drivers.models.machine import DrivenModel
     from spectrace.drivers.network import Mailbox, Network
 

@@ -5,9 +5,8 @@ from __future__ import annotations
 import traceback
 from collections.abc import Iterable
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.escaping import printable
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.reports import printable
 
 
 class Mismatch(AssertionError):

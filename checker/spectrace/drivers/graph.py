@@ -12,9 +12,8 @@ from dataclasses import dataclass
 from itertools import islice
 from typing import Any
 
-from spectrace.core.base.errors import UnsupportedError, UsageError
-from spectrace.core.models.search import search_breadth_first
-from spectrace.core.models.step_table import Key
+from spectrace.core.interface.errors import UnsupportedError, UsageError
+from spectrace.core.interface.machine import Key, search_breadth_first
 from spectrace.drivers.methods import DriverMethods
 from spectrace.drivers.models.machine import Label, Signature
 

@@ -5,9 +5,8 @@ docs/reference/drivers.md states the rules.
 
 from __future__ import annotations
 
-from spectrace.core.base.errors import Error
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.report.units import format_count
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.reports import NotChecked, Unchecked, format_count
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import DriverError
 from spectrace.drivers.player import Player

@@ -5,8 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Sequence
 from typing import Any, NamedTuple
 
-from spectrace.core.models.plain.reader import TYPE, convert_fields, split_tagged
-from spectrace.core.models.plain.scalars import ConversionError, show_plain
+from spectrace.core.interface.machine import (
+    TYPE,
+    ConversionError,
+    convert_fields,
+    show_plain,
+    split_tagged,
+)
 from spectrace.drivers.errors import DriverError, Mismatch, suggest
 from spectrace.drivers.models.machine import DrivenModel, Label, Message, MessageKind
 from spectrace.drivers.models.shapes import Record, Value

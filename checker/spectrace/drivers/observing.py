@@ -10,8 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from spectrace.core.models.plain.scalars import ConversionError, show_plain
-from spectrace.core.models.step_table import Key
+from spectrace.core.interface.machine import ConversionError, Key, show_plain
 from spectrace.drivers.errors import DriverError, Mismatch, suggest
 from spectrace.drivers.models.machine import DrivenModel, Variable
 from spectrace.drivers.models.shapes import Value

@@ -6,8 +6,8 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.models.plain.scalars import ConversionError, show_plain
+from spectrace.core.interface.errors import suggest_name
+from spectrace.core.interface.machine import ConversionError, show_plain
 from spectrace.drivers.errors import DriverError
 from spectrace.drivers.methods import find_signatures
 from spectrace.drivers.models.machine import Label, Signature

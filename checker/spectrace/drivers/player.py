@@ -15,9 +15,8 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
-from spectrace.core.base.errors import Error
-from spectrace.core.models.plain.scalars import show_plain
-from spectrace.core.models.step_table import Key
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.machine import Key, show_plain
 from spectrace.drivers.aio.loop import INCARNATION
 from spectrace.drivers.aio.runtime import Runtime
 from spectrace.drivers.calls import Calls, WaitingCall

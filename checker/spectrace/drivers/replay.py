@@ -8,13 +8,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.spec_files import load_bytes
-from spectrace.core.engines.results import Limits, Result, State, Step, Trace
-from spectrace.core.models.outcomes import list_violations
-from spectrace.core.models.step_table import Key
-from spectrace.core.report.trace import read_itf
+from spectrace.core.interface.diagrams import read_itf
+from spectrace.core.interface.errors import Exit, UsageError
+from spectrace.core.interface.files import load_bytes
+from spectrace.core.interface.machine import Key, list_violations
+from spectrace.core.interface.runtime import Limits
+from spectrace.core.interface.search import Result, State, Step, Trace
 from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
 from spectrace.drivers.player import Behaviour, Player
@@ -72,7 +71,7 @@ def _find_trace(spec: DrivenModel, source: Any) -> Trace:
 
 
 def _follow_scenario(spec: DrivenModel, steps: str | Sequence[str]) -> Trace:
-    from spectrace.core.checking.scenario_api import join_steps
+    from spectrace.core.interface.search import join_steps
 
     lines = map(str.strip, join_steps(steps).splitlines())
     text = "\n".join(line for line in lines if not line.startswith("scenario "))

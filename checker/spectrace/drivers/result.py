@@ -12,14 +12,23 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.core.base.command_result import CommandResult, to_lines
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import VERDICTS, Exit
-from spectrace.core.base.not_checked import NotChecked, mark_intended
-from spectrace.core.engines.results import Trace
-from spectrace.core.models.presenter import Coverage, ShownTrace
-from spectrace.core.report.text import BAD, DOUBT, GOOD, STOPS, Lines, format_warnings
-from spectrace.core.report.units import format_count, format_seconds
+from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
+from spectrace.core.interface.machine import Coverage, ShownTrace
+from spectrace.core.interface.reports import (
+    BAD,
+    DOUBT,
+    GOOD,
+    STOPS,
+    CommandResult,
+    Lines,
+    NotChecked,
+    format_count,
+    format_seconds,
+    format_warnings,
+    mark_intended,
+    to_lines,
+)
+from spectrace.core.interface.search import Trace
 from spectrace.drivers.errors import Mismatch, describe_exception
 
 OWN_FOLDERS = tuple(
@@ -370,7 +379,7 @@ class DriveResult(CommandResult):
 
     def draw(self, form: str = "html") -> str:
         """A diagram of the trace. Without one, the page shows the coverage in the spec's source."""
-        from spectrace.core.report.diagrams.formats import render_diagram
+        from spectrace.core.interface.diagrams import render_diagram
 
         if self.report is None:
             if form != "html":

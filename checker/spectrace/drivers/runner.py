@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.base.stops import REPORTS_INTERRUPT
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import REPORTS_INTERRUPT
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.errors import DriverError, describe_exception
 from spectrace.drivers.graph import Plan
 from spectrace.drivers.judging import Judge, add_evidence

@@ -16,9 +16,8 @@ from pathlib import Path
 
 import msgspec
 
-from spectrace.core.base import files
-from spectrace.core.base.nesting import limit_json
-from spectrace.core.system.files import locking_folder
+from spectrace.core.interface.files import files, limit_json
+from spectrace.core.interface.runtime import locking_folder
 from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.drivers.models.machine import DrivenModel
 from spectrace.drivers.player import Behaviour, Player

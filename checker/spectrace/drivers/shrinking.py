@@ -11,8 +11,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import combinations
 
-from spectrace.core.base.errors import Error
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.graph import AbstractInput, Plan, Situation
 from spectrace.drivers.player import Behaviour, Chooser, Player, list_pytest_outcomes
 from spectrace.drivers.strategies import MIN_COST, Walker

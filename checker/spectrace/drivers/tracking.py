@@ -11,9 +11,12 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import Any, TypeVar
 
-from spectrace.core.models.plain.scalars import ConversionError, show_plain
-from spectrace.core.models.search import search_breadth_first
-from spectrace.core.models.tracker import Tracker
+from spectrace.core.interface.machine import (
+    ConversionError,
+    Tracker,
+    search_breadth_first,
+    show_plain,
+)
 from spectrace.drivers.driver import Session
 from spectrace.drivers.errors import Mismatch
 from spectrace.drivers.evidence import Evidence

@@ -12,10 +12,10 @@ from typing import Any, cast
 from anyio import run_process
 from mcp.server.mcpserver import MCPServer
 
-from spectrace.core.base.exits import VERDICTS, Exit
-from spectrace.core.base.python_process import python_command
-from spectrace.core.base.version import __version__
-from spectrace.core.manual import guide as language_guide
+from spectrace.core.interface.commands import __version__
+from spectrace.core.interface.commands import guide as language_guide
+from spectrace.core.interface.errors import VERDICTS, Exit
+from spectrace.core.interface.runtime import python_command
 from spectrace.editors.mcp_strict import StrictServer, error_result
 
 MAX_LINES = 400  # of an explanation

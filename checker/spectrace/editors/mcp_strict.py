@@ -7,7 +7,7 @@ from typing import Any
 from mcp.server.mcpserver import MCPServer
 from mcp.types import CallToolResult, TextContent, Tool
 
-from spectrace.core.base.arguments import suggest_name
+from spectrace.core.interface.errors import suggest_name
 
 
 class StrictServer(MCPServer[Any]):

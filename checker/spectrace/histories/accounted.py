@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Any
 
-from spectrace.core.base.not_checked import Account, NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.reports import Account, NotChecked, Unchecked, mark_intended
 from spectrace.histories.objects.account import list_unused
 from spectrace.histories.objects.caveats import reading_warnings
 from spectrace.histories.objects.initial_values import InitialValues

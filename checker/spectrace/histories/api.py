@@ -7,12 +7,10 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Unpack
 
-from spectrace.core.base import arguments
-from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.base.errors import NoReplyError, UsageError
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import NoReplyError, UsageError, arguments
+from spectrace.core.interface.loading import LoadOptions, TlaKeywords, find_tla_options
+from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, perf_counter
+from spectrace.core.interface.spec import Model
 from spectrace.histories.choice import choose_objects, make_subhistories
 from spectrace.histories.isolation_result import IsolationResult, check_isolation, parse_level
 from spectrace.histories.objects.clock import length_of

@@ -7,13 +7,11 @@ from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
 from pathlib import Path
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
-from spectrace.core.models.loading.api import load, model_of
-from spectrace.core.models.loading.instances import locating_errors
-from spectrace.core.models.loading.tla_options import TlaOptions
-from spectrace.core.models.plain.scalars import normalize
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.loading import TlaOptions, load, locating_errors, model_of
+from spectrace.core.interface.machine import normalize
+from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.spec import Model
 from spectrace.histories.objects import conventions, quick_search
 from spectrace.histories.objects.columns import have_types
 from spectrace.histories.objects.fields import action_key, is_read, possible_actions

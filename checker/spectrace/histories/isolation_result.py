@@ -6,13 +6,9 @@ import re
 from collections import Counter
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.not_checked import Unchecked
-from spectrace.core.report.units import format_count, format_seconds
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import Exit, UsageError, suggest_name
+from spectrace.core.interface.reports import Unchecked, format_count, format_seconds
+from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, perf_counter
 from spectrace.histories.accounted import AccountedResult
 from spectrace.histories.isolation.anomalies import (
     LEVELS,
@@ -31,7 +27,7 @@ from spectrace.histories.objects.operations import History, doubt
 from spectrace.logs.api.text import Report, section
 
 if TYPE_CHECKING:
-    from spectrace.core.report.diagrams.diagram import Diagram
+    from spectrace.core.interface.diagrams import Diagram
 
 STRICT = "strict-serializable"
 SPELLINGS = {
@@ -198,14 +194,19 @@ class IsolationResult(AccountedResult):
         return self.anomaly is not None
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.core.report.diagrams.formats import render_diagram
+        from spectrace.core.interface.diagrams import render_diagram
 
         return render_diagram(self._diagram(), form)
 
     def _diagram(self) -> Diagram:
         """A lane for each transaction, and an arrow for each dependency of the cycle."""
-        from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep, mark_failure
-        from spectrace.core.report.trace.events import TakenMessage, TraceEvent
+        from spectrace.core.interface.diagrams import (
+            Diagram,
+            DrawnStep,
+            TakenMessage,
+            TraceEvent,
+            mark_failure,
+        )
 
         report = self.report()
         if self.anomaly is None:

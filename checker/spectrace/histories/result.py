@@ -5,9 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.report.units import format_count, format_seconds
+from spectrace.core.interface.errors import Exit, UsageError
+from spectrace.core.interface.reports import format_count, format_seconds
 from spectrace.histories.accounted import AccountedResult
 from spectrace.histories.objects import caveats
 from spectrace.histories.objects.initial_values import InitialValues
@@ -221,8 +220,7 @@ class HistoryResult(AccountedResult):
 
     def draw(self, form: str = "html") -> str:
         """A diagram of the rejected operations: "html" or "svg"."""
-        from spectrace.core.report.diagrams.diagram import Diagram
-        from spectrace.core.report.diagrams.formats import render_diagram
+        from spectrace.core.interface.diagrams import Diagram, render_diagram
         from spectrace.histories import timeline as histories
 
         report = self.report()

@@ -9,19 +9,19 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from spectrace.core.report.diagrams.document import (
+from spectrace.core.interface.diagrams import (
+    CHAR_WIDTH,
+    LINE_HEIGHT,
+    SMALL_CHAR_WIDTH,
+    display_width,
+    escape_invisible,
+    escape_markup,
     html_document,
     print_css,
     read_asset,
     render_header,
     svg_document,
     svg_text,
-)
-from spectrace.core.report.diagrams.layout import CHAR_WIDTH, LINE_HEIGHT, SMALL_CHAR_WIDTH
-from spectrace.core.report.diagrams.text import (
-    display_width,
-    escape_invisible,
-    escape_markup,
     truncate_middle,
 )
 

@@ -14,14 +14,26 @@ from contextlib import suppress
 from functools import cache
 from typing import Any, NamedTuple
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.loading.tla_options import TlaOptions
-from spectrace.core.models.machine import Action, State, Step, TooManyOpenValues, Type, Value
-from spectrace.core.models.plain.reader import UnreadableValue
-from spectrace.core.models.tla.plain import NULL_NAMES, OpenPattern
-from spectrace.core.models.tla.presenter import present_module
-from spectrace.core.tla.semantics.terms import Kind, Term, walk
-from spectrace.core.tla.semantics.values import Boolean
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.loading import TlaOptions
+from spectrace.core.interface.machine import (
+    Action,
+    State,
+    Step,
+    TooManyOpenValues,
+    Type,
+    UnreadableValue,
+    Value,
+)
+from spectrace.core.interface.tla import (
+    NULL_NAMES,
+    Boolean,
+    Kind,
+    OpenPattern,
+    Term,
+    present_module,
+    walk,
+)
 from spectrace.histories.objects import results
 from spectrace.histories.objects.fields import action_key, possible_actions
 from spectrace.histories.objects.operations import ClientOperation

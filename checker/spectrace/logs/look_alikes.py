@@ -7,7 +7,7 @@ import unicodedata
 from collections.abc import Collection
 from decimal import Decimal
 
-from spectrace.core.models.plain.scalars import DECIMAL, name_of
+from spectrace.core.interface.machine import DECIMAL, name_of
 
 GROUPED_DIGITS = re.compile(r"-?[1-9]\d{0,2}(?:[, ']\d{3})+(?:\.\d+)?", re.ASCII)
 USUAL = re.compile(r"[1-9]\d*|[A-Za-z_][!-~]*", re.ASCII)  # most names, which need no closer look

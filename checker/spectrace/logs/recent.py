@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Callable
 from typing import Generic, TypeVar
 
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.spec import Model
 
 T = TypeVar("T")
 CACHE_SIZE = 16

@@ -9,11 +9,14 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
-from spectrace.core.report.account import NO_DEADLOCK, list_omitted_properties
-from spectrace.core.spec.instantiate.switches import find_disabled_actions
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Const
+from spectrace.core.interface.reports import (
+    NO_DEADLOCK,
+    Account,
+    NotChecked,
+    Unchecked,
+    list_omitted_properties,
+)
+from spectrace.core.interface.spec import Const, Instance, find_disabled_actions
 
 if TYPE_CHECKING:
     from spectrace.proofs.audit import ProofAudit

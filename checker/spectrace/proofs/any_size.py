@@ -14,17 +14,19 @@ from dataclasses import replace
 from functools import partial
 from itertools import islice, product
 
-from spectrace.core.base.deadline import cap_timeout, seconds_left
-from spectrace.core.base.errors import BindError
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.lower.lowering import lower
-from spectrace.core.spec.semantics.initial import NoInitialValue
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import ErrorKind
-from spectrace.core.spec.typed.model import InstanceDecl
-from spectrace.core.spec.typed.subtyping import TypeMismatch
-from spectrace.core.spec.typed.types import Infinite, Int
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.runtime import cap_timeout, perf_counter, seconds_left
+from spectrace.core.interface.spec import (
+    ErrorKind,
+    Infinite,
+    Instance,
+    InstanceDecl,
+    Int,
+    NoInitialValue,
+    TypeMismatch,
+    bind,
+    lower,
+)
 from spectrace.proofs.induction import (
     Attempt,
     ask_all,

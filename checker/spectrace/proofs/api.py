@@ -12,29 +12,44 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal, Unpack
 
-from spectrace.core.base import arguments
-from spectrace.core.base.deadline import (
+from spectrace.core.interface.errors import (
+    AuditError,
+    BindError,
+    UnsupportedError,
+    UsageError,
+    arguments,
+    recording_bugs,
+)
+from spectrace.core.interface.loading import (
+    LoadOptions,
+    TlaKeywords,
+    bind,
+    find_tla_options,
+    load_for_proof,
+    model_of,
+    with_faults,
+)
+from spectrace.core.interface.reports import describe_needed_sizes
+from spectrace.core.interface.runtime import (
+    Limits,
+    Progress,
     TimeLimitExceeded,
     cap_timeout,
     enforce_deadline,
     enforce_limits,
     limit_loading,
     memory_limit,
+    perf_counter,
 )
-from spectrace.core.base.errors import AuditError, BindError, UnsupportedError, UsageError
-from spectrace.core.base.stops import recording_bugs
-from spectrace.core.checking.auditing.budget import Budget, parse_budget
-from spectrace.core.engines.results import Limits, Progress, Result, Verdict
-from spectrace.core.models.loading.api import bind, load_for_proof, model_of
-from spectrace.core.models.loading.instances import with_faults
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
-from spectrace.core.report.needed_sizes import describe_needed_sizes
-from spectrace.core.report.spec import SpecReport
-from spectrace.core.sizing.widening import capacities_of, explore_with_widening
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.types import Int
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.search import (
+    Budget,
+    Result,
+    Verdict,
+    capacities_of,
+    explore_with_widening,
+    parse_budget,
+)
+from spectrace.core.interface.spec import Instance, Int, Model, SpecReport
 from spectrace.proofs.options import (
     DEFAULT_DEPTH,
     DEFAULT_K,
@@ -349,8 +364,7 @@ def _audit(
     result: Inductive | Bounded, requested: Instance, budget: Budget, faults: str | Sequence[str]
 ) -> ProofAudit | None:
     """Audits the claim of a result, if it makes one. Raises AuditError."""
-    from spectrace.core.checking.auditing.disagreement import add_reproducer
-    from spectrace.core.checking.spec.audit_reference import instance_flags
+    from spectrace.core.interface.search import add_reproducer, instance_flags
     from spectrace.proofs.audit import audit_claim
 
     options = result.options

@@ -12,27 +12,33 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 from random import Random
 
-from spectrace.core.base.deadline import (
+from spectrace.core.interface.reports import format_count
+from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
+    Meter,
     TimeLimitExceeded,
+    WorkLimitExceeded,
     enforce_limits,
     memory_limit,
 )
-from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.checking.auditing.budget import Budget, deadline
-from spectrace.core.checking.auditing.disagreement import report_refutation
-from spectrace.core.checking.auditing.interface import Refuted
-from spectrace.core.checking.auditing.reference import ReferenceSearch
-from spectrace.core.checking.spec.audit_reference import make_audited
-from spectrace.core.engines.results import AuditSummary
-from spectrace.core.models.spec.machine import SpecMachine
-from spectrace.core.report.text import format_count
-from spectrace.core.sizing.widening import with_unlimited_capacities
-from spectrace.core.spec.semantics.initial import NoInitialValue
-from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import ErrorKind
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.search import (
+    AuditSummary,
+    Budget,
+    ReferenceSearch,
+    Refuted,
+    deadline,
+    make_audited,
+    report_refutation,
+    with_unlimited_capacities,
+)
+from spectrace.core.interface.spec import (
+    UNLIMITED_CAPACITIES,
+    ErrorKind,
+    Instance,
+    Model,
+    NoInitialValue,
+    SpecMachine,
+)
 from spectrace.proofs.encoding_audit import EncodingAudit, EncodingAuditor
 from spectrace.proofs.proof import Proof
 from spectrace.proofs.sizes import LEVELS, Sizes, open_sizes, small_instances

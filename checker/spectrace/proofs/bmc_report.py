@@ -8,13 +8,10 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.core.engines.results import Result, Verdict
-from spectrace.core.report import text
-from spectrace.core.report.search import paragraph
-from spectrace.core.report.spec import SpecReport
-from spectrace.core.report.text.verdicts import with_verdict
-from spectrace.core.report.trace import JsonEncoder
-from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.interface.diagrams import JsonEncoder
+from spectrace.core.interface.reports import paragraph, text, with_verdict
+from spectrace.core.interface.search import Result, Verdict
+from spectrace.core.interface.spec import Instance, SpecReport
 
 
 def format_report(

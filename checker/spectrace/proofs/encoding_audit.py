@@ -12,12 +12,10 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import islice
 
-from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.engines.results import Trace
-from spectrace.core.report.text import format_count
-from spectrace.core.spec.semantics.initial import NoInitialValue
-from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.interface.reports import format_count
+from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
+from spectrace.core.interface.search import Trace
+from spectrace.core.interface.spec import UNLIMITED_CAPACITIES, Instance, NoInitialValue
 from spectrace.proofs.proof import Proof
 from spectrace.proofs.sampling import leaves, sample_traces
 from spectrace.proofs.sizes import LEVELS, small_instances

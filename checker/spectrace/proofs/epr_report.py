@@ -8,9 +8,8 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.core.base.command_result import CommandResult, to_lines
-from spectrace.core.report.text import BOLD, DOUBT, GOOD, Lines
-from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.interface.reports import BOLD, DOUBT, GOOD, CommandResult, Lines, to_lines
+from spectrace.core.interface.spec import Instance
 from spectrace.proofs.smt.unbounded.encoding import Encoding
 from spectrace.proofs.smt.unbounded.epr import CHANGES, Edge, find_cycles, find_edges
 

@@ -6,10 +6,9 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from spectrace.core.report.document import InterruptedFiles
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import ErrorKind
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.reports import InterruptedFiles
+from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.spec import ErrorKind, Instance
 from spectrace.proofs.any_size import ATTEMPTS, prepare
 from spectrace.proofs.api import instance_of, reporting_refusals, settings_of
 from spectrace.proofs.induction import ask_all, encoding_in_time, run_stage

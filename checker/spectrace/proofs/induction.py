@@ -11,23 +11,19 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from spectrace.core.base.deadline import (
+from spectrace.core.interface.errors import UnsupportedError
+from spectrace.core.interface.runtime import (
+    Limits,
     MemoryLimitExceeded,
     TimeLimitExceeded,
     cap_timeout,
     enforce_deadline,
+    perf_counter,
     seconds_left,
     suspend_limits,
 )
-from spectrace.core.base.errors import UnsupportedError
-from spectrace.core.base.limits import Limits
-from spectrace.core.engines.results import Result, Verdict
-from spectrace.core.report.spec import SpecReport
-from spectrace.core.sizing.widening import explore_with_widening, widen
-from spectrace.core.spec.lower.lowering import lower
-from spectrace.core.spec.semantics.initial import InitialOverflowError
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.search import Result, Verdict, explore_with_widening, widen
+from spectrace.core.interface.spec import InitialOverflowError, Instance, SpecReport, lower
 from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.reachability import examine_counterexample
 from spectrace.proofs.smt import plan as p

@@ -6,11 +6,10 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from spectrace.core.base import arguments
-from spectrace.core.base.errors import UsageError
-from spectrace.core.spec.language.settings import Size
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.commands import Size
+from spectrace.core.interface.errors import UsageError, arguments
+from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.spec import Model
 
 DEFAULT_DEPTH = 20
 DEFAULT_K = 2

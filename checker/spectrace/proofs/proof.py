@@ -6,11 +6,8 @@ from dataclasses import dataclass, field
 from operator import attrgetter
 from typing import Any
 
-from spectrace.core.engines.results import Verdict
-from spectrace.core.report.spec import SpecReport
-from spectrace.core.spec.instantiate.switches import find_disabled_actions
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.types import Bool, Enum
+from spectrace.core.interface.search import Verdict
+from spectrace.core.interface.spec import Bool, Enum, Instance, SpecReport, find_disabled_actions
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.cti import Cti
 from spectrace.proofs.smt.plan import Answered, ProofPlan, Query

@@ -2,16 +2,25 @@
 
 from __future__ import annotations
 
-from spectrace.core.base.deadline import cap_timeout, seconds_left, suspend_limits
-from spectrace.core.base.errors import UnsupportedError
-from spectrace.core.base.workers import can_fork, run_in_workers
-from spectrace.core.engines.replay import evaluate_property
-from spectrace.core.engines.results import Limits, LocatedError, Result, Trace, Verdict
-from spectrace.core.report.spec import SpecReport
-from spectrace.core.sizing.exploring import explore_with
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import ErrorKind
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import UnsupportedError
+from spectrace.core.interface.runtime import (
+    Limits,
+    can_fork,
+    cap_timeout,
+    perf_counter,
+    run_in_workers,
+    seconds_left,
+    suspend_limits,
+)
+from spectrace.core.interface.search import (
+    LocatedError,
+    Result,
+    Trace,
+    Verdict,
+    evaluate_property,
+    explore_with,
+)
+from spectrace.core.interface.spec import ErrorKind, Instance, SpecReport
 from spectrace.proofs.proof import Proof, Reachability, Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.cti import Cti, find_property
@@ -71,7 +80,7 @@ def precompile(instance: Instance, settings: Settings) -> None:
     """
     if settings.end is None or settings.end - perf_counter() > KILLABLE_FROM or not can_fork():
         return
-    import spectrace.core.engines.native.run  # noqa: F401  imported once, not in every child
+    from spectrace.core.interface.search import Exploration  # noqa: F401  not in every child
 
     def compile_search(_: None) -> None:
         with explore_with(instance, Limits(max_states=1), settings.deadlock):

@@ -11,17 +11,23 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.core.base.not_checked import NotChecked, format_not_checked
-from spectrace.core.engines.results import Result, State, Verdict
-from spectrace.core.report import text
-from spectrace.core.report.search import paragraph
-from spectrace.core.report.spec import SpecReport
-from spectrace.core.report.text.verdicts import join_properties
-from spectrace.core.report.trace import JsonEncoder
-from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Const
-from spectrace.core.spec.typed.values import Bag
+from spectrace.core.interface.diagrams import JsonEncoder
+from spectrace.core.interface.reports import (
+    NotChecked,
+    format_not_checked,
+    join_properties,
+    paragraph,
+    text,
+)
+from spectrace.core.interface.search import Result, State, Verdict
+from spectrace.core.interface.spec import (
+    Bag,
+    Const,
+    EvaluationScope,
+    Instance,
+    SpecReport,
+    messages_in_network,
+)
 from spectrace.proofs.proof import Proof, Reachability
 from spectrace.proofs.sizes import format_sizes
 from spectrace.proofs.smt import plan as p

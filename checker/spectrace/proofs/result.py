@@ -8,22 +8,22 @@ from functools import cached_property
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base.command_result import CommandResult, to_lines
-from spectrace.core.base.exits import VERDICTS, Exit
-from spectrace.core.base.not_checked import NotChecked, mark_intended
-from spectrace.core.base.stops import format_bugs
-from spectrace.core.engines.results import Trace, Verdict
-from spectrace.core.report.names import TraceNamer
-from spectrace.core.report.spec import SpecReport
-from spectrace.core.report.text import (
+from spectrace.core.interface.diagrams import JsonEncoder
+from spectrace.core.interface.errors import VERDICTS, Exit, format_bugs
+from spectrace.core.interface.reports import (
+    CommandResult,
     Lines,
+    NotChecked,
+    TraceNamer,
     format_bound,
     format_count,
     format_faults,
     format_seconds,
+    mark_intended,
+    to_lines,
 )
-from spectrace.core.report.trace import JsonEncoder
-from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.interface.search import Trace, Verdict
+from spectrace.core.interface.spec import Instance, SpecReport
 from spectrace.proofs import account, bmc_report
 from spectrace.proofs.options import ProveArguments
 
@@ -259,8 +259,7 @@ def _draw(
     result: CommandResult, report: SpecReport | None, form: str, begin: str = "initially"
 ) -> str:
     """Draws the counterexample of `report`, or only the verdict if there is none."""
-    from spectrace.core.report.diagrams.diagram import Diagram, diagram_from_trace
-    from spectrace.core.report.diagrams.formats import render_diagram
+    from spectrace.core.interface.diagrams import Diagram, diagram_from_trace, render_diagram
 
     title, claim, *_ = map(str, result.lines())
     if report is None or report.result.trace is None:

@@ -8,14 +8,19 @@ from contextlib import suppress
 from itertools import chain, islice, zip_longest
 from random import Random
 
-from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.engines.replay import as_step
-from spectrace.core.engines.results import Step, Trace
-from spectrace.core.spec.semantics.bounds import BEYOND
-from spectrace.core.spec.semantics.initial import initial_states
-from spectrace.core.spec.semantics.interpreter import State, successors
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.values import Bag, Id, Rec, Value
+from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
+from spectrace.core.interface.search import Step, Trace, as_step
+from spectrace.core.interface.spec import (
+    BEYOND,
+    Bag,
+    Id,
+    Instance,
+    Rec,
+    State,
+    Value,
+    initial_states,
+    successors,
+)
 
 SEED = 0
 UNITS_PER_ACTION = 5  # the work of trying one, beside that of its statements

@@ -5,20 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import islice
 
-from spectrace.core.base.errors import BindError
-from spectrace.core.models.search import search_breadth_first
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.instantiate.sizes import used_sizes
-from spectrace.core.spec.semantics.initial import NoInitialValue
-from spectrace.core.spec.semantics.interpreter import render
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.subtyping import TypeMismatch
-from spectrace.core.spec.typed.types import Infinite, Int
-from spectrace.core.spec.typed.uses import walk_with_definitions
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.machine import search_breadth_first
+from spectrace.core.interface.spec import (
+    Binder,
+    Infinite,
+    Instance,
+    Int,
+    Model,
+    NoInitialValue,
+    TypeMismatch,
+    Value,
+    bind,
+    ir,
+    render,
+    used_sizes,
+    walk_with_definitions,
+)
 
 Sizes = dict[str, Value]
 Ranks = tuple[int, ...]  # for each size, an index into its candidates

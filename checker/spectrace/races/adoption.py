@@ -16,7 +16,7 @@ from time import sleep
 from types import FrameType
 from typing import Any
 
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.background import OWN_MARK
 from spectrace.drivers.aio.patches import SharedContext, wrapping
 from spectrace.races.tasks import (

@@ -23,7 +23,7 @@ from multiprocessing.queues import Queue, SimpleQueue
 from time import sleep
 from typing import Any
 
-from spectrace.core.base.not_checked import Unchecked
+from spectrace.core.interface.reports import Unchecked
 from spectrace.drivers.aio.patches import SharedContext
 from spectrace.races.events import CALL
 from spectrace.races.findings import AS_ONE_STEP, Findings

@@ -9,7 +9,7 @@ from functools import cache
 from types import CodeType
 from typing import Any, NamedTuple
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.result import STANDARD_FOLDER
 from spectrace.races.events import CALL, classify_file
 from spectrace.races.schedules import Event, Kind, Place

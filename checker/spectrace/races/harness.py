@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 from dataclasses import replace
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.errors import DriverError, describe_exception
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Scenario

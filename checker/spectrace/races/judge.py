@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.models.plain.scalars import show_plain
+from spectrace.core.interface.machine import show_plain
 from spectrace.drivers.errors import Mismatch
 from spectrace.drivers.graph import AbstractInput, InputGraph, Node
 from spectrace.drivers.models.machine import Label

@@ -24,8 +24,8 @@ from time import monotonic
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
-from spectrace.core.base.not_checked import Unchecked
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.reports import Unchecked
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.loop import INCARNATION, without_running_loop
 from spectrace.drivers.aio.patches import SharedContext
 from spectrace.races.adoption import adopt

@@ -16,7 +16,7 @@ from importlib.machinery import EXTENSION_SUFFIXES
 from types import BuiltinFunctionType, FrameType, ModuleType
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.driver import Driver
 from spectrace.drivers.result import shorten_path
 from spectrace.races.events import classify_file

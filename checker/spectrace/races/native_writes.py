@@ -14,7 +14,7 @@ from os import O_RDONLY, close, read  # the originals
 from os import open as open_descriptor
 from typing import Any
 
-from spectrace.core.base.not_checked import Unchecked
+from spectrace.core.interface.reports import Unchecked
 from spectrace.races.findings import AS_ONE_STEP
 from spectrace.races.tasks import Scheduler, Task
 

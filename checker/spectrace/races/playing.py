@@ -9,8 +9,8 @@ from contextlib import contextmanager
 from functools import partial
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.models.plain.scalars import show_plain
+from spectrace.core.interface.machine import show_plain
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.driver import Driver, Input, Session
 from spectrace.drivers.errors import DriverError, describe_exception
 from spectrace.drivers.graph import Node

@@ -7,7 +7,7 @@ after that must see its effect. That is exact unless the driver does more in the
 
 from __future__ import annotations
 
-from spectrace.core.base.not_checked import Unchecked
+from spectrace.core.interface.reports import Unchecked
 from spectrace.drivers.result import shorten_path
 from spectrace.races.events import HIDDEN, CallContext, classify_file
 from spectrace.races.schedules import Event, Kind

@@ -12,8 +12,7 @@ from dataclasses import asdict, dataclass, field
 from itertools import groupby
 from typing import Any
 
-from spectrace.core.report.text import STOPS
-from spectrace.core.report.units import format_count, format_seconds
+from spectrace.core.interface.reports import STOPS, format_count, format_seconds
 from spectrace.drivers.result import DriveResult, Failure
 from spectrace.races.events import HIDDEN, classify_file
 from spectrace.races.schedules import Event, Kind, Origin, Place
@@ -256,9 +255,7 @@ class ConcurrentResult(DriveResult):
         return self.failure is not None
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep
-        from spectrace.core.report.diagrams.formats import render_diagram
-        from spectrace.core.report.trace.events import TraceEvent
+        from spectrace.core.interface.diagrams import Diagram, DrawnStep, TraceEvent, render_diagram
 
         if self.failure is None:
             return super().draw(form)

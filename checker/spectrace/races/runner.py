@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.assertions import has_assertions
 from spectrace.drivers.errors import DriverError
 from spectrace.drivers.graph import Plan

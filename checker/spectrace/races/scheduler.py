@@ -30,7 +30,7 @@ from itertools import count
 from time import sleep
 from typing import Any
 
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.background import Scope
 from spectrace.drivers.aio.watchdog import POLL_SECONDS, Interrupted, Watchdog
 from spectrace.races.adoption import list_other_threads

@@ -11,7 +11,7 @@ from copy import copy
 from dataclasses import replace
 from types import ModuleType
 
-from spectrace.core.base.not_checked import Unchecked
+from spectrace.core.interface.reports import Unchecked
 from spectrace.drivers.driver import MARKS
 from spectrace.drivers.errors import DriverError, describe_exception, suggest
 from spectrace.drivers.methods import list_members

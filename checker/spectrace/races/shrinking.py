@@ -9,7 +9,7 @@ from dataclasses import replace
 from itertools import chain, combinations, count
 from typing import NamedTuple
 
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.races.playing import Run
 from spectrace.races.scenarios import Scenario
 from spectrace.races.schedules import Point, Schedule

@@ -23,8 +23,8 @@ from functools import partial
 from types import FrameType
 from typing import Any
 
-from spectrace.core.base.not_checked import Unchecked
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.reports import Unchecked
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.patches import SharedContext
 from spectrace.races.events import CALL, RUNNER, classify_file
 from spectrace.races.findings import AS_ONE_STEP

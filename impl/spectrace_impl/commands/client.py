@@ -5,10 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import Flag
-from spectrace.core.commands.printing import Printer
-from spectrace.core.spec.language.settings import parse_duration
+from spectrace.core.interface.commands import Flag, Printer, derive_flags, parse_duration
 from spectrace_impl.runtime.store.api import client
 
 FLAGS = [

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import Flag, split_commas
-from spectrace.core.commands.printing import Printer
-from spectrace.core.report.output import is_stdout
-from spectrace.core.spec.language.settings import Size
+from spectrace.core.interface.commands import (
+    Flag,
+    Printer,
+    Size,
+    derive_flags,
+    is_stdout,
+    split_commas,
+)
 from spectrace.experiments.commands.sweep import TABLES
 from spectrace.experiments.sweeps.interactive import run_and_save
 from spectrace_impl.compare.api import SEEDS, compare, plan_comparison, run_comparison

@@ -6,15 +6,21 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.not_checked import format_not_checked, mark_intended
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import SHARED, Flag, reword
-from spectrace.core.commands.printing import Printer
-from spectrace.core.models.loading.api import model_of
-from spectrace.core.report.output import print_json, print_lines
-from spectrace.core.spec.language.settings import parse_definitions, parse_duration, parse_memory
+from spectrace.core.interface.commands import (
+    SHARED,
+    Flag,
+    Printer,
+    derive_flags,
+    parse_definitions,
+    parse_duration,
+    parse_memory,
+    print_json,
+    print_lines,
+    reword,
+)
+from spectrace.core.interface.errors import Exit, UsageError
+from spectrace.core.interface.loading import model_of
+from spectrace.core.interface.reports import format_not_checked, mark_intended
 from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 

@@ -8,12 +8,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base import arguments
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.loading.api import model_of
-from spectrace.core.spec.language.settings import Size, validate_sizes
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.commands import Size, validate_sizes
+from spectrace.core.interface.errors import UsageError, arguments
+from spectrace.core.interface.loading import model_of
+from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.spec import Model
 from spectrace.experiments.sweeps.api import ProgressCallback, run_plan
 from spectrace.experiments.sweeps.plan import SweepPlan, read_plan
 from spectrace_impl.compare.cluster import CONDITIONS

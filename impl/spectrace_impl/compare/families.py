@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace_impl.compare.cluster import MeasuredCluster
 from spectrace_impl.compare.operations import OperationCluster, measure_transactions
 from spectrace_impl.compare.requests import StoreCluster

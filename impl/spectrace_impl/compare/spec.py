@@ -17,15 +17,11 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import Error
-from spectrace.core.checking.api import explore
-from spectrace.core.engines.results import Limits, Result
-from spectrace.core.models.loading.api import bind
-from spectrace.core.models.loading.instances import with_faults
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.types import card
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.loading import bind, with_faults
+from spectrace.core.interface.runtime import Limits, perf_counter
+from spectrace.core.interface.search import Result, explore
+from spectrace.core.interface.spec import Instance, Model, card
 from spectrace.experiments.sweeps.kind import format_value
 
 EXPLORE_SECONDS = 30.0  # seconds for one exploration

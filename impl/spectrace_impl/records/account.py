@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from spectrace.core.base.not_checked import Account, NotChecked, Unchecked, mark_intended
-from spectrace.core.models.machine import NEEDS_CHECK
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import InstanceDecl
+from spectrace.core.interface.machine import NEEDS_CHECK
+from spectrace.core.interface.reports import Account, NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.spec import Instance, InstanceDecl
 from spectrace_impl.records.follower import Follower
 
 USE_CHECK = "leave it to `spectrace check`, and declare it as `not_checked` in the instance"

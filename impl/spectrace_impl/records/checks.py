@@ -11,12 +11,17 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.engines.python.compiled import CompiledAction
-from spectrace.core.report.display import Display
-from spectrace.core.report.trace.plain import field_key
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.types import MapOf, Seq
-from spectrace.core.spec.typed.values import Map, Rec, Value
+from spectrace.core.interface.diagrams import field_key
+from spectrace.core.interface.spec import (
+    CompiledAction,
+    Display,
+    Instance,
+    Map,
+    MapOf,
+    Rec,
+    Seq,
+    Value,
+)
 from spectrace.logs.compiled.clauses import common_prefix_length
 from spectrace_impl.records.clients import Clients
 from spectrace_impl.records.follower import Follower

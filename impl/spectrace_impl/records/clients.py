@@ -23,8 +23,8 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed.values import Id, Value
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import Id, Value
 from spectrace.histories.objects.transactions import execute
 
 DECODER = msgspec.msgpack.Decoder()

@@ -11,16 +11,17 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.report.diagrams.diagram import (
+from spectrace.core.interface.diagrams import (
+    ENVELOPE_FIELDS,
     Diagram,
     DrawnStep,
+    TakenMessage,
+    TraceEvent,
     as_dict,
     as_list,
     mark_failure,
 )
-from spectrace.core.report.display import StateChange
-from spectrace.core.report.trace.events import TakenMessage, TraceEvent
-from spectrace.core.report.trace.plain import ENVELOPE_FIELDS
+from spectrace.core.interface.spec import StateChange
 from spectrace.logs.files.lines import Log
 from spectrace.logs.files.records import is_record
 from spectrace_impl.records.record import read_in_order

@@ -12,11 +12,15 @@ from __future__ import annotations
 from collections.abc import Iterable
 from copy import copy
 
-from spectrace.core.spec.semantics.interpreter import EvaluationScope, State, evaluate
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Local
-from spectrace.core.spec.typed.traversal import reads
-from spectrace.core.spec.typed.values import Rec
+from spectrace.core.interface.spec import (
+    EvaluationScope,
+    Instance,
+    Local,
+    Rec,
+    State,
+    evaluate,
+    reads,
+)
 from spectrace_impl.local_instance import find_discards
 
 

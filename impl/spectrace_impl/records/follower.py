@@ -17,19 +17,25 @@ from copy import copy
 from functools import lru_cache
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import Same, dataclass
-from spectrace.core.engines.python.choices import Disabled, unwrap_choice
-from spectrace.core.engines.python.compiled import (
+from spectrace.core.interface.runtime import Same, dataclass
+from spectrace.core.interface.spec import (
+    Bag,
     CompiledAction,
     CompiledInstance,
     CompiledProperty,
+    Disabled,
+    DomainTooLarge,
+    EvaluationError,
+    Instance,
+    Map,
+    MapOf,
+    Property,
+    Rec,
+    Seq,
+    State,
+    Value,
+    unwrap_choice,
 )
-from spectrace.core.engines.python.module import DomainTooLarge
-from spectrace.core.spec.semantics.interpreter import EvaluationError, State
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Property
-from spectrace.core.spec.typed.types import MapOf, Seq
-from spectrace.core.spec.typed.values import Bag, Map, Rec, Value
 from spectrace.logs.compiled.clauses import is_cheap, split_into_clauses
 from spectrace.logs.compiled.properties import PropertyChecker
 from spectrace.logs.compiled.shared import new_root

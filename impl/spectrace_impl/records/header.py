@@ -11,11 +11,9 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import BindError, UsageError
-from spectrace.core.base.fast_dataclass import Same
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.types import Int, Record, Seq
+from spectrace.core.interface.errors import BindError, UsageError
+from spectrace.core.interface.runtime import Same
+from spectrace.core.interface.spec import Instance, Int, Model, Record, Seq
 from spectrace.logs.files.lines import LogLine
 from spectrace_impl.local_instance import bind_local
 from spectrace_impl.records.checks import RecordedNode

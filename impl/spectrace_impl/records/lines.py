@@ -11,9 +11,8 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import describe_error
-from spectrace.core.base.nesting import TOO_DEEP, limit_json
+from spectrace.core.interface.errors import UsageError, describe_error
+from spectrace.core.interface.files import TOO_DEEP, limit_json
 from spectrace.logs.files.encodings import DAMAGED
 from spectrace.logs.files.lines import Log, LogLine
 

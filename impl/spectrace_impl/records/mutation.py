@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.spec import Model
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import LogLine

@@ -13,9 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Assign, ForAll, IfStmt, LetStmt, Stmt
-from spectrace.core.spec.typed.traversal import reads
+from spectrace.core.interface.spec import Assign, ForAll, IfStmt, Instance, LetStmt, Stmt, reads
 from spectrace.logs.compiled.clauses import reads_messages
 from spectrace_impl.local_instance import IN_FLIGHT
 

@@ -7,10 +7,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
-from spectrace.core.report.coverage import SpecCoverage
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.spec import Instance, Model, SpecCoverage
 from spectrace.logs.events.binding import Binding, OrderSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import FieldCompiler

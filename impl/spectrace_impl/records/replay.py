@@ -23,17 +23,23 @@ from copy import copy
 from dataclasses import replace
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.engines.python.compiled import CompiledAction
-from spectrace.core.engines.python.module import DomainTooLarge
-from spectrace.core.report.display import Display
-from spectrace.core.report.explanations.explain import Explainer
-from spectrace.core.report.explanations.stuck import obstacle, run
-from spectrace.core.report.trace.plain import field_key
-from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, State
-from spectrace.core.spec.typed.ir import base_name
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.core.interface.diagrams import field_key
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.spec import (
+    CompiledAction,
+    Display,
+    DomainTooLarge,
+    EvaluationError,
+    EvaluationScope,
+    Explainer,
+    Model,
+    Rec,
+    State,
+    Value,
+    base_name,
+    obstacle,
+    run,
+)
 from spectrace.histories.objects.transactions import from_store_operation
 from spectrace.logs.compiled.valuations import fault_text
 from spectrace.logs.events.event import LogEvent

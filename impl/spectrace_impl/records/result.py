@@ -5,13 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked
-from spectrace.core.models.loading.instances import locating_errors
-from spectrace.core.report.coverage import SpecCoverage
-from spectrace.core.report.diagrams.diagram import Diagram
-from spectrace.core.report.units import format_count, format_seconds
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.diagrams import Diagram
+from spectrace.core.interface.loading import locating_errors
+from spectrace.core.interface.reports import NotChecked, format_count, format_seconds
+from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.spec import Model, SpecCoverage
 from spectrace.logs.api.text import Report, all_of, section
 from spectrace.logs.api.validation_results import Validated
 from spectrace.logs.files.lines import Log, json_text

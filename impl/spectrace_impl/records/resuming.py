@@ -5,16 +5,21 @@ from __future__ import annotations
 from collections import Counter
 from contextlib import suppress
 
-from spectrace.core.base.errors import BindError, UsageError
-from spectrace.core.engines.results import State
-from spectrace.core.models.spec.presenter import present_instance
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.semantics.initial import initial_states
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.subtyping import TypeMismatch
-from spectrace.core.spec.typed.values import Bag, Map, Rec, Value
+from spectrace.core.interface.errors import BindError, UsageError
+from spectrace.core.interface.search import State
+from spectrace.core.interface.spec import (
+    Bag,
+    Instance,
+    Map,
+    Model,
+    Rec,
+    TypeMismatch,
+    Value,
+    bind,
+    initial_states,
+    present_instance,
+    types,
+)
 from spectrace.logs.files.lines import Log
 from spectrace.logs.spec.instance import without_capacity
 from spectrace.logs.spec.resuming import Resumption, describe_start

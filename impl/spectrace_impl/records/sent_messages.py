@@ -13,7 +13,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.spec import Value
 
 Payload = tuple[Value, ...]  # the fields of a message, without receiver and sender
 MAX_RECENT = 1000  # size of the cache through which equal payloads are shared

@@ -10,11 +10,19 @@ from collections.abc import Callable
 from functools import lru_cache, partial
 from typing import Any
 
-from spectrace.core.report.display import Display
-from spectrace.core.report.units import truncate
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.values import REST, Bag, Id, Map, Rec, Sparse, Value
+from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.spec import (
+    REST,
+    Bag,
+    Display,
+    Id,
+    Instance,
+    Map,
+    Rec,
+    Sparse,
+    Value,
+    types,
+)
 
 # raised where JSON is not a value of the type
 READ_ERRORS = TypeError, ValueError, KeyError, AttributeError

@@ -12,13 +12,9 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.source import unpack_source
-from spectrace.core.base.spec_files import shipped_specs
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.types import Bool, Enum
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import shipped_specs, unpack_source
+from spectrace.core.interface.spec import Bool, Enum, Instance, Model, Value
 
 FORMAT = 2  # the latest version, in which an entry of a log may have several commands
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
@@ -81,7 +77,7 @@ def model_as_recorded(model: Model, data: dict[str, Any], of: str) -> Model:
 
 def load_stored_model(name: str, text: str, of: str) -> Model:
     """The model for a text in stored data."""
-    from spectrace.core.spec.language.model_cache import model_of
+    from spectrace.core.interface.spec import model_of_source as model_of
 
     return model_of(unpack_source(f"{name}.spec of {of}", text), refined=False)
 

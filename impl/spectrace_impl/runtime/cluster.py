@@ -18,11 +18,9 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.files import open_replacement
-from spectrace.core.base.python_process import python_command
-from spectrace.core.system.signals import HANG_UP, SIGTERM, handle_signal
+from spectrace.core.interface.errors import Exit, UsageError
+from spectrace.core.interface.files import open_replacement
+from spectrace.core.interface.runtime import HANG_UP, SIGTERM, handle_signal, python_command
 from spectrace_impl.runtime.folder import (
     ClusterConfig,
     load_cluster_model,

@@ -18,11 +18,18 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import chain, islice
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.semantics.interpreter import EvaluationError
-from spectrace.core.spec.typed.traversal import guard_variables
-from spectrace.core.spec.typed.types import Sort, Type
-from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Value
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import (
+    Bag,
+    EvaluationError,
+    Id,
+    Map,
+    Rec,
+    Sort,
+    Type,
+    Value,
+    guard_variables,
+)
 from spectrace.logs.compiled.start import no_initial_state
 from spectrace_impl.runtime.compiled import BlockedStep, LocalAction, LocalStep, State
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope

@@ -18,13 +18,12 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.files import replace as replace_file
-from spectrace.core.base.nesting import NestingError, limit_json
-from spectrace.core.models.loading.api import load
-from spectrace.core.spec.language.settings import parse_sizes
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.system.files import lock_file
+from spectrace.core.interface.commands import parse_sizes
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import NestingError, limit_json, replace_file
+from spectrace.core.interface.loading import load
+from spectrace.core.interface.runtime import lock_file
+from spectrace.core.interface.spec import Model
 from spectrace_impl.records.versions import (
     FORMAT,
     check_format,

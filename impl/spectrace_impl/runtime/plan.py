@@ -10,15 +10,19 @@ from dataclasses import field
 from functools import lru_cache
 from typing import Any
 
-from spectrace.core.base.arguments import MAX_NODES
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.fast_dataclass import Same, dataclass
-from spectrace.core.spec.instantiate.sizes import used_sizes
-from spectrace.core.spec.semantics.interpreter import render
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.types import Int, Sort
-from spectrace.core.spec.typed.values import Id, Rec, Value
+from spectrace.core.interface.errors import MAX_NODES, UsageError
+from spectrace.core.interface.runtime import Same, dataclass
+from spectrace.core.interface.spec import (
+    Id,
+    Instance,
+    Int,
+    Model,
+    Rec,
+    Sort,
+    Value,
+    render,
+    used_sizes,
+)
 from spectrace_impl.local_instance import bind_local
 from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 from spectrace_impl.runtime.protocol import Protocol

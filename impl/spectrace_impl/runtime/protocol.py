@@ -11,12 +11,12 @@ from dataclasses import field
 from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.language.settings import parse_duration
+from spectrace.core.interface.commands import parse_duration
+from spectrace.core.interface.runtime import dataclass
 from spectrace_impl.records.clients import Entries
 
 if TYPE_CHECKING:
-    from spectrace.core.spec.typed.values import Value
+    from spectrace.core.interface.spec import Value
     from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 
 UNBOUNDED = 1 << 40  # a size that no run reaches

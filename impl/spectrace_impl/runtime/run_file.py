@@ -15,14 +15,21 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import Error, UsageError
-from spectrace.core.base.spec_files import RUN_FILE, run_file
-from spectrace.core.base.toml_file import TomlFile, read_toml
-from spectrace.core.spec.language.settings import validate_sizes
-from spectrace.core.spec.typed.model import Action, Def, Model
-from spectrace.core.spec.typed.types import Bool, Option, Record, Seq, Sort, Type
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.commands import validate_sizes
+from spectrace.core.interface.errors import Error, UsageError, suggest_name
+from spectrace.core.interface.files import RUN_FILE, TomlFile, read_toml, run_file
+from spectrace.core.interface.spec import (
+    Action,
+    Bool,
+    Def,
+    Model,
+    Option,
+    Record,
+    Seq,
+    Sort,
+    Type,
+    Value,
+)
 from spectrace_impl.runtime.compiled import CompiledProcesses
 from spectrace_impl.runtime.protocol import (
     COMMANDS,

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from spectrace.core.base.arguments import MAX_SECONDS, MIN_INTERVAL, suggest_name
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import MAX_SECONDS, MIN_INTERVAL, UsageError, suggest_name
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import parse_interval
 

@@ -12,8 +12,7 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
+from spectrace.core.interface.spec import Bag, Id, Map, Rec, Sparse, Value, types
 
 ENCODER = msgspec.msgpack.Encoder()
 DECODER = msgspec.msgpack.Decoder()

@@ -24,8 +24,8 @@ from multiprocessing.pool import ApplyResult
 from types import CoroutineType
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.patches import SharedContext, wrapping
 from spectrace.drivers.errors import DriverError, Malfunction, describe_exception
 

@@ -10,8 +10,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from types import FrameType
 
-from spectrace.core.system.clocks import perf_counter
-from spectrace.core.system.signals import WAKE_UP, handle_signal, wake_main_thread
+from spectrace.core.interface.runtime import WAKE_UP, handle_signal, perf_counter, wake_main_thread
 from spectrace.drivers.aio.background import OWN_MARK
 
 POLL_SECONDS = 0.05

@@ -7,12 +7,16 @@ from contextlib import ExitStack, redirect_stdout
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.escaping import write_stderr
-from spectrace.core.base.stops import REPORTS_INTERRUPT
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import REPORT_FLAGS, Flag, reword
-from spectrace.core.commands.printing import Printer
-from spectrace.core.spec.language.settings import parse_duration
+from spectrace.core.interface.commands import (
+    REPORT_FLAGS,
+    Flag,
+    Printer,
+    derive_flags,
+    parse_duration,
+    reword,
+)
+from spectrace.core.interface.errors import REPORTS_INTERRUPT
+from spectrace.core.interface.reports import write_stderr
 from spectrace.drivers.api import drive
 
 FLAGS = [

@@ -11,12 +11,16 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from spectrace.core.engines.results import State, Trace
-from spectrace.core.models.plain.reader import UnreadableValue
-from spectrace.core.models.presenter import Coverage, Presenter
-from spectrace.core.models.search import Path
-from spectrace.core.models.step_table import Key, StepTable
-from spectrace.core.spec.typed.values import Rec
+from spectrace.core.interface.machine import (
+    Coverage,
+    Key,
+    Path,
+    Presenter,
+    StepTable,
+    UnreadableValue,
+)
+from spectrace.core.interface.search import State, Trace
+from spectrace.core.interface.spec import Rec
 from spectrace.drivers.models.shapes import Shape, Value
 
 KeyPath = tuple[Key, Sequence[tuple[int, Key]]]  # the start, then numbers of labels and targets

@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from spectrace.core.base.limits import Limits
-from spectrace.core.models.loading.api import bind_within
-from spectrace.core.models.loading.tla_options import LoadOptions, find_tla_options
-from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.interface.loading import LoadOptions, bind_within, find_tla_options
+from spectrace.core.interface.runtime import Limits
+from spectrace.core.interface.spec import Instance
 from spectrace.drivers.models.machine import DrivenModel
 from spectrace.drivers.models.spec import DrivenSpec
 

@@ -8,19 +8,25 @@ from functools import cached_property
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.engines.labels import StepLabel
-from spectrace.core.engines.results import State, Trace
-from spectrace.core.models.opening import make_table
-from spectrace.core.models.spec.machine import MESSAGE_FAULTS
-from spectrace.core.models.spec.native_table import SpecFaultError
-from spectrace.core.models.spec.presenter import present_instance
-from spectrace.core.models.step_table import Key, StepTable
-from spectrace.core.spec.instantiate.switches import find_disabled_actions
-from spectrace.core.spec.semantics.bounds import BEYOND, describes_cut
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.instance import Instance, MessageType, Transition
-from spectrace.core.spec.typed.traversal import statements
-from spectrace.core.spec.typed.values import Id, Rec, Value
+from spectrace.core.interface.machine import Key, StepLabel, StepTable, make_table
+from spectrace.core.interface.search import State, Trace
+from spectrace.core.interface.spec import (
+    BEYOND,
+    MESSAGE_FAULTS,
+    Id,
+    Instance,
+    MessageType,
+    Rec,
+    SpecFaultError,
+    Transition,
+    Value,
+    describes_cut,
+    find_disabled_actions,
+    ir,
+    present_instance,
+    statements,
+    types,
+)
 from spectrace.drivers.models.machine import (
     Argument,
     DrivenModel,
@@ -33,7 +39,7 @@ from spectrace.drivers.models.shapes import Shape
 from spectrace.drivers.models.spec_shapes import SingleProcessShape, TypedShape
 
 if TYPE_CHECKING:
-    from spectrace.core.report.coverage import SpecCoverage
+    from spectrace.core.interface.spec import SpecCoverage
 
 
 def list_signatures(instance: Instance) -> list[Signature]:
@@ -216,7 +222,7 @@ class DrivenSpec(DrivenModel):
 
     @cached_property
     def _coverage(self) -> SpecCoverage:
-        from spectrace.core.report.coverage import SpecCoverage
+        from spectrace.core.interface.spec import SpecCoverage
 
         return SpecCoverage(self.instance)
 

@@ -7,11 +7,14 @@ from collections.abc import Iterable
 from functools import partial
 from typing import Any
 
-from spectrace.core.models.plain.reader import TYPE, Converter, PlainReader
-from spectrace.core.models.plain.scalars import ConversionError, find_name
-from spectrace.core.report.display import Display
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.values import Id, Map, Sparse, Value
+from spectrace.core.interface.machine import (
+    TYPE,
+    ConversionError,
+    Converter,
+    PlainReader,
+    find_name,
+)
+from spectrace.core.interface.spec import Display, Id, Map, Sparse, Value, types
 from spectrace.drivers.models.shapes import SCALARS, Record
 
 

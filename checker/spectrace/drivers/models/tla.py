@@ -4,12 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from spectrace.core.models.loading.tla_options import TlaOptions
-from spectrace.core.models.opening import make_table
-from spectrace.core.models.step_table import Key
-from spectrace.core.models.tla.presenter import present_module
-from spectrace.core.report.tla.coverage import ActionCoverage
-from spectrace.core.report.tla.values import to_python
+from spectrace.core.interface.loading import TlaOptions
+from spectrace.core.interface.machine import Key, make_table
+from spectrace.core.interface.tla import ActionCoverage, present_module, to_python
 from spectrace.drivers.models.machine import Argument, DrivenModel, Label, Signature, Variable
 from spectrace.drivers.models.tla_shapes import TlaShape
 

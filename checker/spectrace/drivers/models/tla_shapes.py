@@ -5,12 +5,17 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.models.plain.scalars import show_plain
-from spectrace.core.models.tla.plain import PlainReader
-from spectrace.core.report.tla.display import TlaDisplay
-from spectrace.core.report.tla.values import expand, to_python
-from spectrace.core.tla.semantics.evaluator import Evaluator
-from spectrace.core.tla.semantics.values import Function, Value, is_record
+from spectrace.core.interface.machine import show_plain
+from spectrace.core.interface.tla import (
+    Evaluator,
+    Function,
+    PlainReader,
+    TlaDisplay,
+    Value,
+    is_record,
+    to_python,
+)
+from spectrace.core.interface.tla import expand_shown as expand
 from spectrace.drivers.models.shapes import Record
 
 

@@ -7,10 +7,14 @@ import subprocess
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 
-from spectrace.core.system.clocks import perf_counter
-from spectrace.core.system.files import make_pipe, wait_for_pipes
-from spectrace.core.system.processes import ProcessTree, describe_exit
-from spectrace.core.system.shell import join_words
+from spectrace.core.interface.runtime import (
+    ProcessTree,
+    describe_exit,
+    join_words,
+    make_pipe,
+    perf_counter,
+    wait_for_pipes,
+)
 from spectrace.drivers.errors import DriverError
 
 MAX_LINE_BYTES = 16 << 20

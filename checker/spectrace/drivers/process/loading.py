@@ -12,8 +12,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from types import ModuleType
 
-from spectrace.core.base.errors import Error
-from spectrace.core.base.files import is_file
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.files import is_file
 from spectrace.drivers.driver import Driver
 from spectrace.drivers.errors import DriverError, suggest
 

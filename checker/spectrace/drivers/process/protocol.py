@@ -9,10 +9,9 @@ from typing import Any, ClassVar, TypeVar
 
 import msgspec
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.nesting import TOO_DEEP, limit_json
-from spectrace.core.system.clocks import perf_counter
-from spectrace.core.system.shell import join_words
+from spectrace.core.interface.errors import suggest_name
+from spectrace.core.interface.files import TOO_DEEP, limit_json
+from spectrace.core.interface.runtime import join_words, perf_counter
 from spectrace.drivers.driver import Driver, Input
 from spectrace.drivers.errors import DriverError, Malfunction
 from spectrace.drivers.process.child import Child, NoAnswer

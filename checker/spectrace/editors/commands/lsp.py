@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.installing import suggest_install
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import Flag, reword
+from spectrace.core.interface.commands import Flag, derive_flags, reword
+from spectrace.core.interface.errors import UsageError, suggest_install
 
 FLAGS = [
     reword("time_limit", "Time limit for checking an instance.", default="60s"),

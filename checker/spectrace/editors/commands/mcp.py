@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.installing import suggest_install
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import Flag
-from spectrace.core.spec.language.settings import parse_duration
+from spectrace.core.interface.commands import Flag, derive_flags, parse_duration
+from spectrace.core.interface.errors import UsageError, suggest_install
 
 FLAGS = [Flag("--time-limit TIME", "Time limit for each tool call.")]
 

@@ -4,10 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import Flag, reword
-from spectrace.core.commands.printing import Printer
-from spectrace.core.report.output import is_stdout
+from spectrace.core.interface.commands import Flag, Printer, derive_flags, is_stdout, reword
 from spectrace.experiments.sweeps.api import choose_store, run_plan, sweep
 from spectrace.experiments.sweeps.interactive import run_and_save
 from spectrace.experiments.sweeps.plan import read_plan

@@ -4,9 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import SHARED, Flag, reword, split_commas
-from spectrace.core.commands.printing import Printer
+from spectrace.core.interface.commands import (
+    SHARED,
+    Flag,
+    Printer,
+    derive_flags,
+    reword,
+    split_commas,
+)
 from spectrace.experiments.mutants.api import weaken
 from spectrace.experiments.mutants.changes import KINDS
 

@@ -8,12 +8,10 @@ from contextlib import closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from spectrace.core.base import arguments
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.models.loading.released import RELEASES
-from spectrace.core.system.clocks import perf_counter
-from spectrace.core.system.cores import count_cores
+from spectrace.core.interface.errors import Exit, arguments
+from spectrace.core.interface.loading import RELEASES
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.runtime import count_cores, perf_counter
 from spectrace.experiments.sweeps.kind import OMISSIONS, Row, SweepRun, format_value
 from spectrace.experiments.sweeps.plan import SweepPlan, hash_spec, key_of, read_plan
 from spectrace.experiments.sweeps.registry import kind_of

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from statistics import fmean
 from typing import Any
 
-from spectrace.core.engines.results import Trace
+from spectrace.core.interface.search import Trace
 
 
 def measure_costs(trace: Trace | None) -> dict[str, Any]:

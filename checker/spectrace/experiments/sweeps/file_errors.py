@@ -6,7 +6,7 @@ import re
 from collections import Counter
 from dataclasses import dataclass, field
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 
 # Locates a value: its keys, and the index within an array of tables.
 KeyPath = tuple[str | int, ...]

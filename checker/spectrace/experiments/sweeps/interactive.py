@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from spectrace.core.base.errors import Error
-from spectrace.core.base.exits import Exit
+from spectrace.core.interface.errors import Error, Exit
 from spectrace.experiments.sweeps.api import ProgressCallback
 from spectrace.experiments.sweeps.plan import SweepPlan
 from spectrace.experiments.sweeps.result import Sweep, validate_output

@@ -6,10 +6,9 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.spec.language.settings import parse_duration, parse_memory
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.commands import parse_duration, parse_memory
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.spec import Model
 
 DATA = "data_hashes"  # among the stored figures: the files and variables that a run has read
 OMISSIONS = "not_checked"  # likewise: the entries of a run as JSON; earlier releases have none

@@ -5,16 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base import cache
-from spectrace.core.base.arguments import MAX_THREADS, suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.checking.api import check
-from spectrace.core.engines.results import Result
-from spectrace.core.models.loading.instances import with_faults
-from spectrace.core.report.search import SearchReport
-from spectrace.core.report.trace import JsonEncoder
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.diagrams import JsonEncoder
+from spectrace.core.interface.errors import MAX_THREADS, UsageError, suggest_name
+from spectrace.core.interface.files import cache
+from spectrace.core.interface.loading import with_faults
+from spectrace.core.interface.reports import SearchReport
+from spectrace.core.interface.search import Result, check
+from spectrace.core.interface.spec import Instance, Model
 from spectrace.experiments.sweeps.costs import measure_costs, measure_walk_costs
 from spectrace.experiments.sweeps.kind import (
     OMISSIONS,
@@ -233,8 +230,7 @@ MESSAGE_FIGURES = ("messages", "most_messages", "delays")
 
 
 def _measure_simulate(model: Model | Path, run: SweepRun) -> Row:
-    from spectrace.core.checking.simulation import simulate
-    from spectrace.core.checking.walk_options import parse_weights
+    from spectrace.core.interface.search import parse_weights, simulate
 
     settings = {
         **run.settings,
@@ -267,7 +263,7 @@ def _measure_simulate(model: Model | Path, run: SweepRun) -> Row:
 
 def _read_weights(value: Any) -> str:
     """Validates a comma-separated list of --weight values."""
-    from spectrace.core.checking.walk_options import parse_weights
+    from spectrace.core.interface.search import parse_weights
 
     parse_weights(split_commas(read_text(value)))
     return str(value)

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.spec_files import find, find_configs
-from spectrace.core.models.loading.tla_options import LoadOptions, find_tla_options
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.files import find, find_configs
+from spectrace.core.interface.loading import LoadOptions, find_tla_options
+from spectrace.core.interface.spec import Model
 from spectrace.experiments.sweeps.kind import DATA, quote_value
 
 
@@ -18,7 +17,7 @@ class SweptModule:
     sorts = messages = ()
 
     def __init__(self, spec: str) -> None:
-        from spectrace.core.models.loading.tla import OpenModel  # slow to import
+        from spectrace.core.interface.loading import OpenModel  # slow to import
 
         self.path = find(spec)
         configs = find_configs(self.path) or [self.path.with_suffix(".cfg")]

@@ -14,15 +14,11 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import Error, UsageError
-from spectrace.core.base.files import is_file
-from spectrace.core.base.spec_files import is_tla, run_file
-from spectrace.core.base.toml_file import TomlFile, read_toml
-from spectrace.core.models.loading.api import load
-from spectrace.core.models.loading.released import find_released_text
-from spectrace.core.spec.language.settings import validate_instance_name, validate_sizes
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.commands import validate_instance_name, validate_sizes
+from spectrace.core.interface.errors import Error, UsageError, suggest_name
+from spectrace.core.interface.files import TomlFile, is_file, is_tla, read_toml, run_file
+from spectrace.core.interface.loading import find_released_text, load
+from spectrace.core.interface.spec import Model
 from spectrace.experiments.sweeps.file_errors import ErrorCollector, KeyPath
 from spectrace.experiments.sweeps.kind import (
     LEADING_COLUMNS,

@@ -14,8 +14,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from importlib.util import find_spec
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.installing import suggest_install
+from spectrace.core.interface.errors import UsageError, suggest_install
 from spectrace.experiments.sweeps.kind import Figure, Row, format_label
 from spectrace.experiments.sweeps.plan import Plot
 from spectrace.experiments.sweeps.registry import figures_of_commands

@@ -8,10 +8,9 @@ from contextlib import closing
 
 import msgspec
 
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.workers import NoResult, run_in_workers
-from spectrace.core.engines.native.searching.memory import choose_budget
-from spectrace.core.system.memory import available_memory
+from spectrace.core.interface.errors import Exit
+from spectrace.core.interface.runtime import NoResult, available_memory, run_in_workers
+from spectrace.core.interface.search import choose_budget
 from spectrace.experiments.sweeps.kind import Row, SweepRun
 from spectrace.experiments.sweeps.modules import SweptSpec
 from spectrace.experiments.sweeps.worker import Request

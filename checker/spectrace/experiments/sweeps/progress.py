@@ -16,7 +16,7 @@ from rich.progress import (
 )
 from rich.table import Column
 
-from spectrace.core.base.escaping import one_line
+from spectrace.core.interface.reports import one_line
 
 
 class ProgressBar:

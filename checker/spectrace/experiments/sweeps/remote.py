@@ -6,10 +6,9 @@ import os
 from collections.abc import Generator, Iterable, Mapping
 from dataclasses import replace
 
-from spectrace.core.base.thread_stack import with_deep_stack
-from spectrace.core.engines.native.searching.memory import choose_budget
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.system.memory import available_memory
+from spectrace.core.interface.runtime import available_memory, with_deep_stack
+from spectrace.core.interface.search import choose_budget
+from spectrace.core.interface.spec import Model
 from spectrace.distributed.calls import CallFailure, CallPool, RemoteCall
 from spectrace.distributed.cluster import RayCluster
 from spectrace.distributed.serialization import deserialize, serialize

@@ -9,13 +9,9 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.command_result import CommandResult
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.files import is_dir
-from spectrace.core.base.not_checked import NotChecked
-from spectrace.core.base.spec_files import write
-from spectrace.core.report.text import format_count
+from spectrace.core.interface.errors import Exit, UsageError
+from spectrace.core.interface.files import is_dir, write
+from spectrace.core.interface.reports import CommandResult, NotChecked, format_count
 from spectrace.experiments.sweeps import table
 from spectrace.experiments.sweeps.kind import FAILED, Row
 from spectrace.experiments.sweeps.plan import SweepPlan

@@ -13,12 +13,10 @@ from collections.abc import Iterable, Iterator
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 
-from spectrace.core.base.data_inputs import find_changed_data
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.version import __version__
-from spectrace.core.system.cores import name_processor
-from spectrace.core.system.files import lock_file
+from spectrace.core.interface.commands import __version__
+from spectrace.core.interface.errors import Exit, UsageError
+from spectrace.core.interface.files import find_changed_data
+from spectrace.core.interface.runtime import lock_file, name_processor
 from spectrace.experiments.sweeps.kind import DATA, FAILED, OMISSIONS, Row, SweepRun
 
 FORMAT = 1

@@ -11,8 +11,7 @@ from dataclasses import dataclass
 from statistics import fmean, stdev
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.installing import suggest_install
+from spectrace.core.interface.errors import UsageError, suggest_install
 from spectrace.experiments.sweeps.kind import (
     LEADING_COLUMNS,
     TRAILING_COLUMNS,

@@ -11,18 +11,19 @@ from typing import NamedTuple
 
 import msgspec
 
-from spectrace.core.base.data_inputs import record_data
-from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
-from spectrace.core.base.errors import AssumptionFails
-from spectrace.core.base.source import Source
-from spectrace.core.base.spec_files import is_tla
-from spectrace.core.base.thread_stack import with_deep_stack
-from spectrace.core.report.failures import failure_from
-from spectrace.core.spec.language.model_cache import model_of
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.system.clocks import perf_counter
-from spectrace.core.system.memory import volunteer_for_oom_kill
-from spectrace.core.system.signals import ignore_interrupts
+from spectrace.core.interface.errors import AssumptionFails
+from spectrace.core.interface.files import Source, is_tla, record_data
+from spectrace.core.interface.reports import failure_from
+from spectrace.core.interface.runtime import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    ignore_interrupts,
+    perf_counter,
+    volunteer_for_oom_kill,
+    with_deep_stack,
+)
+from spectrace.core.interface.spec import Model
+from spectrace.core.interface.spec import model_of_source as model_of
 from spectrace.experiments.sweeps.kind import DATA, OMISSIONS, Row, SweepRun
 from spectrace.experiments.sweeps.registry import kind_of
 

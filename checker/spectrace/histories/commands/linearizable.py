@@ -7,12 +7,10 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.nesting import NestingError, limit_json
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import REPORT_FLAGS, Flag, reword
-from spectrace.core.commands.printing import Printer
-from spectrace.core.models.plain.floats import JSON_DECODER
+from spectrace.core.interface.commands import REPORT_FLAGS, Flag, Printer, derive_flags, reword
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import NestingError, limit_json
+from spectrace.core.interface.machine import JSON_DECODER
 from spectrace.histories.api import linearizable
 from spectrace.histories.objects.json_values import canonical
 from spectrace.logs.events.expressions import MISSING

@@ -13,7 +13,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from itertools import chain, combinations, pairwise
 
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.histories.isolation.anomalies import Anomaly
 from spectrace.histories.isolation.graph import DependencyGraph, find_components
 from spectrace.histories.isolation.runs import Edge, OpenOrders, Run, TooManyOrders

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.plain.scalars import normalize
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import normalize
 from spectrace.histories.objects.conventions import read_deletes
 from spectrace.histories.objects.history_values import are_transactions
 from spectrace.histories.objects.json_values import identity_name, value_text

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace.histories.isolation.anomalies import READ_COMMITTED, Anomaly
 from spectrace.histories.isolation.transactions import (
     Transaction,

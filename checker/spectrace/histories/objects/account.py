@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.models.plain.scalars import is_same
+from spectrace.core.interface.machine import is_same
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.conventions import EXISTED
 from spectrace.histories.objects.envelopes import CONTENTS, PRESENCE

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import repeat
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace.histories.objects.columns import Columns
 from spectrace.histories.objects.envelopes import (
     SoleField,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects.fields import is_read, possible_actions
 from spectrace.histories.objects.json_values import objects_in, value_text
 from spectrace.histories.objects.operations import (

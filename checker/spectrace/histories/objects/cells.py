@@ -14,8 +14,8 @@ from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.plain.scalars import ROUNDED
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import ROUNDED
 from spectrace.histories.objects import fields
 from spectrace.histories.objects.json_values import canonical, identity_name, parts_of, value_text
 from spectrace.logs.files.lines import LogLine

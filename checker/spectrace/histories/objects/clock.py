@@ -12,8 +12,8 @@ from datetime import UTC, datetime, timedelta
 from decimal import Context, Decimal
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.plain.floats import to_decimal
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import to_decimal
 from spectrace.histories.objects.columns import Columns, have_types
 from spectrace.histories.objects.fields import (
     FIRST,

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import Unchecked
-from spectrace.core.models.plain.scalars import normalize
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import normalize
+from spectrace.core.interface.reports import Unchecked
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.json_values import canonical, identity_name, value_text
 from spectrace.histories.objects.operations import (

@@ -10,7 +10,7 @@ import re
 from functools import lru_cache
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace.histories.objects.json_values import is_nan
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.files.lines import LogLine

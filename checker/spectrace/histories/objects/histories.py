@@ -23,10 +23,9 @@ from itertools import chain, compress, repeat
 from operator import attrgetter, not_
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.models.plain.scalars import is_same
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.machine import is_same
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects.calls import read_calls, read_responses, split_call
 from spectrace.histories.objects.clock import (
     HistoryClock,

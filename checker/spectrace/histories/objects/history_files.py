@@ -8,8 +8,8 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.plain.floats import JSON_DECODER
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import JSON_DECODER
 from spectrace.histories.objects.cells import table_lines
 from spectrace.histories.objects.fields import CLIENTS
 from spectrace.logs.files.edn import NotEdn, parse_columns, parse_forms

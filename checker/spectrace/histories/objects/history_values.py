@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from itertools import chain
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.plain.scalars import is_same
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import is_same
 from spectrace.histories.objects.columns import have_types
 from spectrace.histories.objects.envelopes import WrittenObjects, content, resolve_sole_fields
 from spectrace.histories.objects.fields import (

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects.json_values import NestedKey, canonical, identity_name
 from spectrace.logs.events.expressions import MISSING
 

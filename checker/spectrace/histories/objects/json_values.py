@@ -9,7 +9,7 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.models.plain.scalars import normalize
+from spectrace.core.interface.machine import normalize
 from spectrace.logs.events.expressions import MISSING
 
 VALUE_ROWS = 6  # keys or values that a message lists

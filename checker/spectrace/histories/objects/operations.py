@@ -6,8 +6,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.models.plain.scalars import is_same
+from spectrace.core.interface.machine import is_same
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects.fields import is_blank
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.files.lines import LogLine

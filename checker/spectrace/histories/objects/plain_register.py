@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.models.plain.scalars import is_same
+from spectrace.core.interface.machine import is_same
 from spectrace.histories.objects import results
 from spectrace.histories.objects.columns import have_types
 from spectrace.histories.objects.fields import possible_actions

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Sequence
 
-from spectrace.core.models.machine import Value
+from spectrace.core.interface.machine import Value
 from spectrace.histories.objects.json_values import identity_name
 from spectrace.histories.objects.operations import ClientOperation
 from spectrace.logs.events.expressions import MISSING

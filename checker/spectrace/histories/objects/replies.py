@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.models.plain.scalars import is_same
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import is_same
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects import results
 from spectrace.histories.objects.envelopes import content
 from spectrace.histories.objects.fields import find_flag, old_and_new, parse_bool

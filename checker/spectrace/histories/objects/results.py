@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.plain.scalars import is_same
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import is_same
 from spectrace.histories.objects.fields import (
     CHANGED,
     find_flag,

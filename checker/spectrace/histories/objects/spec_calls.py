@@ -9,10 +9,8 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.machine import Action, StateMachine, Type, Value
-from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.machine import Action, StateMachine, Type, UnreadableValue, Value
 from spectrace.histories.objects import results
 from spectrace.histories.objects.fields import action_key, old_and_new, possible_actions
 from spectrace.histories.objects.json_values import (

@@ -10,16 +10,16 @@ from abc import abstractmethod
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.machine import (
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import (
     Action,
     State,
     StateMachine,
     Step,
     TooManyOpenValues,
+    UnreadableValue,
     Value,
 )
-from spectrace.core.models.plain.reader import UnreadableValue
 from spectrace.histories.objects.json_values import (
     value_text,
 )

@@ -20,7 +20,7 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.interface.runtime import dataclass
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.json_values import identity_name, value_text
 from spectrace.histories.objects.operations import ClientOperation

@@ -15,7 +15,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.interface.runtime import dataclass
 
 KINDS = {
     "r": "r",

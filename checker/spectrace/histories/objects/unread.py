@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.models.plain.scalars import is_same
+from spectrace.core.interface.machine import is_same
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.columns import Columns
 from spectrace.histories.objects.json_values import identity_name, value_text

@@ -11,18 +11,25 @@ from functools import partial
 from itertools import pairwise
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import BindError, UsageError
-from spectrace.core.models.plain.reader import Converter
-from spectrace.core.models.plain.scalars import ConversionError
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.instantiate.sizes import sizes_of
-from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import base_name
-from spectrace.core.spec.typed.model import InstanceDecl, Model
-from spectrace.core.spec.typed.types import Bool, Int, Seq, Sort, Type, sorts_in
-from spectrace.core.spec.typed.values import Id, Value
+from spectrace.core.interface.errors import BindError, UsageError, suggest_name
+from spectrace.core.interface.machine import ConversionError, Converter
+from spectrace.core.interface.spec import (
+    UNLIMITED_CAPACITIES,
+    Bool,
+    Id,
+    Instance,
+    InstanceDecl,
+    Int,
+    Model,
+    Seq,
+    Sort,
+    Type,
+    Value,
+    base_name,
+    bind,
+    sizes_of,
+    sorts_in,
+)
 from spectrace.histories.objects.fields import action_key, possible_actions
 from spectrace.histories.objects.json_values import (
     canonical,

@@ -8,17 +8,27 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.machine import Action
-from spectrace.core.models.plain.reader import UnreadableValue
-from spectrace.core.report.trace import JsonEncoder
-from spectrace.core.spec.semantics.interpreter import State
-from spectrace.core.spec.typed.ir import Assign, Choose, Require
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.symmetry import with_free_parameters
-from spectrace.core.spec.typed.traversal import expressions_of, statements
-from spectrace.core.spec.typed.types import Bool, Int, MapOf, Option, Record, Type, card
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.diagrams import JsonEncoder
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import Action, UnreadableValue
+from spectrace.core.interface.spec import (
+    Assign,
+    Bool,
+    Choose,
+    Int,
+    MapOf,
+    Model,
+    Option,
+    Record,
+    Require,
+    State,
+    Type,
+    Value,
+    card,
+    expressions_of,
+    statements,
+    with_free_parameters,
+)
 from spectrace.histories.objects.json_values import (
     parts_of,
     value_text,

@@ -16,10 +16,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.instance import Instance, Transition
-from spectrace.core.spec.typed.types import Seq, Sort
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.spec import Instance, Seq, Sort, Transition, Value, ir
 from spectrace.histories.objects.spec_calls import Call
 
 OTHER = object()  # any value that no operation names

@@ -7,10 +7,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base import arguments, spec_files
-from spectrace.core.base.command_result import to_lines
-from spectrace.core.report.document import TextDocument, file_of
-from spectrace.core.report.units import format_count
+from spectrace.core.interface.errors import arguments
+from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.reports import TextDocument, file_of, format_count, to_lines
 
 
 @dataclass(kw_only=True)
@@ -42,7 +41,7 @@ def extract(
     rules: a TOML file that says how lines look and what they are.  logs: one for each node.
     output: the file to write, which is compressed if its name ends in `.gz`. Raises UsageError.
     """
-    from spectrace.core.report.text import format_warnings
+    from spectrace.core.interface.reports import format_warnings
     from spectrace.logs.events.extract import encode_events, extract_events
     from spectrace.logs.events.extract_report import ExtractionReport
     from spectrace.logs.events.extract_rules import read_rules

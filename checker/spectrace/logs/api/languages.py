@@ -9,11 +9,15 @@ from itertools import islice
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.loading.api import model_of
-from spectrace.core.models.loading.instances import locating_errors
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaOptions, find_tla_options
-from spectrace.core.spec.typed.model import Model as Model
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.loading import (
+    LoadOptions,
+    TlaOptions,
+    find_tla_options,
+    locating_errors,
+    model_of,
+)
+from spectrace.core.interface.spec import Model as Model
 from spectrace.logs.events.binding import Binding, OrderSection, load_binding
 from spectrace.logs.events.expressions import FieldCompiler, Getter
 from spectrace.logs.files.lines import Log

@@ -7,12 +7,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Unpack
 
-from spectrace.core.base import arguments
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.hooks import load_hook
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.errors import UsageError, arguments, suggest_name
+from spectrace.core.interface.loading import LoadOptions, TlaKeywords
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.logs.api.languages import Model, Sizes, choose_spec
 from spectrace.logs.api.mutation_scores import Scores
 from spectrace.logs.events.event import LogEvent

@@ -6,9 +6,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.not_checked import NotChecked
-from spectrace.core.report.units import format_seconds
+from spectrace.core.interface.errors import Exit
+from spectrace.core.interface.reports import NotChecked, format_seconds
 from spectrace.logs.api.text import Report, ReportedResult, section
 from spectrace.logs.files.lines import json_text
 from spectrace.logs.mutation.mutate import (

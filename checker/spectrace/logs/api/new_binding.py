@@ -7,11 +7,10 @@ from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
 
-from spectrace.core.base.deadline import TimeLimitExceeded, enforce_limits
-from spectrace.core.base.errors import Error
-from spectrace.core.models.loading.tla_options import LoadOptions
-from spectrace.core.report.units import format_count
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.loading import LoadOptions
+from spectrace.core.interface.reports import format_count
+from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_limits, perf_counter
 from spectrace.logs.api.languages import ChosenSpec, Model, choose_spec
 from spectrace.logs.diagnosis.diagnose import diagnose
 from spectrace.logs.events.binding import parse_binding

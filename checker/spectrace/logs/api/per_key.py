@@ -7,9 +7,9 @@ from functools import reduce
 from operator import or_
 from typing import Any
 
-from spectrace.core.report.units import format_count
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.reports import format_count
+from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.spec import Model
 from spectrace.logs.api.validation_results import LogReport
 from spectrace.logs.diagnosis.diagnose import Diagnosis, diagnose
 from spectrace.logs.events.binding import Binding

@@ -8,9 +8,7 @@ from textwrap import wrap
 
 from rich.text import Text
 
-from spectrace.core.base.command_result import CommandResult, to_lines
-from spectrace.core.report import text
-from spectrace.core.report.units import truncate
+from spectrace.core.interface.reports import CommandResult, text, to_lines, truncate
 
 MAX_WIDTH = 200  # characters of a line
 COLUMNS = 80  # of the terminal on which a shortened report fits

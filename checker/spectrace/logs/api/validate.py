@@ -8,20 +8,19 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Unpack
 
-from spectrace.core.base import arguments
-from spectrace.core.base.deadline import (
+from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.errors import UsageError, arguments
+from spectrace.core.interface.loading import LoadOptions, TlaKeywords, locating_errors
+from spectrace.core.interface.reports import format_count
+from spectrace.core.interface.runtime import (
+    SIGINT,
     MemoryLimitExceeded,
     TimeLimitExceeded,
     enforce_limits,
+    handle_signal,
     memory_limit,
+    perf_counter,
 )
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.hooks import load_hook
-from spectrace.core.models.loading.instances import locating_errors
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
-from spectrace.core.report.units import format_count
-from spectrace.core.system.clocks import perf_counter
-from spectrace.core.system.signals import SIGINT, handle_signal
 from spectrace.logs.api.languages import ChosenSpec, Model, Sizes, choose_spec, name_of
 from spectrace.logs.api.per_key import run_per_key, whole_binding
 from spectrace.logs.api.validation_results import LogReport, Unfinished, Validated

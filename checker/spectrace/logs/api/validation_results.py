@@ -6,10 +6,15 @@ from dataclasses import asdict, dataclass
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked
-from spectrace.core.report.units import format_count, format_seconds, truncate
+from spectrace.core.interface.errors import Exit, UsageError
+from spectrace.core.interface.reports import (
+    NotChecked,
+    Unchecked,
+    format_count,
+    format_not_checked,
+    format_seconds,
+    truncate,
+)
 from spectrace.logs.api.text import COLUMNS, Report, ReportedResult, all_of, section
 from spectrace.logs.diagnosis.diagnose import Diagnosis
 from spectrace.logs.files.lines import json_text
@@ -18,8 +23,8 @@ from spectrace.logs.validation.coverage import Coverage
 from spectrace.logs.validation.validate import LogResult
 
 if TYPE_CHECKING:
-    from spectrace.core.report.coverage import SpecCoverage
-    from spectrace.core.report.diagrams.diagram import Diagram
+    from spectrace.core.interface.diagrams import Diagram
+    from spectrace.core.interface.spec import SpecCoverage
 
 
 MAX_LINES = 40  # of the report of a rejection, unless it is verbose
@@ -75,13 +80,13 @@ class Validated(ReportedResult):
 
     def picture(self) -> Diagram:
         """What `--html` shows: without a rejection only the text."""
-        from spectrace.core.report.diagrams.diagram import Diagram
+        from spectrace.core.interface.diagrams import Diagram
 
         report = self.report()
         return Diagram(report.files, report.headline.plain, self.verdict == "reject", report.facts)
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.core.report.diagrams.formats import render_diagram
+        from spectrace.core.interface.diagrams import render_diagram
 
         return render_diagram(self.picture(), form)
 

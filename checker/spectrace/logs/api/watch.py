@@ -7,12 +7,10 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Unpack
 
-from spectrace.core.base import arguments
-from spectrace.core.base.arguments import InvalidArgumentError
-from spectrace.core.models.loading.api import model_of
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
-from spectrace.core.models.plain.reader import UnreadableValue
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.errors import InvalidArgumentError, arguments
+from spectrace.core.interface.loading import LoadOptions, TlaKeywords, find_tla_options, model_of
+from spectrace.core.interface.machine import UnreadableValue
+from spectrace.core.interface.spec import Model
 from spectrace.logs.spec.watched import WatchedSpec, bind_for_watching
 from spectrace.logs.watching import options
 from spectrace.logs.watching.model import WatchedModel

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import Flag
-from spectrace.core.report.document import print_document
-from spectrace.core.report.output import is_stdout, print_lines
+from spectrace.core.interface.commands import Flag, derive_flags, is_stdout, print_lines
+from spectrace.core.interface.reports import print_document
 from spectrace.logs.api.extract import extract
 
 FLAGS = [

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import SHARED, Flag, reword
-from spectrace.core.commands.printing import Printer
+from spectrace.core.interface.commands import SHARED, Flag, Printer, derive_flags, reword
 from spectrace.logs.api.mutate import mutate
 from spectrace.logs.commands.validate import BINDING
 from spectrace.logs.mutation.mutants import KINDS

@@ -5,14 +5,18 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.escaping import write_stderr
-from spectrace.core.base.files import exists
-from spectrace.core.base.hooks import load_hook
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import REPORT_FLAGS, Flag
-from spectrace.core.commands.printing import Printer
-from spectrace.core.report.output import is_stdout, write_output
+from spectrace.core.interface.commands import (
+    REPORT_FLAGS,
+    Flag,
+    Printer,
+    derive_flags,
+    is_stdout,
+    load_hook,
+    write_output,
+)
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import exists
+from spectrace.core.interface.reports import write_stderr
 from spectrace.logs.api.validate import validate
 
 BINDING = Flag("--binding -b FILE", "Maps lines to steps (default: binding.toml beside the trace).")

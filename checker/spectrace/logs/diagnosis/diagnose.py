@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import Log
 from spectrace.logs.validation.configs import Config, RejectionNote

@@ -10,8 +10,8 @@ from dataclasses import dataclass, field, is_dataclass
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.toml_file import TomlFile, read_toml
-from spectrace.core.report.units import truncate
+from spectrace.core.interface.files import TomlFile, read_toml
+from spectrace.core.interface.reports import truncate
 
 Texts = dict[str, Any]
 

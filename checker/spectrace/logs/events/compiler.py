@@ -17,10 +17,9 @@ from collections.abc import Callable, Iterable, Iterator
 from keyword import kwlist
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.python_code import without_syntax_warnings
-from spectrace.core.models.plain.scalars import DECIMAL
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.machine import DECIMAL
+from spectrace.core.interface.runtime import without_syntax_warnings
 from spectrace.logs.events.regex import compile_pattern, shorten
 
 MAX_LENGTH = 20_000  # characters of an expression

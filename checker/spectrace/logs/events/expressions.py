@@ -18,11 +18,10 @@ from functools import cached_property, lru_cache
 from types import CodeType
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.base.toml_file import TomlFile
-from spectrace.core.models.plain.scalars import ConversionError, name_of
-from spectrace.core.report.units import truncate
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import TomlFile
+from spectrace.core.interface.machine import ConversionError, name_of
+from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
 from spectrace.logs.events.compiler import (
     FIND,
     GET,

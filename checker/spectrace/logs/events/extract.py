@@ -21,10 +21,9 @@ from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.escaping import escape_controls
-from spectrace.core.base.exits import describe_error
-from spectrace.core.models.plain.floats import WrittenFloat
+from spectrace.core.interface.errors import UsageError, describe_error
+from spectrace.core.interface.machine import WrittenFloat
+from spectrace.core.interface.reports import escape_controls
 from spectrace.logs.events.expression_errors import ExpressionError
 from spectrace.logs.events.expressions import MISSING, key_of
 from spectrace.logs.events.extract_report import ExtractionReport

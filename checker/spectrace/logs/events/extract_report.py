@@ -6,7 +6,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.report.units import format_count
+from spectrace.core.interface.reports import format_count
 from spectrace.logs.events.extract_rules import ExtractionRules
 
 

@@ -11,9 +11,8 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.toml_file import TomlFile, read_toml
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.files import TomlFile, read_toml
 from spectrace.logs.events.compiler import WORDS, free_names, parse_expression
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.logs.events.regex import compile_pattern

@@ -19,10 +19,9 @@ from functools import lru_cache, partial
 from itertools import pairwise
 from typing import Any, NoReturn
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.nesting import limit_json
-from spectrace.core.models.plain.floats import parse_float
-from spectrace.core.models.plain.scalars import DECIMAL, normalize
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import limit_json
+from spectrace.core.interface.machine import DECIMAL, normalize, parse_float
 from spectrace.logs.events.regex import TooCostly, compile_pattern, search
 
 MAX_ITEMS = 20_000_000  # items visited or built by one expression on one line

@@ -10,8 +10,8 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.report.units import truncate
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.reports import truncate
 from spectrace.logs.events.expressions import Fields
 from spectrace.logs.events.extract_rules import ExtractionRules, Pattern, spans_lines
 from spectrace.logs.events.line_groups import LineGroups, as_text, lookup

@@ -15,9 +15,8 @@ from math import inf, ulp
 from operator import attrgetter
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.plain.floats import parse_float, to_decimal
-from spectrace.core.models.plain.scalars import is_same
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import is_same, parse_float, to_decimal
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.causality import CausalOrder, PairClocks
 from spectrace.logs.events.event import Grouping, LogEvent, name_or_none

@@ -12,9 +12,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.report.units import truncate
-from spectrace.core.system.signals import CPU_ALARM, handle_signal, is_main_thread, set_timer
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.runtime import CPU_ALARM, handle_signal, is_main_thread, set_timer
 
 SEARCH_SECONDS = 5.0  # of CPU time, for one search
 TIMER_SECONDS = 0.25

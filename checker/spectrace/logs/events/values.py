@@ -6,9 +6,8 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.machine import Value
-from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import UnreadableValue, Value
 
 FieldReader = Callable[[Any, Any], Value]
 

@@ -13,8 +13,8 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from spectrace.core.base.nesting import MAX_NESTING, TOO_DEEP
-from spectrace.core.models.plain.floats import parse_float
+from spectrace.core.interface.files import MAX_NESTING, TOO_DEEP
+from spectrace.core.interface.machine import parse_float
 
 TOKEN = re.compile(
     r"""[ ,]*+ ( [^\s,;"()\[\]{}\\\#] [^\s,;"()\[\]{}\\]*  # an atom

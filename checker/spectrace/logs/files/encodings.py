@@ -14,9 +14,8 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any, BinaryIO
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.installing import suggest_install
-from spectrace.core.base.source import MARKS
+from spectrace.core.interface.errors import UsageError, suggest_install
+from spectrace.core.interface.files import MARKS
 
 LATIN = "spectrace-latin"
 # by the first bytes

@@ -22,8 +22,7 @@ from pathlib import Path
 from types import TracebackType
 from typing import Any, TextIO
 
-from spectrace.core.base import arguments
-from spectrace.core.base.exits import system_error
+from spectrace.core.interface.errors import arguments, system_error
 
 Header = dict[str, Any]
 

@@ -15,9 +15,9 @@ from contextlib import ExitStack, closing
 from itertools import count
 from pathlib import Path
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.files import exists
-from spectrace.core.system.files import is_seekable, open_named_temporary
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import exists
+from spectrace.core.interface.runtime import is_seekable, open_named_temporary
 from spectrace.logs.files import otlp
 from spectrace.logs.files.encodings import DECOMPRESSORS, ZSTD, encoding_of
 from spectrace.logs.files.layouts import FRAME

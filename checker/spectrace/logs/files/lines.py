@@ -20,13 +20,11 @@ from typing import Any, BinaryIO
 
 import msgspec
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import describe_error, not_a_file
-from spectrace.core.base.files import is_file
-from spectrace.core.base.nesting import MAX_NESTING, TOO_DEEP, NestingError, limit_json
-from spectrace.core.models.plain.floats import JSON_DECODER, WrittenFloat, parse_float, to_decimal
-from spectrace.core.report.units import truncate
-from spectrace.core.system.files import open_named_temporary
+from spectrace.core.interface.errors import UsageError, describe_error, not_a_file
+from spectrace.core.interface.files import MAX_NESTING, TOO_DEEP, NestingError, is_file, limit_json
+from spectrace.core.interface.machine import JSON_DECODER, WrittenFloat, parse_float, to_decimal
+from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.runtime import open_named_temporary
 from spectrace.logs.files import otlp
 from spectrace.logs.files.encodings import (
     DAMAGED,

@@ -15,8 +15,8 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.nesting import JSON_TOKEN, MAX_NESTING, TOO_DEEP
-from spectrace.core.models.plain.scalars import read_whole_number
+from spectrace.core.interface.files import JSON_TOKEN, MAX_NESTING, TOO_DEEP
+from spectrace.core.interface.machine import read_whole_number
 
 Fields = dict[str, Any]
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace.logs.files.lines import Log, LogLine
 
 

@@ -17,10 +17,9 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.nesting import MAX_NESTING, NestingError, limit_json
-from spectrace.core.models.plain.floats import JSON_DECODER, parse_float
-from spectrace.core.models.plain.scalars import ROUNDED
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import MAX_NESTING, NestingError, limit_json
+from spectrace.core.interface.machine import JSON_DECODER, ROUNDED, parse_float
 from spectrace.logs.files.layouts import Row, parse_literal
 
 SEPARATORS = ",;\t"

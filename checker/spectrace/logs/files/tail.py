@@ -15,7 +15,7 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
-from spectrace.core.system.files import open_descriptor, read_at, wait_for_pipes
+from spectrace.core.interface.runtime import open_descriptor, read_at, wait_for_pipes
 from spectrace.logs.files.encodings import is_compressed
 
 POLL_SECONDS = 0.1  # between two reads of a log that has nothing new

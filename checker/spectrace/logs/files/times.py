@@ -12,8 +12,8 @@ from datetime import UTC, datetime, timedelta, timezone, tzinfo
 from decimal import Decimal
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.plain.floats import parse_float, to_decimal
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import parse_float, to_decimal
 
 UNITS = {"s": 0, "ms": 3, "us": 6, "µs": 6, "ns": 9}
 NUMBER = re.compile(r"[+-]?\d+(\.\d+)?(e[+-]?\d\d?)?", re.ASCII)

@@ -11,7 +11,7 @@ import random
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.files.lines import LogLine
 
 KINDS = ("field", "drop", "duplicate", "swap")

@@ -24,8 +24,8 @@ from contextlib import closing
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.workers import NoResult, can_fork, run_in_workers
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.runtime import NoResult, can_fork, run_in_workers
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.files.lines import LogLine
 from spectrace.logs.mutation.differences import Difference, DifferenceFinder

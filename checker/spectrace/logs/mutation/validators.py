@@ -12,7 +12,7 @@ from itertools import count
 from math import inf
 from typing import Any, Protocol
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.validation.configs import Config

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.spec.semantics.interpreter import Env, State, sort_elements
-from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.spec import Env, Rec, State, Value, sort_elements
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.duplicates import Duplicates
 from spectrace.logs.spec.in_flight import (

@@ -8,12 +8,15 @@ from contextlib import suppress
 from pathlib import PurePath
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep
-from spectrace.core.report.display import Display, StateChange
-from spectrace.core.report.trace.events import TakenMessage, TraceEvent
-from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
-from spectrace.core.spec.typed.values import Rec
+from spectrace.core.interface.diagrams import Diagram, DrawnStep, TakenMessage, TraceEvent
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.spec import (
+    Display,
+    EvaluationScope,
+    Rec,
+    StateChange,
+    messages_in_network,
+)
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.messages import MessagePattern

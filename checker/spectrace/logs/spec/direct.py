@@ -10,12 +10,17 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.models.machine import ModelError
-from spectrace.core.spec.semantics.interpreter import EvaluationError, State
-from spectrace.core.spec.typed.ir import base_name
-from spectrace.core.spec.typed.types import Type, is_member
-from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.core.interface.machine import ModelError
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import (
+    EvaluationError,
+    Rec,
+    State,
+    Type,
+    Value,
+    base_name,
+    is_member,
+)
 from spectrace.logs.compiled.layered import layer_large_maps
 from spectrace.logs.compiled.properties import PropertyChecker
 from spectrace.logs.events.expressions import MISSING

@@ -9,11 +9,14 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from spectrace.core.spec.semantics.interpreter import State, sort_elements
-from spectrace.core.spec.typed.instance import Transition
-from spectrace.core.spec.typed.traversal import assigned_variables
-from spectrace.core.spec.typed.types import is_member
-from spectrace.core.spec.typed.values import Rec
+from spectrace.core.interface.spec import (
+    Rec,
+    State,
+    Transition,
+    assigned_variables,
+    is_member,
+    sort_elements,
+)
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.in_flight import Delivered, MessagesById

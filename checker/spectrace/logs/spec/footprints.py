@@ -6,11 +6,17 @@ from collections.abc import Hashable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.instance import Instance, Transition
-from spectrace.core.spec.typed.traversal import BINDERS, expressions_of, parts, statements
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.spec import (
+    BINDERS,
+    Instance,
+    Transition,
+    Value,
+    expressions_of,
+    ir,
+    parts,
+    statements,
+)
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.messages import ReceivedLine
 from spectrace.logs.spec.rules import SpecRules

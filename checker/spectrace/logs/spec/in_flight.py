@@ -12,8 +12,8 @@ from itertools import count
 from math import isqrt
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed.values import Rec
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import Rec
 
 MessagesById = dict[Any, Rec]
 MIN_OVERLAY = 32  # a smaller overlay is never merged

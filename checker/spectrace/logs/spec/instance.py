@@ -11,16 +11,19 @@ import re
 from dataclasses import replace
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import BindError
-from spectrace.core.models.plain.scalars import name_of
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import FaultDecl, InstanceDecl, Model
-from spectrace.core.spec.typed.removed_params import removed_sizes
-from spectrace.core.spec.typed.types import INT
+from spectrace.core.interface.errors import BindError, suggest_name
+from spectrace.core.interface.machine import name_of
+from spectrace.core.interface.spec import (
+    INT,
+    UNLIMITED_CAPACITIES,
+    FaultDecl,
+    Instance,
+    InstanceDecl,
+    Model,
+    bind,
+    ir,
+    removed_sizes,
+)
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.files.lines import Log

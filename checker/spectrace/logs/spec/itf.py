@@ -13,9 +13,7 @@ from dataclasses import replace
 from operator import itemgetter
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.machine import Expression
-from spectrace.core.report.trace import (
+from spectrace.core.interface.diagrams import (
     begins_log,
     is_trace,
     loop_of,
@@ -23,9 +21,9 @@ from spectrace.core.report.trace import (
     read_itf,
     states_from_itf,
 )
-from spectrace.core.spec.typed.instance import Var
-from spectrace.core.spec.typed.ir import Read, base_name
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import Expression
+from spectrace.core.interface.spec import Model, Read, Var, base_name
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.binding import Binding, EventSection
 from spectrace.logs.events.event import LogEvent
@@ -132,7 +130,7 @@ def _with_variables_of_file(model: Model, data: dict[str, Any]) -> Model:
     """
     if model.network.kind != "set" or model.network.capacity is None:
         return model
-    from spectrace.core.report.export.names import identifier
+    from spectrace.core.interface.diagrams import identifier
 
     in_file = {name for state in data["states"] for name in state}
     messages = dict(model.messages)

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log

@@ -13,11 +13,9 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.models.plain.reader import UnreadableValue
-from spectrace.core.spec.typed.instance import Instance, MessageType
-from spectrace.core.spec.typed.types import Type
-from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.core.interface.errors import suggest_name
+from spectrace.core.interface.machine import UnreadableValue
+from spectrace.core.interface.spec import Instance, MessageType, Rec, Type, Value
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of

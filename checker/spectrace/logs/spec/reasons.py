@@ -10,29 +10,36 @@ from functools import cached_property, lru_cache
 from itertools import product
 from typing import Any
 
-from spectrace.core.base.errors import BindError, UsageError
-from spectrace.core.base.fast_dataclass import Same
-from spectrace.core.base.source import line_name
-from spectrace.core.engines.results import Step
-from spectrace.core.models.machine import Action, TooManyOpenValues
-from spectrace.core.report.display import Display
-from spectrace.core.report.explanations.explain import Explainer
-from spectrace.core.report.explanations.stuck import obstacle, run
-from spectrace.core.report.units import truncate
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.semantics.interpreter import (
+from spectrace.core.interface.errors import BindError, UsageError
+from spectrace.core.interface.files import line_name
+from spectrace.core.interface.machine import Action, TooManyOpenValues
+from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.runtime import Same
+from spectrace.core.interface.search import Step
+from spectrace.core.interface.spec import (
+    INT,
+    Const,
+    Display,
     EvaluationError,
     EvaluationScope,
+    Explainer,
+    Instance,
+    Rec,
     State,
+    Transition,
+    Type,
+    Value,
+    base_name,
+    bind,
     consume_message,
+    is_member,
     messages_in_network,
+    obstacle,
+    run,
     sort_elements,
+    values,
 )
-from spectrace.core.spec.typed import model as m
-from spectrace.core.spec.typed.instance import Instance, Transition
-from spectrace.core.spec.typed.ir import Const, base_name
-from spectrace.core.spec.typed.types import INT, Type, is_member, values
-from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.core.interface.spec import model as m
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING

@@ -5,11 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 from typing import NamedTuple
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.hooks import load_hook
-from spectrace.core.engines.results import State
-from spectrace.core.models.spec.presenter import SpecPresenter, present_instance
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.commands import load_hook
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.search import State
+from spectrace.core.interface.spec import Model, SpecPresenter, present_instance
 from spectrace.logs.events.binding import Binding, load_binding
 from spectrace.logs.files.lines import Log
 from spectrace.logs.files.records import is_record

@@ -5,12 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.machine import Action
-from spectrace.core.spec.typed.ir import Choose, base_name
-from spectrace.core.spec.typed.traversal import statements
-from spectrace.core.spec.typed.types import Type
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.machine import Action
+from spectrace.core.interface.spec import Choose, Type, base_name, statements
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent

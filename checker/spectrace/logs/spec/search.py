@@ -5,11 +5,9 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Hashable, Iterator
 
-from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.models.machine import Step
-from spectrace.core.spec.semantics.interpreter import Env, State
-from spectrace.core.spec.typed.types import card
-from spectrace.core.spec.typed.values import Rec
+from spectrace.core.interface.machine import Step
+from spectrace.core.interface.runtime import replace
+from spectrace.core.interface.spec import Env, Rec, State, card
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.order import Ordering

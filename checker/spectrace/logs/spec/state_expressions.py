@@ -7,27 +7,33 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.models.machine import Expression
-from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.semantics.interpreter import Env, State
-from spectrace.core.spec.typed.ir import Apply, Expr, Fit, Read
-from spectrace.core.spec.typed.subtyping import TypeMismatch
-from spectrace.core.spec.typed.types import (
+from spectrace.core.interface.errors import suggest_name
+from spectrace.core.interface.machine import Expression
+from spectrace.core.interface.spec import (
     BOOL,
     INT,
+    Apply,
+    Binder,
     Enum,
+    Env,
+    Expr,
+    Fit,
     Int,
+    Map,
     Option,
+    Read,
+    Rec,
     Record,
     Seq,
     Set,
     Sort,
+    State,
     Type,
+    TypeMismatch,
+    Value,
     is_member,
     show,
 )
-from spectrace.core.spec.typed.values import Map, Rec, Value
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.compiled.valuations import Valuations
 from spectrace.logs.events.binding import Binding

@@ -12,9 +12,7 @@ from collections.abc import Collection
 from difflib import get_close_matches
 from typing import Any
 
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.ir import base_name
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.spec import Model, base_name, types
 from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.guessing.field_statistics import (
     CLOCKS,

@@ -16,8 +16,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
-from spectrace.core.spec.semantics.interpreter import State
-from spectrace.core.spec.typed.values import Rec
+from spectrace.core.interface.spec import Rec, State
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.spec.messages import fits_any
 from spectrace.logs.validation.configs import (

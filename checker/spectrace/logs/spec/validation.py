@@ -6,14 +6,16 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.report.coverage import SpecCoverage
-from spectrace.core.spec.language.load import Phrases
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Require
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.symmetry import with_free_parameters
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.spec import (
+    Instance,
+    Model,
+    Phrases,
+    Require,
+    SpecCoverage,
+    with_free_parameters,
+)
 from spectrace.logs.compiled.layered import layer_large_maps
 from spectrace.logs.compiled.properties import reads_network
 from spectrace.logs.compiled.start import start_states
@@ -33,7 +35,7 @@ from spectrace.logs.validation.configs import Config
 from spectrace.logs.validation.validate import LogResult, StopPoint, Validation
 
 if TYPE_CHECKING:
-    from spectrace.core.report.diagrams.diagram import Diagram
+    from spectrace.core.interface.diagrams import Diagram
 
 
 class SpecValidation(Validation):

@@ -5,15 +5,17 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.toml_file import TomlFile
-from spectrace.core.models.plain.reader import Converter, PlainReader
-from spectrace.core.models.plain.scalars import ConversionError, find_name, name_of
-from spectrace.core.report.display import Display
-from spectrace.core.report.units import truncate
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.values import Id, Value
+from spectrace.core.interface.errors import suggest_name
+from spectrace.core.interface.files import TomlFile
+from spectrace.core.interface.machine import (
+    ConversionError,
+    Converter,
+    PlainReader,
+    find_name,
+    name_of,
+)
+from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.spec import Display, Id, Instance, Value, types
 from spectrace.logs.events.values import FieldDecoder, FieldReader
 from spectrace.logs.files.lines import json_text
 

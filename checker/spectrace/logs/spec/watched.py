@@ -7,23 +7,30 @@ from copy import copy
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from spectrace.core.models.loading.api import bind
-from spectrace.core.models.machine import State
-from spectrace.core.models.plain.reader import PlainReader, UnreadableValue
-from spectrace.core.models.plain.scalars import is_bool, name_of
-from spectrace.core.models.presenter import Presenter
-from spectrace.core.models.spec.presenter import SpecPresenter
-from spectrace.core.report.display import Display
-from spectrace.core.spec.instantiate.sizes import find_declaration
-from spectrace.core.spec.language.settings import validate_instance_name
-from spectrace.core.spec.semantics.interpreter import EvaluationError
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.symmetry import with_free_parameters
-from spectrace.core.spec.typed.types import Type
-from spectrace.core.spec.typed.values import Id, Value
+from spectrace.core.interface.commands import validate_instance_name
+from spectrace.core.interface.loading import bind
+from spectrace.core.interface.machine import (
+    PlainReader,
+    Presenter,
+    State,
+    UnreadableValue,
+    is_bool,
+    name_of,
+)
+from spectrace.core.interface.spec import (
+    TRUE,
+    Display,
+    EvaluationError,
+    Id,
+    Instance,
+    Model,
+    SpecPresenter,
+    Type,
+    Value,
+    find_declaration,
+    types,
+    with_free_parameters,
+)
 from spectrace.logs.compiled.start import start_states
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.spec.instance import without_capacity

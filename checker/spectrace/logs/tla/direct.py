@@ -8,9 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Hashable
 
-from spectrace.core.models.machine import ModelError, State, Step, TooManyOpenValues
-from spectrace.core.models.plain.reader import UnreadableValue
-from spectrace.core.models.tla.named import Expected, NamedTlaMachine
+from spectrace.core.interface.machine import (
+    ModelError,
+    State,
+    Step,
+    TooManyOpenValues,
+    UnreadableValue,
+)
+from spectrace.core.interface.tla import Expected, NamedTlaMachine
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.values import ForeignValue
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent

@@ -10,10 +10,8 @@ from collections.abc import Sequence
 from itertools import chain
 from typing import Any
 
-from spectrace.core.models.machine import Action, Value
-from spectrace.core.models.tla.named import NamedTlaMachine
-from spectrace.core.tla.semantics.routes import Route, list_subactions
-from spectrace.core.tla.semantics.terms import Kind, Term, walk
+from spectrace.core.interface.machine import Action, Value
+from spectrace.core.interface.tla import Kind, NamedTlaMachine, Route, Term, list_subactions, walk
 
 
 def find_node_argument(

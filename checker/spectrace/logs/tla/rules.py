@@ -12,12 +12,11 @@ from functools import lru_cache
 from itertools import chain
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import SpecErrors, UsageError
-from spectrace.core.models.machine import Action, Expression, Type, Value
-from spectrace.core.models.tla.named import NamedTlaMachine
-from spectrace.core.report.units import truncate
-from spectrace.core.tla.semantics.values import TRUE
+from spectrace.core.interface.errors import SpecErrors, UsageError, suggest_name
+from spectrace.core.interface.machine import Action, Expression, Type, Value
+from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.tla import TRUE_VALUE as TRUE
+from spectrace.core.interface.tla import NamedTlaMachine
 from spectrace.logs.events.binding import Binding, EventSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter

@@ -9,24 +9,26 @@ from functools import cached_property, partial
 from itertools import islice
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.machine import (
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import (
     Action,
     Expression,
     ModelError,
     State,
     TooManyOpenValues,
     Type,
+    UnreadableValue,
     Value,
     Violation,
 )
-from spectrace.core.models.plain.reader import UnreadableValue
-from spectrace.core.models.tla.named import NamedTlaMachine
-from spectrace.core.models.tla.plain import Pattern
-from spectrace.core.models.tla.presenter import TlaPresenter
-from spectrace.core.report.units import truncate
-from spectrace.core.tla.semantics.operands import as_mapping
-from spectrace.core.tla.semantics.values import Function
+from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.tla import (
+    Function,
+    NamedTlaMachine,
+    Pattern,
+    TlaPresenter,
+    as_mapping,
+)
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, Fields
 from spectrace.logs.events.order import Ordering

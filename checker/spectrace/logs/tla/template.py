@@ -8,10 +8,9 @@ from contextlib import suppress
 from difflib import get_close_matches
 from itertools import chain
 
-from spectrace.core.models.loading.tla_options import TlaOptions
-from spectrace.core.models.machine import ModelError, TooManyOpenValues
-from spectrace.core.models.tla.named import NamedTlaMachine
-from spectrace.core.models.tla.presenter import present_module
+from spectrace.core.interface.loading import TlaOptions
+from spectrace.core.interface.machine import ModelError, TooManyOpenValues
+from spectrace.core.interface.tla import NamedTlaMachine, present_module
 from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.guessing.field_statistics import (
     MESSAGES,

@@ -10,17 +10,17 @@ from itertools import islice
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import NotChecked, Unchecked
-from spectrace.core.models.loading.tla import OpenModel
-from spectrace.core.models.loading.tla_options import TlaOptions
-from spectrace.core.models.machine import ModelError, State, TooManyOpenValues
-from spectrace.core.models.presenter import Coverage
-from spectrace.core.models.tla.named import NamedTlaMachine
-from spectrace.core.models.tla.plain import format_constant
-from spectrace.core.models.tla.presenter import TlaPresenter
-from spectrace.core.tla.replay import is_level
-from spectrace.core.tla.semantics.terms import walk
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.loading import OpenModel, TlaOptions
+from spectrace.core.interface.machine import Coverage, ModelError, State, TooManyOpenValues
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.tla import (
+    NamedTlaMachine,
+    TlaPresenter,
+    format_constant,
+    is_level,
+    walk,
+)
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log

@@ -12,19 +12,33 @@ from copy import deepcopy
 from functools import cache
 from typing import Any, NamedTuple
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.loading.tla_options import TlaOptions
-from spectrace.core.models.machine import Action, State, Step, Value
-from spectrace.core.models.plain.reader import is_collection
-from spectrace.core.models.plain.scalars import is_bool
-from spectrace.core.models.presenter import Presenter
-from spectrace.core.models.tla.named import Expectations, NamedTlaMachine
-from spectrace.core.models.tla.plain import JSON_SCALARS, SCALARS, Entries, Pattern
-from spectrace.core.models.tla.presenter import present_module
-from spectrace.core.tla.replay import is_level, reads_history
-from spectrace.core.tla.semantics.operands import as_mapping
-from spectrace.core.tla.semantics.terms import Kind, walk
-from spectrace.core.tla.semantics.values import Function, boolean
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.loading import TlaOptions
+from spectrace.core.interface.machine import (
+    Action,
+    Presenter,
+    State,
+    Step,
+    Value,
+    is_bool,
+    is_collection,
+)
+from spectrace.core.interface.tla import (
+    JSON_SCALARS,
+    SCALARS,
+    Entries,
+    Expectations,
+    Function,
+    Kind,
+    NamedTlaMachine,
+    Pattern,
+    as_mapping,
+    boolean,
+    is_level,
+    present_module,
+    reads_history,
+    walk,
+)
 from spectrace.logs.watching.model import Given, Names, ReportedStep, WatchedModel
 from spectrace.logs.watching.options import WatchOptions
 

@@ -5,8 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from spectrace.core.base.not_checked import Account, NotChecked, Unchecked, mark_intended
-from spectrace.core.report.units import format_count
+from spectrace.core.interface.reports import (
+    Account,
+    NotChecked,
+    Unchecked,
+    format_count,
+    mark_intended,
+)
 from spectrace.logs.events.expression_errors import find_misspelt_fields
 from spectrace.logs.validation.validate import LogResult
 

@@ -6,8 +6,8 @@ from dataclasses import field
 from functools import cached_property
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.models.machine import State, Value
+from spectrace.core.interface.machine import State, Value
+from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.validation.footprints import Footprint
 from spectrace.logs.validation.plans import ActionCall
 from spectrace.logs.validation.rules import DecodedEvent

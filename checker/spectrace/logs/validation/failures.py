@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.validation.configs import Config, Waiting
 from spectrace.logs.validation.rules import DecodedEvent
 

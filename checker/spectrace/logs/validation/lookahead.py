@@ -14,8 +14,8 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.order import Ordering

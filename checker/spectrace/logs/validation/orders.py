@@ -13,8 +13,8 @@ from itertools import count
 from math import inf
 from typing import Protocol
 
-from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.models.tracker import Tracker
+from spectrace.core.interface.machine import Tracker
+from spectrace.core.interface.runtime import replace
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.validation.configs import Config, PendingEvent, SearchStatistics, Waiting

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterable, Iterator
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.models.machine import ModelError, State, Step, TooManyOpenValues, Value
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import ModelError, State, Step, TooManyOpenValues, Value
+from spectrace.core.interface.runtime import replace
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.values import ForeignValue
 from spectrace.logs.validation.configs import (

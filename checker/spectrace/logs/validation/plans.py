@@ -12,10 +12,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.models.machine import Action, Expression, StateMachine, Type
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.machine import Action, Expression, StateMachine, Type
+from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.events.binding import Binding, Texts
 from spectrace.logs.events.compiler import parse_expression
 from spectrace.logs.events.expressions import FieldCompiler, Getter

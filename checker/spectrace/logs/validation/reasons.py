@@ -7,9 +7,9 @@ from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.machine import Action, ModelError, TooManyOpenValues, Type, Value
-from spectrace.core.report.units import truncate
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import Action, ModelError, TooManyOpenValues, Type, Value
+from spectrace.core.interface.reports import truncate
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.validation.configs import Config, RejectionNote

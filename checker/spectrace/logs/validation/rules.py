@@ -13,10 +13,10 @@ from dataclasses import field, replace
 from functools import cached_property, partial
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.models.machine import Action, Expression, State, Type, Value
-from spectrace.core.report.units import truncate
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import Action, Expression, State, Type, Value
+from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.events.binding import (
     EventSection,
     SilentSteps,

@@ -15,9 +15,8 @@ from functools import partial
 from operator import le
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.models.machine import State
-from spectrace.core.models.tracker import Tracker
+from spectrace.core.interface.machine import State, Tracker
+from spectrace.core.interface.runtime import replace
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import Getter
 from spectrace.logs.events.order import Ordering

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import chain
 from typing import Any
 
-from spectrace.core.models.plain.scalars import name_of, read_whole_number
+from spectrace.core.interface.machine import name_of, read_whole_number
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, key_of
 from spectrace.logs.files.lines import Log

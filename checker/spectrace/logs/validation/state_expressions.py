@@ -10,9 +10,9 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable
 from functools import cached_property
 
-from spectrace.core.base.errors import SpecErrors, UsageError
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.models.machine import Expression, State, Type, Value
+from spectrace.core.interface.errors import SpecErrors, UsageError
+from spectrace.core.interface.machine import Expression, State, Type, Value
+from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter

@@ -12,10 +12,9 @@ from collections.abc import Callable, Hashable, Iterable, Iterator
 from functools import partial
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.fast_dataclass import replace
-from spectrace.core.models.machine import ModelError
-from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import ModelError, UnreadableValue
+from spectrace.core.interface.runtime import replace
 from spectrace.logs.events.event import LogEvent, merge_lines
 from spectrace.logs.events.expressions import Fields, Getter
 from spectrace.logs.validation.rules import DecodedEvent

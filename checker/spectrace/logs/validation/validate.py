@@ -17,12 +17,10 @@ from math import inf
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
-from spectrace.core.base.spec_files import shipped_binding
-from spectrace.core.base.toml_file import TomlFile, read_toml
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.files import TomlFile, read_toml, shipped_binding
+from spectrace.core.interface.reports import Account, NotChecked, Unchecked
+from spectrace.core.interface.runtime import perf_counter
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import FieldCompiler
@@ -36,7 +34,7 @@ from spectrace.logs.validation.search import LogSearch
 from spectrace.logs.validation.survey import FieldSurvey
 
 if TYPE_CHECKING:
-    from spectrace.core.report.diagrams.diagram import Diagram
+    from spectrace.core.interface.diagrams import Diagram
 
 DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
@@ -154,7 +152,7 @@ class Validation(ABC):
 
     def draw(self, result: LogResult, **fields: Any) -> Diagram:
         """The diagram of a rejection."""
-        from spectrace.core.report.diagrams.diagram import Diagram
+        from spectrace.core.interface.diagrams import Diagram
 
         return Diagram(wrong=True, **fields)
 

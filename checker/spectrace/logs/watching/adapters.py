@@ -8,8 +8,8 @@ import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
 
-from spectrace.core.base.arguments import InvalidArgumentError, suggest_name
-from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.interface.errors import InvalidArgumentError, suggest_name
+from spectrace.core.interface.machine import UnreadableValue
 from spectrace.logs.watching.monitor import Monitor
 from spectrace.logs.watching.timeline import Interval
 

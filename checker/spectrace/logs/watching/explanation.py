@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import islice
 
-from spectrace.core.base.thread_stack import with_deep_stack
-from spectrace.core.models.machine import State, Step, TooManyOpenValues
+from spectrace.core.interface.machine import State, Step, TooManyOpenValues
+from spectrace.core.interface.runtime import with_deep_stack
 from spectrace.logs.watching.automaton import Node
 from spectrace.logs.watching.keys import KeyRecord
 from spectrace.logs.watching.model import LimitReached, ReportedStep

@@ -6,8 +6,15 @@ from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
 
-from spectrace.core.models.machine import Action, State, StateMachine, Step, Type, Value
-from spectrace.core.models.presenter import Presenter
+from spectrace.core.interface.machine import (
+    Action,
+    Presenter,
+    State,
+    StateMachine,
+    Step,
+    Type,
+    Value,
+)
 
 Names = Mapping[tuple[str, str], Value]  # a sort and a name in the code → the identity
 Given = Sequence[tuple[str, Type, Any]]  # arguments or variables, with their values in the code

@@ -7,9 +7,8 @@ import time
 from collections.abc import Sequence
 from typing import Any, Protocol
 
-from spectrace.core.base.errors import Error, UnsupportedError
-from spectrace.core.models.plain.reader import UnreadableValue
-from spectrace.core.models.plain.scalars import ConversionError
+from spectrace.core.interface.errors import Error, UnsupportedError
+from spectrace.core.interface.machine import ConversionError, UnreadableValue
 from spectrace.logs.watching.automaton import Edge, Node
 from spectrace.logs.watching.explanation import Explanation
 from spectrace.logs.watching.keys import KeyRecord, KeyTable

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from spectrace.core.base.arguments import InvalidArgumentError, suggest_name
+from spectrace.core.interface.errors import InvalidArgumentError, suggest_name
 from spectrace.logs.watching.rejection import Rejection
 
 MAX_KEYS = 1_000_000

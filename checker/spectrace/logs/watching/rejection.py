@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from spectrace.core.base.exits import Error, Exit, UsageError
+from spectrace.core.interface.errors import Error, Exit, UsageError
 
 
 class Rejection(Error, AssertionError):

@@ -7,9 +7,8 @@ from dataclasses import dataclass
 from enum import EnumType
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.models.machine import Action, Type
-from spectrace.core.models.plain.reader import UnreadableValue
+from spectrace.core.interface.errors import suggest_name
+from spectrace.core.interface.machine import Action, Type, UnreadableValue
 from spectrace.logs.watching.model import Names, ReportedStep, WatchedModel
 
 MAX_FORMS = 1_000  # ways to call `did` that are remembered

@@ -16,7 +16,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.models.plain.scalars import name_of
+from spectrace.core.interface.machine import name_of
 from spectrace.logs.watching.adapters import Report, Translator
 from spectrace.logs.watching.monitor import Monitor
 from spectrace.logs.watching.tally import Seen

@@ -6,11 +6,16 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import islice
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.thread_stack import with_deep_stack
-from spectrace.core.models.machine import State, StateMachine, Step, TooManyOpenValues
-from spectrace.core.models.search import search_breadth_first
-from spectrace.core.models.tracker import Tracker
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import (
+    State,
+    StateMachine,
+    Step,
+    TooManyOpenValues,
+    Tracker,
+    search_breadth_first,
+)
+from spectrace.core.interface.runtime import with_deep_stack
 from spectrace.logs.watching.automaton import Automaton, Edge, Node
 from spectrace.logs.watching.model import LimitReached, ReportedStep
 from spectrace.logs.watching.options import WatchOptions

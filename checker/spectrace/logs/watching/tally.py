@@ -5,12 +5,15 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
-from spectrace.core.base.command_result import CommandResult
-from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
-from spectrace.core.models.machine import NEEDS_CHECK
-from spectrace.core.models.presenter import Coverage
-from spectrace.core.report.account import intend
-from spectrace.core.report.units import format_count
+from spectrace.core.interface.machine import NEEDS_CHECK, Coverage
+from spectrace.core.interface.reports import (
+    CommandResult,
+    NotChecked,
+    Unchecked,
+    format_count,
+    intend,
+    mark_intended,
+)
 from spectrace.logs.watching.model import WatchedModel
 from spectrace.logs.watching.options import WatchOptions
 from spectrace.logs.watching.rejection import Rejection

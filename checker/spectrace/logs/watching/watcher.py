@@ -11,11 +11,10 @@ from contextlib import contextmanager, suppress
 from math import inf
 from typing import Any
 
-from spectrace.core.base import RESULT_OBSERVERS
-from spectrace.core.base.arguments import validate_arguments, validate_seconds
-from spectrace.core.base.not_checked import NotChecked
-from spectrace.core.models.plain.scalars import name_of
-from spectrace.core.system.forks import call_after_fork
+from spectrace.core.interface.errors import validate_arguments, validate_seconds
+from spectrace.core.interface.machine import name_of
+from spectrace.core.interface.reports import NotChecked
+from spectrace.core.interface.runtime import RESULT_OBSERVERS, call_after_fork
 from spectrace.logs.watching import adapters
 from spectrace.logs.watching.model import WatchedModel
 from spectrace.logs.watching.monitor import SWEEP_SECONDS, Finding, Monitor, describe_value

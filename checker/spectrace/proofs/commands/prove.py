@@ -4,10 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.commands.deriving import derive_flags
-from spectrace.core.commands.flags import REPORT_FLAGS, Flag, reword
-from spectrace.core.commands.printing import Printer
-from spectrace.core.spec.language.settings import parse_duration
+from spectrace.core.interface.commands import (
+    REPORT_FLAGS,
+    Flag,
+    Printer,
+    derive_flags,
+    parse_duration,
+    reword,
+)
 from spectrace.proofs.api import prove
 from spectrace.proofs.options import DEFAULT_DEPTH, DEFAULT_K
 

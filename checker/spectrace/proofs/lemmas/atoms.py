@@ -5,12 +5,8 @@ from __future__ import annotations
 from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 
-from spectrace.core.base.errors import SpecErrors
-from spectrace.core.spec.language.load import load_model
-from spectrace.core.spec.typed.build import elem
-from spectrace.core.spec.typed.ir import Expr, Quant
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.types import Type
+from spectrace.core.interface.errors import SpecErrors
+from spectrace.core.interface.spec import Expr, Model, Quant, Type, elem, load_model
 from spectrace.proofs.kernels.cover_fields import MAX_SLOTS
 from spectrace.proofs.lemmas.patterns import (
     Pattern,

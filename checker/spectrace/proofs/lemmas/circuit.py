@@ -13,7 +13,7 @@ import numpy as np
 import z3
 from numpy.typing import NDArray
 
-from spectrace.core.engines.native.kernels.kernel_code import KernelModule
+from spectrace.core.interface.search import KernelModule
 from spectrace.proofs.smt import direct
 from spectrace.proofs.smt.bits import Bit
 

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.traversal import free_names, parts, reads
+from spectrace.core.interface.spec import Model, free_names, ir, parts, reads, types
 from spectrace.proofs.lemmas.atoms import Expression, Family, type_check
 from spectrace.proofs.lemmas.patterns import Pattern
 from spectrace.proofs.lemmas.phrases import find_conditions, get_text

@@ -15,18 +15,16 @@ from dataclasses import dataclass, field, replace
 from itertools import chain, count
 from operator import attrgetter
 
-from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, enforce_deadline
-from spectrace.core.base.limits import Progress
-from spectrace.core.base.stops import STOPS, recording_bugs
-from spectrace.core.engines.results import Verdict
-from spectrace.core.report.spec import SpecReport
-from spectrace.core.sizing.widening import capacities_of
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import ErrorKind
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.errors import STOPS, recording_bugs
+from spectrace.core.interface.runtime import (
+    MemoryLimitExceeded,
+    Progress,
+    TimeLimitExceeded,
+    enforce_deadline,
+    perf_counter,
+)
+from spectrace.core.interface.search import Verdict, capacities_of
+from spectrace.core.interface.spec import ErrorKind, Instance, Model, SpecReport, bind, types
 from spectrace.proofs.any_size import UnboundedAttempt, prepare
 from spectrace.proofs.induction import FIRST_TIMEOUT, Attempt
 from spectrace.proofs.lemmas.atoms import Atom, load_with_lines

@@ -7,12 +7,17 @@ from itertools import combinations
 
 import numpy as np
 
-from spectrace.core.engines.results import State
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.traversal import free_names, reads, statements
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.search import State
+from spectrace.core.interface.spec import (
+    Instance,
+    Model,
+    free_names,
+    ir,
+    reads,
+    statements,
+    types,
+    walk_with_definitions,
+)
 from spectrace.proofs.lemmas.instances import SmallInstance
 from spectrace.proofs.lemmas.quantities import list_increments
 from spectrace.proofs.lemmas.queries import InstanceQueries

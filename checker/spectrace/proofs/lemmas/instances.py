@@ -11,17 +11,22 @@ from math import prod
 
 import numpy as np
 
-from spectrace.core.base.deadline import seconds_left
-from spectrace.core.base.errors import BindError
-from spectrace.core.spec.instantiate.bind import bind_expression
-from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.lower.lowering import Lowering
-from spectrace.core.spec.semantics.interpreter import EvaluationError, evaluate
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.capacities import CapacityExceeded, has_capacities
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.subtyping import TypeMismatch
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.runtime import seconds_left
+from spectrace.core.interface.spec import (
+    Binder,
+    CapacityExceeded,
+    EvaluationError,
+    Instance,
+    Lowering,
+    TypeMismatch,
+    Value,
+    bind_expression,
+    evaluate,
+    has_capacities,
+    ir,
+    types,
+)
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, Literal, Quantified
 from spectrace.proofs.lemmas.circuit import Circuit, Flags, Sliced, slice_states, unslice_states
 from spectrace.proofs.lemmas.clauses import Clause

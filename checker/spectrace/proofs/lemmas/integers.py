@@ -11,9 +11,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, ListedSize
-from spectrace.core.spec.typed.traversal import rewrite
+from spectrace.core.interface.spec import LOWER_PREFIX, UPPER_PREFIX, ListedSize, ir, rewrite, types
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Literal
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.patterns import (

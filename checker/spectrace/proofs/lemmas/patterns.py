@@ -8,11 +8,7 @@ from dataclasses import dataclass, replace
 from itertools import chain, count, product
 from string import ascii_letters
 
-from spectrace.core.spec.language.syntax import RESERVED
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.capacities import OpenSize
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.tree import Tree
+from spectrace.core.interface.spec import RESERVED, Model, OpenSize, Tree, ir, types
 
 ANY_INT = "int"  # the type of a slot for positions and for numbers without bounds
 MAX_COMBINATIONS = 64  # of values for the fields of a record or message

@@ -9,10 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from spectrace.core.base.source import Span
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.traversal import parts, statements
+from spectrace.core.interface.files import Span
+from spectrace.core.interface.spec import Model, ir, parts, statements, types
 from spectrace.proofs.lemmas.patterns import (
     Pattern,
     is_collection,

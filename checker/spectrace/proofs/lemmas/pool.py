@@ -16,8 +16,8 @@ from pathlib import Path
 
 import numpy as np
 
-from spectrace.core.base.deadline import seconds_left
-from spectrace.core.engines.native.kernels.kernel_code import KernelModule
+from spectrace.core.interface.runtime import seconds_left
+from spectrace.core.interface.search import KernelModule
 from spectrace.proofs.kernels import cover_fields as k
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Literal, Quantified
 from spectrace.proofs.lemmas.clauses import Clause

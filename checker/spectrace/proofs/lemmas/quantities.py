@@ -8,10 +8,16 @@ from dataclasses import dataclass, replace
 from enum import Enum, auto
 from itertools import chain, product
 
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Action, Model
-from spectrace.core.spec.typed.traversal import free_names, reads, statements
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.spec import (
+    Action,
+    Model,
+    free_names,
+    ir,
+    reads,
+    statements,
+    types,
+    walk_with_definitions,
+)
 from spectrace.proofs.lemmas.patterns import (
     ANY_INT,
     Pattern,

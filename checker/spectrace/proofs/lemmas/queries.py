@@ -9,7 +9,7 @@ import numpy as np
 import z3
 from z3 import z3core
 
-from spectrace.core.base.deadline import seconds_left
+from spectrace.core.interface.runtime import seconds_left
 from spectrace.proofs.lemmas.circuit import Flags
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.instances import SmallInstance

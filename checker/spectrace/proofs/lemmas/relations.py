@@ -15,8 +15,8 @@ from itertools import chain, combinations, islice, permutations, product
 import numpy as np
 from numpy.typing import NDArray
 
-from spectrace.core.base.deadline import seconds_left
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.runtime import seconds_left
+from spectrace.core.interface.spec import Model
 from spectrace.proofs.lemmas.atoms import Atom, Expression
 from spectrace.proofs.lemmas.circuit import Flags, unslice_states
 from spectrace.proofs.lemmas.instances import SmallInstance

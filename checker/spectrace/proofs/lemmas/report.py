@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
-from spectrace.core.report.text import BOLD, Lines, format_count, format_seconds
+from spectrace.core.interface.reports import BOLD, Lines, format_count, format_seconds
 from spectrace.proofs.lemmas.saving import format_lemmas
 
 if TYPE_CHECKING:  # importing it creates Z3 terms, and a report is written without the lock on Z3

@@ -6,10 +6,9 @@ import codecs
 from collections.abc import Sequence
 from pathlib import Path
 
-from spectrace.core.base import spec_files
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.source import Source, decode_text
-from spectrace.core.spec.language.format import format_text
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import Source, decode_text, spec_files
+from spectrace.core.interface.spec import format_text
 
 COMMENT = "# Found by `spectrace prove --find-lemmas`."
 ENCODINGS = ("utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be")

@@ -11,10 +11,8 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 
-from spectrace.core.base.errors import BindError, SpecErrors
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.language.load import load_model
-from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.interface.errors import BindError, SpecErrors
+from spectrace.core.interface.spec import Instance, bind, load_model
 from spectrace.proofs.lemmas.quantities import list_literals
 from spectrace.proofs.lemmas.sizes import MAGNITUDE
 

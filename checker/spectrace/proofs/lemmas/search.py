@@ -8,9 +8,8 @@ from math import prod
 
 import numpy as np
 
-from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline, seconds_left
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.types import Sort, Type
+from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, seconds_left
+from spectrace.core.interface.spec import Instance, Sort, Type
 from spectrace.proofs.lemmas import derived
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, read_atoms, type_check
 from spectrace.proofs.lemmas.backward import Backward, Statistics

@@ -7,17 +7,23 @@ from contextlib import suppress
 from dataclasses import replace
 from itertools import chain, combinations_with_replacement, islice
 
-from spectrace.core.base.errors import BindError
-from spectrace.core.base.meter import Meter
-from spectrace.core.sizing.widening import with_unlimited_capacities
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.capacities import LOWER_PREFIX, UPPER_PREFIX, Capacity, OpenSize
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.subtyping import TypeMismatch
-from spectrace.core.spec.typed.traversal import parts
+from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.runtime import Meter
+from spectrace.core.interface.search import with_unlimited_capacities
+from spectrace.core.interface.spec import (
+    LOWER_PREFIX,
+    UPPER_PREFIX,
+    Binder,
+    Capacity,
+    Instance,
+    Model,
+    OpenSize,
+    TypeMismatch,
+    bind,
+    ir,
+    parts,
+    types,
+)
 from spectrace.proofs.lemmas.families import find_thresholds, list_declared
 from spectrace.proofs.lemmas.instances import list_values
 from spectrace.proofs.lemmas.integers import ANY_LENGTH, INNER_INT

@@ -15,10 +15,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import cast
 
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.traversal import free_names, parts
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.spec import Model, free_names, ir, parts, types, walk_with_definitions
 from spectrace.proofs.lemmas.patterns import TermTemplate, type_text
 
 MAX_TERMS = 12

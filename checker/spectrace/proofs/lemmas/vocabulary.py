@@ -14,10 +14,15 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import chain, product
 
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.traversal import expressions_of, free_names, statements
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.spec import (
+    Model,
+    expressions_of,
+    free_names,
+    ir,
+    statements,
+    types,
+    walk_with_definitions,
+)
 from spectrace.proofs.lemmas.patterns import (
     ANY_INT,
     Pattern,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.spec import Model
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Literal, Quantified
 from spectrace.proofs.lemmas.clauses import Clause
 from spectrace.proofs.lemmas.integers import find_domains

@@ -9,12 +9,21 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.lower.program import Program
-from spectrace.core.spec.typed.instance import Instance, sort_by_dependency
-from spectrace.core.spec.typed.ir import Assign, Check, Choose, Require, Send
-from spectrace.core.spec.typed.traversal import free_names, reads, statements
-from spectrace.core.spec.typed.types import MapOf
+from spectrace.core.interface.spec import (
+    Assign,
+    Binder,
+    Check,
+    Choose,
+    Instance,
+    MapOf,
+    Program,
+    Require,
+    Send,
+    free_names,
+    reads,
+    sort_by_dependency,
+    statements,
+)
 from spectrace.proofs.smt.bits import Bit, both, either, negation
 from spectrace.proofs.smt.rules import run_initial
 from spectrace.proofs.smt.terms import (

@@ -11,24 +11,27 @@ from collections.abc import Callable
 
 import z3
 
-from spectrace.core.base.deadline import (
+from spectrace.core.interface.errors import STOPS, Disagreement, name_stop
+from spectrace.core.interface.runtime import (
+    Progress,
     TimeLimitExceeded,
     cap_timeout,
+    dataclass,
     enforce_deadline,
+    perf_counter,
 )
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.base.stops import STOPS, name_stop
-from spectrace.core.engines.replay import (
-    Disagreement,
+from spectrace.core.interface.search import (
+    Finding,
+    Result,
+    State,
+    Trace,
+    Verdict,
     evaluate_property,
     find_errors,
     is_deadlock,
     replay_trace,
 )
-from spectrace.core.engines.results import Finding, Progress, Result, State, Trace, Verdict
-from spectrace.core.spec.lower.lowering import lower
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.spec import Instance, lower
 from spectrace.proofs.smt import timeouts
 from spectrace.proofs.smt.bits import all_of, both, is_true_in, negation, term
 from spectrace.proofs.smt.cti import find_property

@@ -15,9 +15,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.semantics.interpreter import render
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.spec import Value, render, types
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, exactly_one, negation
 from spectrace.proofs.smt.direct import variable
 from spectrace.proofs.smt.terms import (

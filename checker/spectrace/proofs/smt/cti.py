@@ -11,19 +11,17 @@ from __future__ import annotations
 
 import z3
 
-from spectrace.core.base.fast_dataclass import dataclass, replace
-from spectrace.core.engines.replay import (
-    Disagreement,
+from spectrace.core.interface.errors import Disagreement
+from spectrace.core.interface.runtime import dataclass, perf_counter, replace
+from spectrace.core.interface.search import (
+    LocatedError,
+    Trace,
     evaluate_property,
     find_errors,
     is_deadlock,
     replay_steps,
 )
-from spectrace.core.engines.results import LocatedError, Trace
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Let
-from spectrace.core.spec.typed.model import Property
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.spec import Instance, Let, Property
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.bits import is_true_in
 from spectrace.proofs.smt.cells import FACT, NEGATIVE

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import z3
 
-from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.engines.results import State
-from spectrace.core.spec.lower.lowering import lower
-from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.interface.runtime import TimeLimitExceeded, dataclass, enforce_deadline
+from spectrace.core.interface.search import State
+from spectrace.core.interface.spec import Instance, lower
 from spectrace.proofs.smt.bits import Bit, any_of, is_true_in, term
 from spectrace.proofs.smt.direct import variable
 from spectrace.proofs.smt.expr import FiniteExpressions

@@ -9,11 +9,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.operators import TABLE
-from spectrace.core.spec.typed.traversal import free_names
-from spectrace.core.spec.typed.types import MapOf, Seq, Type, values
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.spec import TABLE, MapOf, Seq, Type, Value, free_names, ir, values
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, negation
 from spectrace.proofs.smt.terms import FiniteMap, Mask, OneHot, Sym, arbitrary, constant_value
 from spectrace.proofs.smt.values import SymbolicOperations

@@ -14,10 +14,8 @@ from itertools import combinations
 
 import z3
 
-from spectrace.core.spec.lower.lowering import lower
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import ErrorKind
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.spec import ErrorKind, Instance, lower
 from spectrace.proofs.smt import direct
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, negation, same, term

@@ -9,11 +9,8 @@ from functools import partial
 
 import z3
 
-from spectrace.core.engines.replay import Disagreement
-from spectrace.core.spec.lower.program import Program
-from spectrace.core.spec.semantics.initial import initial_states
-from spectrace.core.spec.typed.instance import Var
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.errors import Disagreement
+from spectrace.core.interface.spec import Program, Value, Var, initial_states
 from spectrace.proofs.smt.bits import any_of, is_true_in, term
 from spectrace.proofs.smt.rules import ExecutionPath, initial_faults
 from spectrace.proofs.smt.terms import plain

@@ -14,10 +14,14 @@ from contextlib import ExitStack, contextmanager
 from contextvars import ContextVar
 from typing import Any, TypeVar
 
-from spectrace.core.base.deadline import DEFERRED_INTERRUPTS, interruptible
-from spectrace.core.base.threads import start_thread
-from spectrace.core.system.files import make_pipe
-from spectrace.core.system.signals import SIGINT, reporting_signals
+from spectrace.core.interface.runtime import (
+    DEFERRED_INTERRUPTS,
+    SIGINT,
+    interruptible,
+    make_pipe,
+    reporting_signals,
+    start_thread,
+)
 
 T = TypeVar("T")
 

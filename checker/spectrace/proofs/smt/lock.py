@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import cache
 
-from spectrace.core.base.deadline import cap_timeout
+from spectrace.core.interface.runtime import cap_timeout
 
 POLL_SECONDS = 0.1  # between two checks of the time limit while waiting
 

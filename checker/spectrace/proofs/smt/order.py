@@ -12,8 +12,7 @@ from functools import cached_property
 
 import z3
 
-from spectrace.core.spec.typed.symmetry import fixed_identities
-from spectrace.core.spec.typed.values import Id
+from spectrace.core.interface.spec import Id, fixed_identities
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, either, negation, term
 from spectrace.proofs.smt.template import SymbolRenaming, Template
 

@@ -10,9 +10,8 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Protocol
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.lower.program import Program
-from spectrace.core.spec.typed.ir import Check
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import Check, Program
 
 # The kinds of queries. Each asks whether something can happen.
 START = "start"  # an initial value has an evaluation error

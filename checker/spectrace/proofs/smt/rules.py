@@ -10,24 +10,32 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import field, replace
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.lower.program import ErrorSite, Program
-from spectrace.core.spec.typed.ir import (
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import (
     Apply,
     Assign,
     Check,
     Choose,
     Const,
+    ErrorSite,
     Expr,
     Fit,
     ForAll,
+    Id,
     IfStmt,
     LetStmt,
+    MapOf,
+    Program,
+    Rec,
+    Record,
     Require,
+    Seq,
+    Set,
     Stmt,
+    Type,
+    Value,
+    card,
 )
-from spectrace.core.spec.typed.types import MapOf, Record, Seq, Set, Type, card
-from spectrace.core.spec.typed.values import Id, Rec, Value
 from spectrace.proofs.smt.bits import Bit, all_of, both, either, negation
 from spectrace.proofs.smt.cells import declare_value
 from spectrace.proofs.smt.expr import Env, FiniteExpressions, SharedQuantifiers

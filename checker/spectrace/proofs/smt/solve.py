@@ -13,10 +13,15 @@ from contextlib import closing, contextmanager
 
 import z3
 
-from spectrace.core.base.deadline import memory_limit, suspend_limits
-from spectrace.core.base.threads import start_thread
-from spectrace.core.base.workers import NoResult, can_fork, run_in_workers
-from spectrace.core.system.memory import memory_in_use
+from spectrace.core.interface.runtime import (
+    NoResult,
+    can_fork,
+    memory_in_use,
+    memory_limit,
+    run_in_workers,
+    start_thread,
+    suspend_limits,
+)
 from spectrace.proofs.smt.plan import Answered, Query
 
 Ask = Callable[[Query], Answered]

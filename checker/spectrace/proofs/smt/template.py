@@ -13,10 +13,9 @@ from itertools import pairwise
 import z3
 from z3.z3core import Z3_substitute
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.engines.results import State
-from spectrace.core.spec.lower.program import ErrorSite, Program, StateCheck, StepCheck
-from spectrace.core.spec.typed.ranks import STEP_RANK
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.search import State
+from spectrace.core.interface.spec import STEP_RANK, ErrorSite, Program, StateCheck, StepCheck
 from spectrace.proofs.smt.always import list_builtin_invariants
 from spectrace.proofs.smt.bits import (
     Bit,

@@ -12,9 +12,8 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.values import Bag, Map, Rec, Value
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import Bag, Map, Rec, Value, types
 from spectrace.proofs.smt.bits import (
     Bit,
     all_of,

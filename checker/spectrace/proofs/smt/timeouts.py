@@ -11,8 +11,12 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded, cap_timeout
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.runtime import (
+    MemoryLimitExceeded,
+    TimeLimitExceeded,
+    cap_timeout,
+    perf_counter,
+)
 from spectrace.proofs.smt.interrupts import run_solver
 
 # a query that got less than this share of its time-out as processor time is repeated

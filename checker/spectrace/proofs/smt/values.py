@@ -12,9 +12,7 @@ from collections.abc import Callable, Iterable
 from functools import lru_cache
 from typing import Any
 
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.subtyping import variants
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.spec import Value, types, variants
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, negation
 from spectrace.proofs.smt.terms import (
     FiniteMap,

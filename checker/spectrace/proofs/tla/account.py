@@ -9,13 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
-from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
-from spectrace.core.engines.results import Result, Verdict
-from spectrace.core.models.loading.tla import OpenModel
-from spectrace.core.report.account import NO_DEADLOCK, intend
-from spectrace.core.report.tla.account import list_untaken
-from spectrace.core.tla.language import syntax
-from spectrace.core.tla.language.config import format_assignment
+from spectrace.core.interface.loading import OpenModel
+from spectrace.core.interface.reports import NO_DEADLOCK, Account, NotChecked, Unchecked, intend
+from spectrace.core.interface.search import Result, Verdict
+from spectrace.core.interface.tla import format_assignment, list_untaken, syntax
 from spectrace.proofs import account as shared
 from spectrace.proofs.tla.audit import TranslationAudit
 from spectrace.proofs.tla.constants import list_instantiated_assumptions

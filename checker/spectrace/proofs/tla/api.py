@@ -7,19 +7,19 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from spectrace.core.base.errors import BindError, SpecErrors, UnsupportedError, UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.base.not_checked import NotChecked
-from spectrace.core.checking.auditing.budget import Budget
-from spectrace.core.engines.results import Progress, Result, Verdict
-from spectrace.core.models.loading.tla import OpenModel
-from spectrace.core.models.loading.tla_options import TlaOptions
-from spectrace.core.report.tla.check import TlaReport
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.tla.language.load import LoadedSpec
-from spectrace.core.tla.replay import Inspector, silence
-from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.interface.errors import (
+    BindError,
+    Exit,
+    SpecErrors,
+    UnsupportedError,
+    UsageError,
+)
+from spectrace.core.interface.loading import OpenModel, TlaOptions
+from spectrace.core.interface.reports import NotChecked
+from spectrace.core.interface.runtime import Meter, Progress, WorkLimitExceeded
+from spectrace.core.interface.search import Budget, Result, Verdict
+from spectrace.core.interface.spec import bind
+from spectrace.core.interface.tla import EvaluationError, Inspector, LoadedSpec, TlaReport, silence
 from spectrace.proofs.account import list_audit_gaps
 from spectrace.proofs.any_size import UnboundedAttempt
 from spectrace.proofs.induction import FIRST_TIMEOUT, encoding_in_time

@@ -11,9 +11,8 @@ from dataclasses import replace
 from itertools import combinations_with_replacement
 from typing import NamedTuple
 
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.tla.semantics.terms import Kind, Term, make
-from spectrace.core.tla.semantics.values import Value
+from spectrace.core.interface.spec import Model
+from spectrace.core.interface.tla import Kind, Term, Value, make
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.forms import is_in, is_same, symbol, symbol_name
 from spectrace.proofs.tla.translation.spec import Problem, Translation

@@ -15,23 +15,27 @@ from math import inf
 from random import Random
 from typing import Any
 
-from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.base.errors import AuditError, BindError, SpecErrors
-from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.checking.auditing.budget import Budget, deadline
-from spectrace.core.models.machine import ModelError
-from spectrace.core.models.spec.machine import SpecMachine
-from spectrace.core.report.tla.display import TlaDisplay
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.semantics.initial import initial_states
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
-from spectrace.core.spec.typed.instance import Instance, Var
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.values import Id
-from spectrace.core.tla.semantics.errors import EvaluationError
-from spectrace.core.tla.semantics.terms import Term
-from spectrace.core.tla.semantics.values import State, Value
+from spectrace.core.interface.errors import AuditError, BindError, SpecErrors
+from spectrace.core.interface.machine import ModelError
+from spectrace.core.interface.runtime import (
+    Meter,
+    TimeLimitExceeded,
+    WorkLimitExceeded,
+    enforce_deadline,
+)
+from spectrace.core.interface.search import Budget, deadline
+from spectrace.core.interface.spec import (
+    UNLIMITED_CAPACITIES,
+    Id,
+    Instance,
+    Model,
+    SpecMachine,
+    Var,
+    bind,
+    initial_states,
+    ir,
+)
+from spectrace.core.interface.tla import EvaluationError, State, Term, TlaDisplay, Value
 from spectrace.proofs.sizes import LEVELS, small_instances, vary_sizes
 from spectrace.proofs.tla.instances import (
     LIMITS,

@@ -12,18 +12,30 @@ from contextlib import suppress
 from dataclasses import replace
 from math import comb
 
-from spectrace.core.base.errors import SpecErrors
-from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.tla.language import syntax
-from spectrace.core.tla.language.config import Assignment, Word
-from spectrace.core.tla.language.load import LoadedSpec
-from spectrace.core.tla.replay import silence
-from spectrace.core.tla.semantics.errors import EvaluationError
-from spectrace.core.tla.semantics.evaluator import Evaluator
-from spectrace.core.tla.semantics.model import Formula, Model
-from spectrace.core.tla.semantics.operands import expand
-from spectrace.core.tla.semantics.terms import Kind, Location, Term, conjuncts, make, number, walk
-from spectrace.core.tla.semantics.values import ModelValue, Value, boolean
+from spectrace.core.interface.errors import SpecErrors
+from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
+from spectrace.core.interface.tla import (
+    Assignment,
+    EvaluationError,
+    Evaluator,
+    Formula,
+    Kind,
+    LoadedSpec,
+    Location,
+    Model,
+    ModelValue,
+    Term,
+    Value,
+    Word,
+    boolean,
+    conjuncts,
+    expand,
+    make,
+    number,
+    silence,
+    syntax,
+    walk,
+)
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.bounds import MAX_BELOW_TOP, TOP
 from spectrace.proofs.tla.translation.forms import call, find_symbols, symbol

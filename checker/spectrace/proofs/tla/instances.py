@@ -9,29 +9,39 @@ from itertools import chain, count, islice
 from math import inf
 from typing import Any
 
-from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
-from spectrace.core.base.errors import BindError
-from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.semantics.initial import initial_states
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed import model as typed
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.system.clocks import perf_counter
-from spectrace.core.tla.language.constants import quote_value
-from spectrace.core.tla.replay import Behaviour, Failure, Inspector, silence
-from spectrace.core.tla.semantics.errors import (
+from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.runtime import (
+    Meter,
+    TimeLimitExceeded,
+    WorkLimitExceeded,
+    enforce_deadline,
+    perf_counter,
+)
+from spectrace.core.interface.spec import Binder, Instance, bind, initial_states, ir
+from spectrace.core.interface.spec import model as typed
+from spectrace.core.interface.tla import (
+    Behaviour,
     EvaluationError,
+    Evaluator,
+    Failure,
+    Formula,
+    Function,
+    Inspector,
+    Kind,
+    Model,
+    ModelValue,
     NotComputable,
     SetTooLarge,
+    State,
+    Term,
     UnsupportedOperator,
+    Value,
+    expand,
+    number,
+    quote_value,
+    silence,
+    walk,
 )
-from spectrace.core.tla.semantics.evaluator import Evaluator
-from spectrace.core.tla.semantics.model import Formula, Model
-from spectrace.core.tla.semantics.operands import expand
-from spectrace.core.tla.semantics.terms import Kind, Term, number, walk
-from spectrace.core.tla.semantics.values import Function, ModelValue, State, Value
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.reachability import search_counterexample
 from spectrace.proofs.sizes import vary_sizes

@@ -11,11 +11,9 @@ from collections.abc import Iterable, Mapping
 from itertools import count
 from pathlib import Path
 
-from spectrace.core.base import spec_files
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.source import decode_text
-from spectrace.core.tla.language.load import LoadedSpec
-from spectrace.core.tla.semantics import builtins
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import decode_text, spec_files
+from spectrace.core.interface.tla import LoadedSpec, builtins
 
 SUFFIX = "_lemmas"
 PREFIX = "Lemma"

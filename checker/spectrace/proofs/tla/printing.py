@@ -9,12 +9,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, fields, replace
 from itertools import chain, count
 
-from spectrace.core.base.source import Source
-from spectrace.core.spec.language import syntax as s
-from spectrace.core.spec.language.parsing.parse import parse_expression
-from spectrace.core.tla.semantics.printing import show
-from spectrace.core.tla.semantics.terms import Term
-from spectrace.core.tla.semantics.values import ModelValue, Value
+from spectrace.core.interface.files import Source
+from spectrace.core.interface.spec import parse_expression
+from spectrace.core.interface.spec import syntax as s
+from spectrace.core.interface.tla import ModelValue, Term, Value, show
 from spectrace.proofs.tla.instances import Bridge
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.bounds import GREATEST, TOP

@@ -10,16 +10,19 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.core.base.command_result import CommandResult, to_lines
-from spectrace.core.base.exits import VERDICTS, Exit
-from spectrace.core.base.not_checked import NotChecked, format_not_checked, mark_intended
-from spectrace.core.base.stops import format_bugs
-from spectrace.core.engines.results import Result, Trace, Verdict
-from spectrace.core.report import text
-from spectrace.core.report.search import paragraph
-from spectrace.core.report.text.verdicts import name_failure
-from spectrace.core.report.tla.check import TlaReport
-from spectrace.core.report.tla.traces import ShownBehaviour
+from spectrace.core.interface.errors import VERDICTS, Exit, format_bugs
+from spectrace.core.interface.reports import (
+    CommandResult,
+    NotChecked,
+    format_not_checked,
+    mark_intended,
+    name_failure,
+    paragraph,
+    text,
+    to_lines,
+)
+from spectrace.core.interface.search import Result, Trace, Verdict
+from spectrace.core.interface.tla import ShownBehaviour, TlaReport
 from spectrace.proofs import report as typed_report
 from spectrace.proofs.lemmas.report import NOT_PROVED
 from spectrace.proofs.result import Bounded, Inductive
@@ -259,7 +262,7 @@ class TlaProof(CommandResult):
         return self.trace is not None
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.core.report.diagrams.formats import render_diagram
+        from spectrace.core.interface.diagrams import render_diagram
 
         diagram = (self.counterexample or self.cti or self.configured).picture()
         diagram.claim = self.lines()[1]

@@ -6,11 +6,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
-from spectrace.core.report.units import truncate
-from spectrace.core.tla.language.config import format_assignment
-from spectrace.core.tla.semantics.model import Formula
-from spectrace.core.tla.semantics.printing import show
-from spectrace.core.tla.semantics.terms import Location
+from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.tla import Formula, Location, format_assignment, show
 from spectrace.proofs.tla.constants import list_left_out
 from spectrace.proofs.tla.instances import Bridge
 

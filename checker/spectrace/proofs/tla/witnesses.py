@@ -10,12 +10,19 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
 
-from spectrace.core.tla.language.config import Assignment, format_assignment, parse_config
-from spectrace.core.tla.language.load import LoadedSpec, load
-from spectrace.core.tla.language.text import make_source
-from spectrace.core.tla.semantics.model import Model
-from spectrace.core.tla.semantics.printing import show
-from spectrace.core.tla.semantics.terms import Kind, Term, make
+from spectrace.core.interface.tla import (
+    Assignment,
+    Kind,
+    LoadedSpec,
+    Model,
+    Term,
+    format_assignment,
+    load,
+    make,
+    make_source,
+    parse_config,
+    show,
+)
 from spectrace.proofs.tla.constants import Constants
 from spectrace.proofs.tla.lemma_module import with_lemmas
 from spectrace.proofs.tla.theorem import OWN_NAME, Theorem

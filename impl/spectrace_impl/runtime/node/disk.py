@@ -16,9 +16,7 @@ from pathlib import Path
 
 import msgspec
 
-from spectrace.core.spec.typed.sequences import common_prefix_length
-from spectrace.core.spec.typed.types import MapOf, Seq, Type
-from spectrace.core.spec.typed.values import Map, Sparse, Value
+from spectrace.core.interface.spec import Map, MapOf, Seq, Sparse, Type, Value, common_prefix_length
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.records.journal import NO_LINES, JournalChunk
 from spectrace_impl.runtime.wire import DECODER, ENCODER, describe_shape, pack, unpack

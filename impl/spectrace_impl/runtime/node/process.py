@@ -16,11 +16,9 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.exits import Exit
-from spectrace.core.base.thread_stack import with_deep_stack
-from spectrace.core.report.failures import failure_from
-from spectrace.core.system.signals import SIGINT, SIGTERM
+from spectrace.core.interface.errors import Exit, UsageError
+from spectrace.core.interface.reports import failure_from
+from spectrace.core.interface.runtime import SIGINT, SIGTERM, with_deep_stack
 from spectrace_impl.runtime.folder import ClusterConfig, load_cluster_plan, read_config
 from spectrace_impl.runtime.node.disk import Disk, DiskError
 from spectrace_impl.runtime.node.host import Host

@@ -11,11 +11,10 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.report.display import natural_sort_key
-from spectrace.core.report.trace import JsonEncoder
-from spectrace.core.report.trace.plain import field_key
-from spectrace.core.spec.typed.sequences import common_prefix_length
-from spectrace.core.spec.typed.types import (
+from spectrace.core.interface.diagrams import JsonEncoder, field_key
+from spectrace.core.interface.spec import (
+    MIN_TRACKED_KEYS,
+    REST,
     Bool,
     Enum,
     Int,
@@ -29,9 +28,10 @@ from spectrace.core.spec.typed.types import (
     Type,
     Union,
     card,
+    common_prefix_length,
     is_sparse,
+    natural_sort_key,
 )
-from spectrace.core.spec.typed.values import MIN_TRACKED_KEYS, REST
 
 ENCODER = msgspec.json.Encoder()
 CACHED_VALUES = 10_000  # texts kept in each cache

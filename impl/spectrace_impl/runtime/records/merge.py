@@ -8,7 +8,7 @@ from pathlib import Path
 
 import msgspec
 
-from spectrace.core.base.files import exists
+from spectrace.core.interface.files import exists
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace_impl.records.lines import read_record
 from spectrace_impl.records.merge import merge_lines

@@ -44,9 +44,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-from spectrace.core.report.trace import JsonEncoder
-from spectrace.core.spec.typed.ir import base_name
-from spectrace.core.spec.typed.types import MapOf
+from spectrace.core.interface.diagrams import JsonEncoder
+from spectrace.core.interface.spec import MapOf, base_name
 from spectrace_impl.records.versions import sizes_to_json
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope

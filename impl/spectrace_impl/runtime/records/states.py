@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.report.trace import ItfCodec, itf_document
-from spectrace.core.spec.typed.values import Value
+from spectrace.core.interface.diagrams import ItfCodec, itf_document
+from spectrace.core.interface.spec import Value
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan
 

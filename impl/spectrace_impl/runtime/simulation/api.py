@@ -10,13 +10,11 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
-from spectrace.core.base import arguments
-from spectrace.core.base.errors import BindError, UsageError
-from spectrace.core.base.files import open_replacement
-from spectrace.core.models.loading.api import model_of
-from spectrace.core.models.loading.instances import locating_errors
-from spectrace.core.spec.language.settings import Size, validate_instance_name, validate_sizes
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.commands import Size, validate_instance_name, validate_sizes
+from spectrace.core.interface.errors import BindError, UsageError, arguments
+from spectrace.core.interface.files import open_replacement
+from spectrace.core.interface.loading import locating_errors, model_of
+from spectrace.core.interface.spec import Model
 
 if TYPE_CHECKING:
     from spectrace_impl.runtime.plan import ClusterPlan
@@ -39,7 +37,7 @@ def plan_cluster(
     clients: the number of clients, if they are processes of the spec. Raises UsageError,
     BindError.
     """
-    from spectrace.core.engines.python.module import DomainTooLarge, NotLocal
+    from spectrace.core.interface.spec import DomainTooLarge, NotLocal
     from spectrace_impl.runtime.plan import make_plan
 
     arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)

@@ -14,9 +14,8 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.spec.typed.ir import Require
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.spec import Require
 from spectrace_impl.runtime.compiled import CompiledProcesses, LocalStep
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.plan import Envelope

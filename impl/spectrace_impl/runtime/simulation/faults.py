@@ -10,9 +10,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from spectrace.core.base.arguments import MIN_INTERVAL, suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.interface.errors import MIN_INTERVAL, UsageError, suggest_name
+from spectrace.core.interface.runtime import dataclass
 
 DEFAULTS = {
     "crash": 3.0,

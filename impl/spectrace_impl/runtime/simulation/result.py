@@ -9,12 +9,16 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.core.base.command_result import CommandResult, to_lines
-from spectrace.core.base.not_checked import NotChecked, mark_intended
-from spectrace.core.engines.results import Trace
-from spectrace.core.report import text as report
-from spectrace.core.report.names import TraceNamer
-from spectrace.core.report.trace import JsonEncoder
+from spectrace.core.interface.diagrams import JsonEncoder
+from spectrace.core.interface.reports import (
+    CommandResult,
+    NotChecked,
+    TraceNamer,
+    mark_intended,
+    to_lines,
+)
+from spectrace.core.interface.reports import text as report
+from spectrace.core.interface.search import Trace
 from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.shadow import Shadow
@@ -135,8 +139,7 @@ class Run(CommandResult):
         return bool(self.trace)
 
     def draw(self, form: str = "html") -> str:
-        from spectrace.core.report.diagrams.diagram import Diagram, diagram_from_trace
-        from spectrace.core.report.diagrams.formats import render_diagram
+        from spectrace.core.interface.diagrams import Diagram, diagram_from_trace, render_diagram
 
         instance = self.plan.nodes.instance
         title, claim, *facts = self.lines()

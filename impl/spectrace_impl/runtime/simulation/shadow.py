@@ -8,10 +8,8 @@ from __future__ import annotations
 
 from collections import deque
 
-from spectrace.core.engines.results import Step, Trace
-from spectrace.core.report.display import Display
-from spectrace.core.spec.semantics.interpreter import EvaluationError, State
-from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.core.interface.search import Step, Trace
+from spectrace.core.interface.spec import Display, EvaluationError, Rec, State, Value
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan

@@ -18,7 +18,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
-from spectrace.core.spec.semantics.interpreter import EvaluationError
+from spectrace.core.interface.spec import EvaluationError
 from spectrace_impl.records.follower import PropertyFinding
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope

@@ -7,9 +7,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base import arguments
-from spectrace.core.base.command_result import CommandResult
-from spectrace.core.base.exits import Exit
+from spectrace.core.interface.errors import Exit, arguments
+from spectrace.core.interface.reports import CommandResult
 
 
 @dataclass

@@ -16,7 +16,7 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.base.errors import NoReplyError, UsageError
+from spectrace.core.interface.errors import NoReplyError, UsageError
 from spectrace_impl.runtime.folder import read_config
 from spectrace_impl.runtime.protocol import COMMAND_BYTES
 from spectrace_impl.runtime.store.kv import session_name

@@ -23,9 +23,8 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed.types import Sort
-from spectrace.core.spec.typed.values import Id, Value
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import Id, Sort, Value
 from spectrace_impl.records.clients import began, commands_in
 from spectrace_impl.runtime.compiled import CompiledProcess
 from spectrace_impl.runtime.core import Core, Ready

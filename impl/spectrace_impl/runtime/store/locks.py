@@ -22,7 +22,7 @@ from __future__ import annotations
 from collections.abc import Callable, Generator
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.interface.runtime import dataclass
 
 Request = tuple[str, tuple[Any, ...]]
 Script = Generator[Request | float, Any, Any]

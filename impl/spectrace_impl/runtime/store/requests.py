@@ -8,7 +8,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.store.locks import acquire, fencing_condition, release, renew_token
 

@@ -12,13 +12,18 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.build import is_partial
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.operators.table import FALSE, TRUE
-from spectrace.core.spec.typed.traversal import conjuncts, parts
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.spec import (
+    FALSE,
+    TRUE,
+    Model,
+    conjuncts,
+    ir,
+    is_partial,
+    parts,
+    types,
+    walk_with_definitions,
+)
 from spectrace.logs.spec.keys import key_types
 
 

@@ -12,10 +12,9 @@ from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 
-from spectrace.core.base.arguments import suggest_name
-from spectrace.core.base.errors import UsageError
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import (
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.spec import (
+    TRUE,
     Action,
     FaultDecl,
     InstanceDecl,
@@ -23,9 +22,11 @@ from spectrace.core.spec.typed.model import (
     Model,
     Property,
     VarDecl,
+    assigned_variables,
+    ir,
+    statements,
+    types,
 )
-from spectrace.core.spec.typed.operators.table import TRUE
-from spectrace.core.spec.typed.traversal import assigned_variables, statements
 from spectrace.logs.spec.keys import key_types
 from spectrace.logs.spec.keys.dependence import (
     EVERY,

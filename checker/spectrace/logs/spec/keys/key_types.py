@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.capacities import OpenSize
-from spectrace.core.spec.typed.traversal import parts
-from spectrace.core.spec.typed.types import Type
+from spectrace.core.interface.spec import OpenSize, Type, ir, parts, types
 
 
 def is_key(t: Type | None, sort: str) -> bool:

@@ -7,10 +7,9 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
-from spectrace.core.base.errors import UsageError
-from spectrace.core.models.plain.scalars import name_of
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import name_of
+from spectrace.core.interface.spec import Model, ir, types
 from spectrace.logs.events.binding import Binding, SilentSteps
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, Fields, Getter

@@ -13,7 +13,7 @@ from heapq import heappop, heappush, merge
 from math import inf
 from typing import Any, NamedTuple
 
-from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import Getter

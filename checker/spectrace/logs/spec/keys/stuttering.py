@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
-from spectrace.core.spec.semantics.interpreter import EvaluationError, State
+from spectrace.core.interface.spec import EvaluationError, State
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.spec.keys.independence import WHOLE_HINT, shared_state_error
 from spectrace.logs.watching.stepper import explore

@@ -10,9 +10,15 @@ from dataclasses import replace
 
 import z3
 
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.model import CHANNEL_HEAD, CHANNEL_LOG, InstanceDecl, Model, Receive
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.spec import (
+    CHANNEL_HEAD,
+    CHANNEL_LOG,
+    InstanceDecl,
+    Model,
+    Receive,
+    ir,
+    walk_with_definitions,
+)
 from spectrace.proofs.smt.unbounded.paths import ActionPath
 from spectrace.proofs.smt.unbounded.removal import MessageKind
 from spectrace.proofs.smt.unbounded.terms import sequences

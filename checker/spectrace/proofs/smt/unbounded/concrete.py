@@ -10,17 +10,19 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.errors import BindError
-from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.semantics.interpreter import (
+from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.spec import (
+    Binder,
     EvaluationScope,
+    Instance,
+    Rec,
+    Sparse,
     State,
+    ir,
     messages_in_network,
     sort_elements,
+    types,
 )
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.values import Rec, Sparse
 from spectrace.proofs.smt.terms import TooLarge
 from spectrace.proofs.smt.unbounded.removal import MessageKind
 from spectrace.proofs.smt.unbounded.solving.expansion import Domain

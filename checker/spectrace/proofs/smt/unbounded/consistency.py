@@ -14,11 +14,9 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.deadline import cap_timeout
-from spectrace.core.base.meter import Meter
-from spectrace.core.engines.results import Step, Trace
-from spectrace.core.spec.semantics.interpreter import State
-from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.interface.runtime import Meter, cap_timeout
+from spectrace.core.interface.search import Step, Trace
+from spectrace.core.interface.spec import Instance, State
 from spectrace.proofs.smt.direct import assume
 from spectrace.proofs.smt.timeouts import check
 from spectrace.proofs.smt.unbounded.concrete import Concrete

@@ -4,13 +4,24 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from spectrace.core.spec.instantiate.enabling import EnablingTranslator, actions_named
-from spectrace.core.spec.instantiate.recursion import find_recursive_definitions, inline_call
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Action, Model, Receive
-from spectrace.core.spec.typed.operators.table import FALSE, both, either, fresh_name
-from spectrace.core.spec.typed.traversal import assigned_variables, map_parts
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.spec import (
+    FALSE,
+    Action,
+    EnablingTranslator,
+    Model,
+    Receive,
+    actions_named,
+    assigned_variables,
+    both,
+    either,
+    find_recursive_definitions,
+    fresh_name,
+    inline_call,
+    ir,
+    map_parts,
+    types,
+    walk_with_definitions,
+)
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
 from spectrace.proofs.smt.unbounded.theories.theory import Theory
 

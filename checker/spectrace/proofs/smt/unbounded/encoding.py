@@ -19,10 +19,20 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.typed.ir import Assign, Expr, Let, Quant
-from spectrace.core.spec.typed.model import InstanceDecl, Model, Property, Temporal, VarDecl
-from spectrace.core.spec.typed.traversal import statements
-from spectrace.core.spec.typed.types import BOOL, MapOf
+from spectrace.core.interface.spec import (
+    BOOL,
+    Assign,
+    Expr,
+    InstanceDecl,
+    Let,
+    MapOf,
+    Model,
+    Property,
+    Quant,
+    Temporal,
+    VarDecl,
+    statements,
+)
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import STEP_BOUND, ProofPlan, Query
 from spectrace.proofs.smt.unbounded.channels import keeps_order

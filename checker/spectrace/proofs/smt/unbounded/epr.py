@@ -14,8 +14,8 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed.ir import Node
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import Node
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.unbounded.encoding import Encoding
 from spectrace.proofs.smt.unbounded.terms import names

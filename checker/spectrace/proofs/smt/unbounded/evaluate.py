@@ -12,12 +12,15 @@ from typing import Any, Self
 
 import z3
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.operators import TABLE
-from spectrace.core.spec.typed.subtyping import variants
-from spectrace.core.spec.typed.values import Bag
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import (
+    TABLE,
+    Bag,
+    find_recursive_definitions,
+    ir,
+    types,
+    variants,
+)
 from spectrace.proofs.smt.unbounded.enabling import expand_enabled
 from spectrace.proofs.smt.unbounded.operators import UnboundedOperators, element_type
 from spectrace.proofs.smt.unbounded.recursion import encode_call

@@ -8,9 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
-from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.operators import TABLE
+from spectrace.core.interface.spec import TABLE, find_recursive_definitions, ir, types
 from spectrace.proofs.smt.unbounded.enabling import expand_enabled
 from spectrace.proofs.smt.unbounded.evaluate import Evaluator
 from spectrace.proofs.smt.unbounded.recursion import encode_call

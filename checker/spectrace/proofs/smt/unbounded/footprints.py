@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.model import Model, Property
-from spectrace.core.spec.typed.traversal import statements
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.spec import Model, Property, ir, statements, walk_with_definitions
 from spectrace.proofs.smt.unbounded.paths import ActionPath, SymbolicStep
 from spectrace.proofs.smt.unbounded.removal import Discarded
 from spectrace.proofs.smt.unbounded.terms.network import Net

@@ -18,9 +18,8 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.deadline import TimeLimitExceeded, cap_timeout
-from spectrace.core.spec.typed.model import InstanceDecl, Model
-from spectrace.core.system.clocks import perf_counter
+from spectrace.core.interface.runtime import TimeLimitExceeded, cap_timeout, perf_counter
+from spectrace.core.interface.spec import InstanceDecl, Model
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.direct import assume
 from spectrace.proofs.smt.plan import Answered, Query

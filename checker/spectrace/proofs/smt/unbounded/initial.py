@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import VarDecl
+from spectrace.core.interface.spec import VarDecl, ir, types
 from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
 from spectrace.proofs.smt.unbounded.terms.formula import Formula, all_of, both, implies
 from spectrace.proofs.smt.unbounded.terms.shapes import Env, Value

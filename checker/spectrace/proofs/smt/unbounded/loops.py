@@ -11,11 +11,16 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.traversal import statements
-from spectrace.core.spec.typed.types import MapOf, Record, Seq, Type
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import (
+    MapOf,
+    Record,
+    Seq,
+    Type,
+    ir,
+    statements,
+    walk_with_definitions,
+)
 from spectrace.proofs.smt.unbounded.operators import element_type
 from spectrace.proofs.smt.unbounded.paths import ActionPath
 from spectrace.proofs.smt.unbounded.terms.formula import (

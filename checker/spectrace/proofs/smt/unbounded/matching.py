@@ -12,7 +12,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.deadline import cap_timeout
+from spectrace.core.interface.runtime import cap_timeout
 from spectrace.proofs.smt.direct import assume
 from spectrace.proofs.smt.timeouts import check
 from spectrace.proofs.smt.unbounded.paths import ActionPath

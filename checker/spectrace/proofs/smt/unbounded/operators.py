@@ -6,9 +6,8 @@ from collections.abc import Callable, Collection
 from functools import cached_property, partial
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.subtyping import join, variants
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import ir, join, types, variants
 from spectrace.proofs.smt.unbounded.terms import arithmetic, sequences
 from spectrace.proofs.smt.unbounded.terms.formula import Formula, any_of, both, either, negation
 from spectrace.proofs.smt.unbounded.terms.shapes import (

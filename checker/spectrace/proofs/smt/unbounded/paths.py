@@ -6,9 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.model import Action, InstanceDecl, Model
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import Action, InstanceDecl, Model, ir
 from spectrace.proofs.smt.unbounded.terms.formula import Formula, is_true
 from spectrace.proofs.smt.unbounded.terms.network import Net
 from spectrace.proofs.smt.unbounded.terms.shapes import Env, Value

@@ -11,9 +11,7 @@ from collections.abc import Callable, Iterator
 from itertools import product
 from typing import TYPE_CHECKING, Any
 
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Def
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.spec import Def, ir, types, walk_with_definitions
 from spectrace.proofs.smt.unbounded.terms.boxes import without_limits
 from spectrace.proofs.smt.unbounded.terms.formula import (
     Formula,

@@ -12,10 +12,16 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from spectrace.core.spec.typed.ir import Assign, Read, Send, Sent
-from spectrace.core.spec.typed.model import Action, Model
-from spectrace.core.spec.typed.traversal import statements
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.spec import (
+    Action,
+    Assign,
+    Model,
+    Read,
+    Send,
+    Sent,
+    statements,
+    walk_with_definitions,
+)
 from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
 from spectrace.proofs.smt.unbounded.paths import SymbolicStep
 from spectrace.proofs.smt.unbounded.terms.formula import (

@@ -12,12 +12,9 @@ from functools import cached_property
 
 import z3
 
-from spectrace.core.base.deadline import cap_timeout, seconds_left
-from spectrace.core.base.errors import BindError
-from spectrace.core.spec.instantiate.bind import bind
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.subtyping import TypeMismatch
-from spectrace.core.spec.typed.types import Infinite, Int
+from spectrace.core.interface.errors import BindError
+from spectrace.core.interface.runtime import cap_timeout, seconds_left
+from spectrace.core.interface.spec import Infinite, Instance, Int, TypeMismatch, bind
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.interrupts import run_solver

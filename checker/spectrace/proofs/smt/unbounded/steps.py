@@ -11,10 +11,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from spectrace.core.spec.instantiate.restart import restart_of
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.model import Action, Receive, VarDecl
-from spectrace.core.spec.typed.types import Type
+from spectrace.core.interface.spec import Action, Receive, Type, VarDecl, ir, restart_of
 from spectrace.proofs.smt.unbounded.channels import keeps_order, receive_next
 from spectrace.proofs.smt.unbounded.initial import has_initial_value
 from spectrace.proofs.smt.unbounded.loops import SymbolicLoops

@@ -8,9 +8,16 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.typed import ir
-from spectrace.core.spec.typed.model import InstanceDecl, Model
-from spectrace.core.spec.typed.types import MapOf, Record, Seq, Type, children
+from spectrace.core.interface.spec import (
+    InstanceDecl,
+    MapOf,
+    Model,
+    Record,
+    Seq,
+    Type,
+    children,
+    ir,
+)
 from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
 from spectrace.proofs.smt.unbounded.paths import ActionPath
 from spectrace.proofs.smt.unbounded.terms import sequences

@@ -14,7 +14,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
-from spectrace.core.tla.semantics.terms import Kind, Term, make, new_bound, number, with_operands
+from spectrace.core.interface.tla import Kind, Term, make, new_bound, number, with_operands
 from spectrace.proofs.tla.translation import code, forms
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.declarations import Declarations, Field

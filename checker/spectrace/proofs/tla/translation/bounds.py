@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 
-from spectrace.core.tla.semantics.terms import Kind, Term, number, walk
+from spectrace.core.interface.tla import Kind, Term, number, walk
 from spectrace.proofs.tla.translation.forms import (
     COMPARISONS,
     call,

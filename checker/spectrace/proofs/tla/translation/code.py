@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from spectrace.core.spec.language.syntax.expressions import PRECEDENCE
+from spectrace.core.interface.spec import PRECEDENCE
 
 TRUE = "true"
 FALSE = "false"

@@ -16,7 +16,7 @@ from collections.abc import Callable, Hashable, Mapping, Sequence
 from functools import cache
 from typing import Any, NamedTuple
 
-from spectrace.core.tla.semantics.values import Value, boolean, make_function
+from spectrace.core.interface.tla import Value, boolean, make_function
 from spectrace.proofs.tla.translation import code
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.bounds import Bounds, Linear

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 
-from spectrace.core.tla.semantics.terms import (
+from spectrace.core.interface.tla import (
     Kind,
     Location,
+    ModelValue,
     Term,
+    Value,
     location_stripper,
     make,
     new_bound,
@@ -18,7 +20,6 @@ from spectrace.core.tla.semantics.terms import (
     walk,
     with_operands,
 )
-from spectrace.core.tla.semantics.values import ModelValue, Value
 
 SYMBOL_MARK = "$"  # no model value of a configuration begins with it
 UNDEFINED = make(Kind.FAIL, data="it has no value")

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from functools import partial
 
-from spectrace.core.tla.semantics.terms import FALSE as FALSE_TERM
-from spectrace.core.tla.semantics.terms import LITERALS, Kind, Term, make, number
+from spectrace.core.interface.tla import FALSE as FALSE_TERM
+from spectrace.core.interface.tla import LITERALS, Kind, Term, make, number
 from spectrace.proofs.tla.translation import code, forms
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.access import NoValue

@@ -11,8 +11,7 @@ from contextlib import suppress
 from dataclasses import replace
 from itertools import pairwise
 
-from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Term, make, number
-from spectrace.core.tla.semantics.values import ModelValue
+from spectrace.core.interface.tla import FALSE, TRUE, Kind, ModelValue, Term, make, number
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.bounds import ONE, ZERO, Bounds
 from spectrace.proofs.tla.translation.forms import (

@@ -14,7 +14,7 @@ from __future__ import annotations
 from functools import cache
 from typing import NamedTuple
 
-from spectrace.core.tla.semantics.terms import Kind, Term, number, with_operands
+from spectrace.core.interface.tla import Kind, Term, number, with_operands
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.forms import QUANTIFIERS, Untranslatable, operator
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import NamedTuple
 
-from spectrace.core.tla.semantics.terms import (
+from spectrace.core.interface.tla import (
     BINDERS,
     FALSE,
     TRUE,

@@ -6,16 +6,7 @@ chosen. The same holds with `Head` and `Tail`, and for a union, a maximum and a 
 
 from __future__ import annotations
 
-from spectrace.core.tla.semantics.terms import (
-    TRUE,
-    Kind,
-    Term,
-    make,
-    new_bound,
-    number,
-    substitute,
-    walk,
-)
+from spectrace.core.interface.tla import TRUE, Kind, Term, make, new_bound, number, substitute, walk
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.forms import call, equals, is_same, operator, replace_part
 

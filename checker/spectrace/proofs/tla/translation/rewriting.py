@@ -5,23 +5,26 @@ from __future__ import annotations
 from contextlib import suppress
 from functools import cache
 
-from spectrace.core.base.meter import Meter, WorkLimitExceeded
-from spectrace.core.tla.language.constants import quote_value
-from spectrace.core.tla.language.load import LoadedSpec, load
-from spectrace.core.tla.semantics.errors import EvaluationError
-from spectrace.core.tla.semantics.evaluator import Evaluator
-from spectrace.core.tla.semantics.terms import (
+from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
+from spectrace.core.interface.tla import (
     FALSE,
     TRUE,
+    Boolean,
+    EvaluationError,
+    Evaluator,
     Kind,
+    LazySet,
+    LoadedSpec,
+    ModelValue,
     Term,
     Variable,
+    load,
     make,
     new_bound,
+    quote_value,
     substitute,
     walk,
 )
-from spectrace.core.tla.semantics.values import Boolean, LazySet, ModelValue
 from spectrace.proofs.tla.translation import forms
 from spectrace.proofs.tla.translation.forms import is_same, operator
 from spectrace.proofs.tla.translation.paths import split_paths

@@ -13,7 +13,7 @@ from itertools import product, repeat
 from math import prod
 from typing import NamedTuple
 
-from spectrace.core.tla.semantics.terms import TRUE, Kind, Term, make, number, substitute
+from spectrace.core.interface.tla import TRUE, Kind, Term, make, number, substitute
 from spectrace.proofs.tla.translation import code, forms
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.access import NoValue

@@ -7,20 +7,21 @@ from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from spectrace.core.base.errors import SpecErrors
-from spectrace.core.base.source import Source, Span
-from spectrace.core.spec.language.load import load_model
-from spectrace.core.spec.typed import model as typed
-from spectrace.core.tla.replay import silence
-from spectrace.core.tla.semantics.evaluator import Evaluator
-from spectrace.core.tla.semantics.model import Formula, Model
-from spectrace.core.tla.semantics.terms import (
+from spectrace.core.interface.errors import SpecErrors
+from spectrace.core.interface.files import Source, Span
+from spectrace.core.interface.spec import load_model
+from spectrace.core.interface.spec import model as typed
+from spectrace.core.interface.tla import (
+    Evaluator,
+    Formula,
     Kind,
     Location,
+    Model,
     Term,
     Variable,
     conjuncts,
     make,
+    silence,
     substitute,
 )
 from spectrace.proofs.tla.translation import code, forms

@@ -6,15 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial, reduce
 
-from spectrace.core.tla.semantics.terms import (
-    FALSE,
-    Kind,
-    Location,
-    Term,
-    make,
-    new_bound,
-    substitute,
-)
+from spectrace.core.interface.tla import FALSE, Kind, Location, Term, make, new_bound, substitute
 from spectrace.proofs.tla.translation import code, forms
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.access import NoValue

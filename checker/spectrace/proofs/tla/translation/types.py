@@ -11,8 +11,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import TypeAlias
 
-from spectrace.core.tla.semantics.printing import show
-from spectrace.core.tla.semantics.values import ModelValue, Value
+from spectrace.core.interface.tla import ModelValue, Value, show
 from spectrace.proofs.tla.translation.bounds import GREATEST, ONE, ZERO, Bounds, Linear
 from spectrace.proofs.tla.translation.forms import Untranslatable
 

@@ -6,7 +6,7 @@ from abc import abstractmethod
 from collections.abc import Callable
 from functools import partial
 
-from spectrace.core.tla.semantics.terms import Kind, Term, number, substitute
+from spectrace.core.interface.tla import Kind, Term, number, substitute
 from spectrace.proofs.tla.translation import code, forms
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.access import Accessor, NoValue

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 import z3
 
-from spectrace.core.base.meter import Meter
+from spectrace.core.interface.runtime import Meter
 from spectrace.proofs.smt import direct
 from spectrace.proofs.smt.unbounded.terms.formula import (
     JUNCTORS,

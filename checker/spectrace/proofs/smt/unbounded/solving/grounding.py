@@ -21,7 +21,7 @@ import z3
 from numpy.typing import NDArray
 from z3 import z3core
 
-from spectrace.core.base.deadline import cap_timeout
+from spectrace.core.interface.runtime import cap_timeout
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, either, negation, term
 from spectrace.proofs.smt.direct import CONTEXT, TRUE_ADDRESS, assume
 from spectrace.proofs.smt.timeouts import check

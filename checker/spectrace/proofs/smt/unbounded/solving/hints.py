@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.spec import Model
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import Query
 

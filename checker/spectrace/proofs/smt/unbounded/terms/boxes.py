@@ -10,7 +10,7 @@ boxes have no limits, and `fits` tests these where they apply.
 
 from __future__ import annotations
 
-from spectrace.core.spec.typed import types
+from spectrace.core.interface.spec import types
 
 
 def without_limits(t: types.Type, numbers: bool) -> types.Type:

@@ -8,8 +8,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.subtyping import join, variants
+from spectrace.core.interface.spec import join, types, variants
 from spectrace.proofs.smt.unbounded.terms.formula import (
     FALSE,
     TRUE,

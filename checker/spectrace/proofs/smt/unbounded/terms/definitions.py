@@ -17,7 +17,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.interface.runtime import dataclass
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.formula import applications
 from spectrace.proofs.smt.unbounded.terms.sequences import POSITION

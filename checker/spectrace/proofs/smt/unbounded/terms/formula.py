@@ -14,7 +14,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.interface.runtime import dataclass
 from spectrace.proofs.smt import direct
 from spectrace.proofs.smt.direct import C_CONTEXT, CONTEXT
 

@@ -9,8 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container
 
-from spectrace.core.spec.typed.ir import Apply, Const, Param, Size
-from spectrace.core.spec.typed.types import Int
+from spectrace.core.interface.spec import Apply, Const, Int, Param, Size
 
 SORT = "sort "
 ORDERED = "range "

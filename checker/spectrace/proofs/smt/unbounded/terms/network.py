@@ -13,8 +13,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.model import MessageDecl
+from spectrace.core.interface.spec import MessageDecl, types
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.formula import (
     FALSE,

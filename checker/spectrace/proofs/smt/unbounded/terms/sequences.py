@@ -14,7 +14,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.typed.types import Int, Type
+from spectrace.core.interface.spec import Int, Type
 from spectrace.proofs.smt.unbounded.terms.formula import (
     FALSE,
     TRUE,

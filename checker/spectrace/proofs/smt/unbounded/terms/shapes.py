@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed.types import Type
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import Type
 from spectrace.proofs.smt.unbounded.terms.formula import FALSE, TRUE, Formula
 
 ELEMENTS_HINT = "handle its elements individually: use one message, element or name for each"

@@ -12,8 +12,7 @@ from typing import Any, NamedTuple
 
 import z3
 
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.capacities import OpenSize
+from spectrace.core.interface.spec import OpenSize, types
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.formula import (
     FALSE,

@@ -14,8 +14,8 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed import types
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import types
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.formula import (
     FALSE,

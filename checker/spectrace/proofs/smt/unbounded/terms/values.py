@@ -15,8 +15,7 @@ from typing import Any, NamedTuple
 
 import z3
 
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.subtyping import join
+from spectrace.core.interface.spec import join, types
 from spectrace.proofs.smt.unbounded.terms.comparisons import Comparisons
 from spectrace.proofs.smt.unbounded.terms.formula import (
     FALSE,

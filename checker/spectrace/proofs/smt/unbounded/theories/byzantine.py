@@ -11,10 +11,16 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Action, FaultDecl, MessageDecl, Model
-from spectrace.core.spec.typed.traversal import statements
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import (
+    Action,
+    FaultDecl,
+    MessageDecl,
+    Model,
+    ir,
+    statements,
+    types,
+)
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.boxes import without_name
 from spectrace.proofs.smt.unbounded.terms.formula import FALSE, negation

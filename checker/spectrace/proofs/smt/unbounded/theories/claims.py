@@ -12,10 +12,20 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
-from spectrace.core.spec.typed.ir import Apply, Call, Const, Expr, Fit, If, Param, Size
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.types import Bool, Int
+from spectrace.core.interface.spec import (
+    Apply,
+    Bool,
+    Call,
+    Const,
+    Expr,
+    Fit,
+    If,
+    Int,
+    Model,
+    Param,
+    Size,
+    find_recursive_definitions,
+)
 from spectrace.proofs.smt.unbounded.terms import names
 
 # The work that the solver may do on one question. Unlike a time-out, it gives the same encoding on

@@ -17,7 +17,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.typed import types
+from spectrace.core.interface.spec import types
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.boxes import without_name
 from spectrace.proofs.smt.unbounded.terms.formula import (

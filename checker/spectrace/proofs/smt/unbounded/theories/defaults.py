@@ -9,12 +9,16 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from spectrace.core.spec.instantiate.binder import Binder
-from spectrace.core.spec.instantiate.sizes import used_sizes
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Assume, Model
-from spectrace.core.spec.typed.uses import walk_with_definitions
+from spectrace.core.interface.spec import (
+    Assume,
+    Binder,
+    Instance,
+    Model,
+    ir,
+    types,
+    used_sizes,
+    walk_with_definitions,
+)
 from spectrace.proofs.smt.unbounded.theories.thresholds import COMPARISONS
 
 REMARK = ", its default"

@@ -9,9 +9,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.capacities import OpenSize
-from spectrace.core.spec.typed.model import Model
+from spectrace.core.interface.spec import Model, OpenSize, ir, types
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.arithmetic import IN_BOUNDS
 from spectrace.proofs.smt.unbounded.terms.definitions import Definitions

@@ -14,9 +14,8 @@ from typing import Any
 
 import z3
 
-from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Quorum
+from spectrace.core.interface.runtime import dataclass
+from spectrace.core.interface.spec import Quorum, ir, types
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.formula import (
     TRUE,

@@ -8,9 +8,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.typed import ir, types
-from spectrace.core.spec.typed.model import Model
-from spectrace.core.spec.typed.traversal import conjuncts
+from spectrace.core.interface.spec import Model, conjuncts, ir, types
 from spectrace.proofs.smt.unbounded.terms.formula import fresh_const
 from spectrace.proofs.smt.unbounded.terms.names import shown_bound
 from spectrace.proofs.smt.unbounded.theories.parameters import Parameters

@@ -9,9 +9,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.spec.typed import types
-from spectrace.core.spec.typed.model import InstanceDecl, Model
-from spectrace.core.spec.typed.subtyping import variants
+from spectrace.core.interface.spec import InstanceDecl, Model, types, variants
 from spectrace.proofs.smt.unbounded.terms import names, sequences
 from spectrace.proofs.smt.unbounded.terms.arithmetic import product_axioms, remainder_axioms
 from spectrace.proofs.smt.unbounded.terms.boxes import without_limits

@@ -11,8 +11,7 @@ from typing import Any, NamedTuple, Protocol
 
 import z3
 
-from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
-from spectrace.core.spec.typed import ir, types
+from spectrace.core.interface.spec import find_recursive_definitions, ir, types
 from spectrace.proofs.smt.unbounded.terms import names
 from spectrace.proofs.smt.unbounded.terms.boxes import without_name
 from spectrace.proofs.smt.unbounded.terms.formula import (

@@ -1,0 +1,43 @@
+"""Reading and writing the user's files, with errors that name the file and the line.
+
+`spec_files` finds specs and writes outputs, and `read_toml` reads settings.
+"""
+
+from typing import TYPE_CHECKING
+
+from spectrace.core.interface.lazy import import_on_use
+
+if TYPE_CHECKING:
+    from spectrace.core.base import cache, files, spec_files
+    from spectrace.core.base.data_inputs import find_changed_data, record_data
+    from spectrace.core.base.files import exists, is_dir, is_file, open_replacement
+    from spectrace.core.base.files import replace as replace_file
+    from spectrace.core.base.nesting import (
+        JSON_TOKEN,
+        MAX_NESTING,
+        TOO_DEEP,
+        NestingError,
+        limit_json,
+    )
+    from spectrace.core.base.source import (
+        MARKS,
+        Source,
+        Span,
+        decode_text,
+        line_name,
+        unpack_source,
+    )
+    from spectrace.core.base.spec_files import (
+        RUN_FILE,
+        find,
+        find_configs,
+        is_tla,
+        load_bytes,
+        run_file,
+        shipped_binding,
+        shipped_specs,
+        write,
+    )
+    from spectrace.core.base.toml_file import TomlFile, read_toml
+else:
+    __getattr__ = import_on_use(__name__, __file__)

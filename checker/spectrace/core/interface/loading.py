@@ -1,0 +1,22 @@
+"""From a file or the name of a shipped spec to a model of either language.
+
+`LoadOptions` carries all that the user has said about loading.
+"""
+
+from typing import TYPE_CHECKING
+
+from spectrace.core.interface.lazy import import_on_use
+
+if TYPE_CHECKING:
+    from spectrace.core.models.loading.api import bind, bind_within, load, load_for_proof, model_of
+    from spectrace.core.models.loading.instances import locating_errors, with_faults
+    from spectrace.core.models.loading.released import RELEASES, find_released_text
+    from spectrace.core.models.loading.tla import OpenModel
+    from spectrace.core.models.loading.tla_options import (
+        LoadOptions,
+        TlaKeywords,
+        TlaOptions,
+        find_tla_options,
+    )
+else:
+    __getattr__ = import_on_use(__name__, __file__)

@@ -1,0 +1,61 @@
+"""The steps of a model, whatever its language.
+
+A `StateMachine` takes them, a `Presenter` shows them, and a `Tracker` keeps the states in which
+observed code may be. A `PlainReader` converts the values of logs and of code.
+"""
+
+from typing import TYPE_CHECKING
+
+from spectrace.core.interface.lazy import import_on_use
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.labels import StepLabel
+    from spectrace.core.models.machine import (
+        NEEDS_CHECK,
+        Action,
+        Expression,
+        ModelError,
+        Property,
+        State,
+        StateMachine,
+        Step,
+        TooManyOpenValues,
+        Type,
+        Value,
+        Violation,
+    )
+    from spectrace.core.models.opening import make_table
+    from spectrace.core.models.outcomes import list_violations
+    from spectrace.core.models.plain.floats import (
+        JSON_DECODER,
+        WrittenFloat,
+        parse_float,
+        to_decimal,
+    )
+    from spectrace.core.models.plain.reader import (
+        TYPE,
+        Converter,
+        PlainReader,
+        UnreadableValue,
+        convert_fields,
+        is_collection,
+        split_tagged,
+    )
+    from spectrace.core.models.plain.scalars import (
+        DECIMAL,
+        ROUNDED,
+        ConversionError,
+        find_name,
+        is_bool,
+        is_same,
+        name_of,
+        normalize,
+        read_whole_number,
+        show_plain,
+    )
+    from spectrace.core.models.presenter import Coverage, Presenter, ShownTrace
+    from spectrace.core.models.search import Path, search_breadth_first
+    from spectrace.core.models.step_table import Key, StepTable
+    from spectrace.core.models.tracker import Tracker
+else:
+    __getattr__ = import_on_use(__name__, __file__)

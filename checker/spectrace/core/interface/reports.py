@@ -1,0 +1,44 @@
+"""Results as text and JSON.
+
+A library function returns a `CommandResult`. It enters what the user has supplied in an `Account`,
+whose remainder is the result's `not_checked`.
+"""
+
+from typing import TYPE_CHECKING
+
+from spectrace.core.interface.lazy import import_on_use
+
+if TYPE_CHECKING:
+    from spectrace.core.base.command_result import CommandResult, to_lines
+    from spectrace.core.base.escaping import escape_controls, one_line, printable, write_stderr
+    from spectrace.core.base.not_checked import (
+        Account,
+        NotChecked,
+        Unchecked,
+        format_not_checked,
+        mark_intended,
+    )
+    from spectrace.core.report import text
+    from spectrace.core.report.account import NO_DEADLOCK, intend, list_omitted_properties
+    from spectrace.core.report.document import (
+        InterruptedFiles,
+        TextDocument,
+        file_of,
+        print_document,
+    )
+    from spectrace.core.report.failures import failure_from
+    from spectrace.core.report.names import TraceNamer
+    from spectrace.core.report.needed_sizes import describe_needed_sizes
+    from spectrace.core.report.search import SearchReport, paragraph
+    from spectrace.core.report.text.instances import format_bound, format_faults
+    from spectrace.core.report.text.styles import BAD, BOLD, DOUBT, GOOD, Lines
+    from spectrace.core.report.text.verdicts import (
+        STOPS,
+        format_warnings,
+        join_properties,
+        name_failure,
+        with_verdict,
+    )
+    from spectrace.core.report.units import format_count, format_seconds, truncate
+else:
+    __getattr__ = import_on_use(__name__, __file__)

@@ -1,0 +1,46 @@
+"""Exploring a model, the results, and their replay and audit by the reference interpreter."""
+
+from typing import TYPE_CHECKING
+
+from spectrace.core.interface.lazy import import_on_use
+
+if TYPE_CHECKING:
+    from spectrace.core.checking.api import check, explore
+    from spectrace.core.checking.auditing.budget import Budget, deadline, parse_budget
+    from spectrace.core.checking.auditing.disagreement import add_reproducer, report_refutation
+    from spectrace.core.checking.auditing.interface import Refuted
+    from spectrace.core.checking.auditing.reference import ReferenceSearch
+    from spectrace.core.checking.scenario_api import join_steps
+    from spectrace.core.checking.simulation import simulate
+    from spectrace.core.checking.spec.audit_reference import instance_flags, make_audited
+    from spectrace.core.checking.walk_options import parse_weights
+    from spectrace.core.engines.native.kernels.kernel_code import KernelModule
+    from spectrace.core.engines.native.run import Exploration
+    from spectrace.core.engines.native.searching.memory import choose_budget
+    from spectrace.core.engines.replay import (
+        as_step,
+        evaluate_property,
+        find_errors,
+        is_deadlock,
+        replay_steps,
+        replay_trace,
+    )
+    from spectrace.core.engines.results import (
+        AuditSummary,
+        Finding,
+        LocatedError,
+        Result,
+        State,
+        Step,
+        Trace,
+        Verdict,
+    )
+    from spectrace.core.sizing.exploring import explore_with
+    from spectrace.core.sizing.widening import (
+        capacities_of,
+        explore_with_widening,
+        widen,
+        with_unlimited_capacities,
+    )
+else:
+    __getattr__ = import_on_use(__name__, __file__)

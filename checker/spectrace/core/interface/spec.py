@@ -1,0 +1,186 @@
+"""The typed IR of the `.spec` language, and its reference interpreter.
+
+A `Model` is a spec with open sizes, and `bind` makes a finite `Instance` of it. `ir` has the nodes
+of expressions and statements, and `types` their types.
+"""
+
+from typing import TYPE_CHECKING
+
+from spectrace.core.interface.lazy import import_on_use
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.python.choices import Disabled, unwrap_choice
+    from spectrace.core.engines.python.compiled import (
+        CompiledAction,
+        CompiledInstance,
+        CompiledProperty,
+    )
+    from spectrace.core.engines.python.module import DomainTooLarge, NotLocal
+    from spectrace.core.models.spec.machine import MESSAGE_FAULTS, SpecMachine
+    from spectrace.core.models.spec.native_table import SpecFaultError
+    from spectrace.core.models.spec.presenter import SpecPresenter, present_instance
+    from spectrace.core.report.coverage import SpecCoverage
+    from spectrace.core.report.display import Display, StateChange, natural_sort_key
+    from spectrace.core.report.explanations.explain import Explainer
+    from spectrace.core.report.explanations.stuck import obstacle, run
+    from spectrace.core.report.spec import SpecReport
+    from spectrace.core.spec.instantiate.bind import bind, bind_expression
+    from spectrace.core.spec.instantiate.binder import Binder
+    from spectrace.core.spec.instantiate.enabling import EnablingTranslator, actions_named
+    from spectrace.core.spec.instantiate.recursion import find_recursive_definitions, inline_call
+    from spectrace.core.spec.instantiate.restart import restart_of
+    from spectrace.core.spec.instantiate.sizes import find_declaration, sizes_of, used_sizes
+    from spectrace.core.spec.instantiate.switches import find_disabled_actions
+    from spectrace.core.spec.language import syntax
+    from spectrace.core.spec.language.format import format_text
+    from spectrace.core.spec.language.load import Phrases, load_model
+    from spectrace.core.spec.language.model_cache import model_of as model_of_source
+    from spectrace.core.spec.language.parsing.parse import parse_expression
+    from spectrace.core.spec.language.syntax import RESERVED
+    from spectrace.core.spec.language.syntax.expressions import PRECEDENCE
+    from spectrace.core.spec.lower.lowering import Lowering, lower
+    from spectrace.core.spec.lower.program import ErrorSite, Program, StateCheck, StepCheck
+    from spectrace.core.spec.semantics.bounds import BEYOND, describes_cut
+    from spectrace.core.spec.semantics.initial import (
+        InitialOverflowError,
+        NoInitialValue,
+        initial_states,
+    )
+    from spectrace.core.spec.semantics.interpreter import (
+        Env,
+        EvaluationError,
+        EvaluationScope,
+        State,
+        consume_message,
+        evaluate,
+        messages_in_network,
+        render,
+        sort_elements,
+        successors,
+    )
+    from spectrace.core.spec.typed import ir, model, types
+    from spectrace.core.spec.typed.build import elem, is_partial
+    from spectrace.core.spec.typed.capacities import (
+        LOWER_PREFIX,
+        UNLIMITED_CAPACITIES,
+        UPPER_PREFIX,
+        Capacity,
+        CapacityExceeded,
+        ListedSize,
+        OpenSize,
+        has_capacities,
+    )
+    from spectrace.core.spec.typed.instance import (
+        Instance,
+        MessageType,
+        Transition,
+        Var,
+        sort_by_dependency,
+    )
+    from spectrace.core.spec.typed.ir import (
+        Apply,
+        Assign,
+        Call,
+        Check,
+        Choose,
+        Const,
+        ErrorKind,
+        Expr,
+        Fit,
+        ForAll,
+        If,
+        IfStmt,
+        Let,
+        LetStmt,
+        Local,
+        Node,
+        Param,
+        Quant,
+        Read,
+        Require,
+        Send,
+        Sent,
+        Size,
+        Stmt,
+        base_name,
+    )
+    from spectrace.core.spec.typed.model import (
+        CHANNEL_HEAD,
+        CHANNEL_LOG,
+        Action,
+        Assume,
+        Def,
+        FaultDecl,
+        InstanceDecl,
+        MessageDecl,
+        Model,
+        Property,
+        Quorum,
+        Receive,
+        Temporal,
+        VarDecl,
+    )
+    from spectrace.core.spec.typed.operators.table import (
+        FALSE,
+        TABLE,
+        TRUE,
+        both,
+        either,
+        fresh_name,
+    )
+    from spectrace.core.spec.typed.ranks import STEP_RANK
+    from spectrace.core.spec.typed.removed_params import removed_sizes
+    from spectrace.core.spec.typed.sequences import common_prefix_length
+    from spectrace.core.spec.typed.subtyping import TypeMismatch, join, variants
+    from spectrace.core.spec.typed.symmetry import fixed_identities, with_free_parameters
+    from spectrace.core.spec.typed.traversal import (
+        BINDERS,
+        assigned_variables,
+        conjuncts,
+        expressions_of,
+        free_names,
+        guard_variables,
+        map_parts,
+        parts,
+        reads,
+        rewrite,
+        statements,
+    )
+    from spectrace.core.spec.typed.tree import Tree
+    from spectrace.core.spec.typed.types import (
+        BOOL,
+        INT,
+        Bool,
+        Enum,
+        Infinite,
+        Int,
+        MapOf,
+        Option,
+        Record,
+        Seq,
+        Set,
+        Sort,
+        Tuple,
+        Type,
+        Union,
+        card,
+        children,
+        is_member,
+        is_sparse,
+        show,
+        sorts_in,
+        values,
+    )
+    from spectrace.core.spec.typed.uses import walk_with_definitions
+    from spectrace.core.spec.typed.values import (
+        MIN_TRACKED_KEYS,
+        REST,
+        Bag,
+        Id,
+        Map,
+        Rec,
+        Sparse,
+        Value,
+    )
+else:
+    __getattr__ = import_on_use(__name__, __file__)

@@ -1,0 +1,87 @@
+"""The terms and values of TLA+, and its reference evaluator.
+
+A loaded module is a `Model` whose formulas are `Term`s. `NamedTlaMachine` takes its steps by name.
+"""
+
+from typing import TYPE_CHECKING
+
+from spectrace.core.interface.lazy import import_on_use
+
+if TYPE_CHECKING:
+    from spectrace.core.models.tla.named import Expectations, Expected, NamedTlaMachine
+    from spectrace.core.models.tla.plain import (
+        JSON_SCALARS,
+        NULL_NAMES,
+        SCALARS,
+        Entries,
+        OpenPattern,
+        Pattern,
+        PlainReader,
+        format_constant,
+    )
+    from spectrace.core.models.tla.presenter import TlaPresenter, present_module
+    from spectrace.core.report.tla.account import list_untaken
+    from spectrace.core.report.tla.check import TlaReport
+    from spectrace.core.report.tla.coverage import ActionCoverage
+    from spectrace.core.report.tla.display import TlaDisplay
+    from spectrace.core.report.tla.traces import ShownBehaviour
+    from spectrace.core.report.tla.values import expand as expand_shown
+    from spectrace.core.report.tla.values import to_python
+    from spectrace.core.tla.language import syntax
+    from spectrace.core.tla.language.config import Assignment, Word, format_assignment, parse_config
+    from spectrace.core.tla.language.constants import quote_value
+    from spectrace.core.tla.language.load import LoadedSpec, load
+    from spectrace.core.tla.language.text import make_source
+    from spectrace.core.tla.replay import (
+        Behaviour,
+        Failure,
+        Inspector,
+        is_level,
+        reads_history,
+        silence,
+    )
+    from spectrace.core.tla.semantics import builtins
+    from spectrace.core.tla.semantics.errors import (
+        EvaluationError,
+        NotComputable,
+        SetTooLarge,
+        UnsupportedOperator,
+    )
+    from spectrace.core.tla.semantics.evaluator import Evaluator
+    from spectrace.core.tla.semantics.model import Formula, Model
+    from spectrace.core.tla.semantics.operands import as_mapping, expand
+    from spectrace.core.tla.semantics.printing import show
+    from spectrace.core.tla.semantics.routes import Route, list_subactions
+    from spectrace.core.tla.semantics.terms import (
+        BINDERS,
+        FALSE,
+        LITERALS,
+        TRUE,
+        Kind,
+        Location,
+        Term,
+        Variable,
+        conjuncts,
+        location_stripper,
+        make,
+        new_bound,
+        number,
+        string,
+        substitute,
+        walk,
+        with_operands,
+    )
+    from spectrace.core.tla.semantics.values import TRUE as TRUE_VALUE
+    from spectrace.core.tla.semantics.values import (
+        Boolean,
+        Function,
+        LazySet,
+        ModelValue,
+        State,
+        Value,
+        boolean,
+        is_record,
+        make_function,
+    )
+else:
+    __getattr__ = import_on_use(__name__, __file__)
