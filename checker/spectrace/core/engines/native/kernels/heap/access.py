@@ -15,6 +15,8 @@ from .store import MAX_SCANNED, first_difference, quick_entry, read_cache
 from .values import (
     address_of,
     are_comparable,
+    are_objects,
+    are_small,
     class_of,
     content_of,
     domain_of,
@@ -23,17 +25,23 @@ from .values import (
     hash_four_words,
     hash_words,
     is_function,
+    is_object,
     is_sequence,
     is_set,
+    is_small,
     is_string,
+    is_untyped,
     items_of,
     length_of,
+    lower_id,
     memo_entry,
     operate,
+    pack_ids,
     push_id,
     raise_doubt,
     scan,
     to_number,
+    to_unsigned,
     unit_record,
     upper_id,
 )
@@ -48,16 +56,16 @@ BINARY = "int64(int64, int64, int64)"
 
 @kernel(UNARY)
 def truth(context, value):
-    if value | 1 << fields.RANK_SHIFT != fields.TRUE:
+    if value | 1 << fields.RANK_SHIFT != fields.TRUE:  # FALSE and TRUE differ only in this bit
         return raise_doubt(context)
     return value >> fields.RANK_SHIFT
 
 
 @kernel(BINARY)
 def equal(context, left, right):
-    if left == right:
+    if left == right:  # values are interned, so all that remains is to check for an error
         return 1
-    if (left | right) & 3 == 0:  # sets or functions, whose parts may be incomparable
+    if are_objects(left, right):  # their parts may be incomparable
         return call_at(load(context, fields.CHECK_PAIR), context, left, right)
     return 0 if are_comparable(class_of(left), class_of(right)) else raise_doubt(context)
 
@@ -65,7 +73,7 @@ def equal(context, left, right):
 @kernel(BINARY)
 def equal_empty(context, value, empty):
     """`equal` with the empty set or sequence, which has no parts to compare."""
-    if (value ^ empty) & 7 and value & fields.CLASS_MASK != fields.MODEL_VALUE:
+    if (value ^ empty) & fields.KIND_BITS and not is_untyped(value):
         return raise_doubt(context)
     return np.int64(value == empty)
 
@@ -73,11 +81,7 @@ def equal_empty(context, value, empty):
 @kernel(BINARY)
 def equal_atom(context, value, atom):
     """`equal` with an atom that is known when the code is compiled."""
-    if (
-        atom & fields.CLASS_MASK != fields.MODEL_VALUE
-        and (value ^ atom) & fields.CLASS_MASK
-        and value & fields.CLASS_MASK != fields.MODEL_VALUE
-    ):
+    if not is_untyped(atom) and (value ^ atom) & fields.CLASS_MASK and not is_untyped(value):
         return raise_doubt(context)
     return np.int64(value == atom)
 
@@ -86,14 +90,14 @@ def equal_atom(context, value, atom):
 def has_class(context, value, wanted):
     if class_of(value) == wanted:
         return 1
-    return 0 if value & fields.CLASS_MASK == fields.MODEL_VALUE else raise_doubt(context)
+    return 0 if is_untyped(value) else raise_doubt(context)
 
 
 @kernel(UNARY)
 def is_any_sequence(context, value):
     if is_sequence(context, value):
         return 1
-    return 0 if value & fields.CLASS_MASK == fields.MODEL_VALUE else raise_doubt(context)
+    return 0 if is_untyped(value) else raise_doubt(context)
 
 
 @kernel(BINARY)
@@ -102,7 +106,7 @@ def has_domain(context, value, keys):
     if not is_set(keys):
         return raise_doubt(context)
     if not is_function(value):
-        return 0 if value & fields.CLASS_MASK == fields.MODEL_VALUE else raise_doubt(context)
+        return 0 if is_untyped(value) else raise_doubt(context)
     own = domain_of(context, value)
     if own == keys:
         return 1
@@ -113,7 +117,7 @@ def has_domain(context, value, keys):
 def count_common_fields(context, value, names):
     """How many of the first fields a record has too; 0 if it has another size."""
     if not is_function(value):
-        return 0 if value & fields.CLASS_MASK == fields.MODEL_VALUE else raise_doubt(context)
+        return 0 if is_untyped(value) else raise_doubt(context)
     own = domain_of(context, value)
     n = length_of(context, own)
     if own == names:
@@ -132,7 +136,7 @@ def count_common_fields(context, value, names):
 def calculate(context, operation, left, right):
     """The arithmetic of specs. `add`, `subtract` and `multiply` count, and doubt a big number."""
     result = operate(operation & ~fields.INTERMEDIATE, to_number(left), to_number(right))
-    if left & right & 1 and fields.MIN_NUMBER <= result <= fields.MAX_NUMBER:
+    if are_small(left, right) and fields.MIN_NUMBER <= result <= fields.MAX_NUMBER:
         return from_number(result)
     return call_at(load(context, fields.CALCULATE), context, operation, left, right)
 
@@ -145,7 +149,7 @@ def compare_numbers(context, left, right):
 @inlined
 def checked_number(context, operands, number):
     """The id of a result. `operands` is the bitwise and of the ids that it was computed from."""
-    if operands & 1 == 0 or number < fields.MIN_NUMBER or number > fields.MAX_NUMBER:
+    if not is_small(operands) or number < fields.MIN_NUMBER or number > fields.MAX_NUMBER:
         return raise_doubt(context)
     return from_number(number)
 
@@ -167,23 +171,23 @@ def multiply(context, left, right):
 
 @kernel(BINARY)
 def less(context, left, right):
-    if left & right & 1 == 0:
+    if not are_small(left, right):
         return np.int64(compare_numbers(context, left, right) < 0)
     return np.int64(np.int32(left) < np.int32(right))
 
 
 @kernel(BINARY)
 def at_most(context, left, right):
-    if left & right & 1 == 0:
+    if not are_small(left, right):
         return np.int64(compare_numbers(context, left, right) <= 0)
     return np.int64(np.int32(left) <= np.int32(right))
 
 
 @kernel("int64(int64, int64, int64, int64)")
 def is_between(context, value, low, high):
-    if value & low & high & 1:
+    if is_small(value & low & high):
         return np.int64(np.int32(low) <= np.int32(value) <= np.int32(high))
-    if value & fields.CLASS_MASK == fields.MODEL_VALUE:
+    if is_untyped(value):
         compare_numbers(context, low, high)  # they must be numbers
         return 0
     return np.int64(
@@ -193,9 +197,9 @@ def is_between(context, value, low, high):
 
 @kernel(UNARY)
 def is_natural(context, value):
-    if value & 1:
+    if is_small(value):
         return np.int64(np.int32(value) >= 0)
-    if value & fields.CLASS_MASK == fields.MODEL_VALUE:
+    if is_untyped(value):
         return 0
     return np.int64(compare_numbers(context, value, from_number(0)) >= 0)
 
@@ -216,9 +220,9 @@ def find_element(context, elements, value):
 @inlined
 def find_key(context, function, key):
     """The position of a key in the domain of a function; negative if it is absent."""
-    header = get32(address_of(context, function), 0)
-    if key & 1 and header & fields.SEQUENCE:
-        position = key >> 1
+    header = get32(address_of(context, function), fields.HEADER)
+    if is_small(key) and header & fields.SEQUENCE:  # the keys are 1..n, so none is searched
+        position = to_unsigned(key)
         return position - 1 if position <= header >> fields.LENGTH_SHIFT else np.int64(-1)
     return find_element(context, domain_of(context, function), key)
 
@@ -226,7 +230,8 @@ def find_key(context, function, key):
 @inlined
 def check_absent_value(context, elements, value):
     """Raises a doubt if a value that a set does not have cannot be compared with its elements."""
-    if value & 3 == 0 and length_of(context, elements):
+    if is_object(value) and length_of(context, elements):
+        # CHECK_ABSENT leaves an entry only for a value that it could compare.
         if read_cache(
             quick_entry(context, elements, value, fields.ABSENT), elements, value, fields.ABSENT
         ):
@@ -259,11 +264,12 @@ def look_up(context, function, key, is_strict):
 def look_up_quickly(context, function, key, is_strict):
     """`look_up` with only the usual cases in line: LLVM's time grows with the branches."""
     if is_function(function):
-        if key & 1 and is_sequence(context, function):
-            position = (key >> 1) - 1
+        if is_small(key) and is_sequence(context, function):
+            position = to_unsigned(key) - 1
         else:
             matches = match_id(items_of(context, domain_of(context, function)), key)
             position = lowest_bit(matches) if matches else -1
+        # Unsigned, this refuses both -1 and a match past the end of the domain.
         if np.uint64(position) < np.uint64(length_of(context, function)):
             return get32(items_of(context, function), position)
     return call_at(load(context, fields.LOOK_UP), context, function, key, is_strict)
@@ -288,7 +294,7 @@ def apply(context, function, key):
 @kernel(BINARY)
 def locate(context, function, key):
     """The position of a key, for EXCEPT; negative if it is outside the domain."""
-    if not is_function(function) or (key & 1 == 0 and is_sequence(context, function)):
+    if not is_function(function) or (not is_small(key) and is_sequence(context, function)):
         return raise_doubt(context) - 1
     position = find_key(context, function, key)
     if position < 0:
@@ -316,6 +322,7 @@ def extreme(context, numbers, is_greatest):
     """The least or the greatest element of a set of numbers."""
     if not is_set(numbers) or element_class(context, numbers) != fields.NUMBER:
         return raise_doubt(context)
+    # A set is sorted, and model values come before numbers.
     least = get32(items_of(context, numbers), 0)
     if class_of(least) == fields.MODEL_VALUE:
         return raise_doubt(context)
@@ -441,10 +448,28 @@ def enter(context, unit):
     return 0
 
 
+@inlined
+def remember(context, unit, words, first, second, third, fourth):
+    """`steps.remember` without a copy of its code."""
+    address = load(context, fields.REMEMBER)
+    return call_at(address, context, unit, words, first, second, third, fourth)
+
+
 @kernel(UNARY)
 def recall0(context, unit):
     value = load(unit_record(context, unit), fields.TABLE)
-    return value if value else call_at(load(context, fields.REMEMBER), context, unit, 0, 0, 0, 0, 0)
+    return value if value else remember(context, unit, 0, 0, 0, 0, 0)
+
+
+@inlined
+def key_pair(entry, index):
+    return load(entry, index)
+
+
+@inlined
+def key_and_value(entry, words):
+    """The last word of an entry of a memo. An unused one has the value 0, so it never hits."""
+    return load(entry, words - 1)
 
 
 @inlined
@@ -456,32 +481,33 @@ def count_hit(record, last_word):
 @kernel(BINARY)
 def recall1(context, unit, key):
     record = unit_record(context, unit)
-    last = load(memo_entry(context, record, hash_words(key, 0)), 0)
-    if last & fields.ID_MASK == key and upper_id(last):
+    last = key_and_value(memo_entry(context, record, hash_words(key, 0)), fields.RECALL1_WORDS)
+    if lower_id(last) == key and upper_id(last):
         return count_hit(record, last)
-    return call_at(load(context, fields.REMEMBER), context, unit, 1, key, 0, 0, 0)
+    return remember(context, unit, fields.RECALL1_WORDS, key, 0, 0, 0)
 
 
 @kernel("int64(int64, int64, int64, int64, int64)")
 def recall3(context, unit, key0, key1, key2):
     record = unit_record(context, unit)
-    first = key0 | key1 << 32
+    first = pack_ids(key0, key1)
     entry = memo_entry(context, record, hash_words(first, key2))
-    last = load(entry, 1)
-    if (load(entry, 0) ^ first) | (last & fields.ID_MASK ^ key2) == 0 and upper_id(last):
+    last = key_and_value(entry, fields.RECALL3_WORDS)
+    if (key_pair(entry, 0) ^ first) | (lower_id(last) ^ key2) == 0 and upper_id(last):
         return count_hit(record, last)
-    return call_at(load(context, fields.REMEMBER), context, unit, 2, first, key2, 0, 0)
+    return remember(context, unit, fields.RECALL3_WORDS, first, key2, 0, 0)
 
 
 @kernel("int64(int64, int64, int64, int64, int64, int64, int64, int64, int64)")
 def recall7(context, unit, key0, key1, key2, key3, key4, key5, key6):
     record = unit_record(context, unit)
-    first = key0 | key1 << 32
-    second = key2 | key3 << 32
-    third = key4 | key5 << 32
+    first = pack_ids(key0, key1)
+    second = pack_ids(key2, key3)
+    third = pack_ids(key4, key5)
     entry = memo_entry(context, record, hash_four_words(first, second, third, key6))
-    last = load(entry, 3)
-    different = (load(entry, 0) ^ first) | (load(entry, 1) ^ second) | (load(entry, 2) ^ third)
-    if different | (last & fields.ID_MASK ^ key6) == 0 and upper_id(last):
+    last = key_and_value(entry, fields.RECALL7_WORDS)
+    different = (key_pair(entry, 0) ^ first) | (key_pair(entry, 1) ^ second)
+    different |= key_pair(entry, 2) ^ third
+    if different | (lower_id(last) ^ key6) == 0 and upper_id(last):
         return count_hit(record, last)
-    return call_at(load(context, fields.REMEMBER), context, unit, 4, first, second, third, key6)
+    return remember(context, unit, fields.RECALL7_WORDS, first, second, third, key6)

@@ -27,10 +27,12 @@ from .values import (
     content_of,
     domain_of,
     is_function,
+    is_object,
     items_of,
     length_of,
     raise_doubt,
     scan,
+    skip_ids,
 )
 
 TAG = np.int64(fields.ABSENT + 4)  # in the cache of operators
@@ -70,7 +72,7 @@ def compare_sorted(context, left, right):
 
 @njit("int64(int64, int64)", **CALLED)
 def alphabetise(context, value):
-    if value & 3 or load(context, fields.STATUS):
+    if not is_object(value) or load(context, fields.STATUS):
         return value
     entry = cache_entry(context, value, value, TAG)
     known = read_cache(entry, value, value, TAG)
@@ -80,7 +82,7 @@ def alphabetise(context, value):
         return known or raise_doubt(context)
     keys = domain_of(context, value)
     domain = alphabetise(context, keys) if is_function(value) else np.int64(0)
-    store(context, fields.STACK, first + 4 * n)
+    store(context, fields.STACK, skip_ids(first, n))
     for index in range(n):
         position = index
         if domain and domain != keys:

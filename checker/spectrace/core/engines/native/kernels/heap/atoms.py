@@ -13,7 +13,16 @@ from ..table import called, inlined
 from . import heap_fields as fields
 from .intrinsics import release
 from .store import first_difference, hash_items, push_items
-from .values import content_of, from_number, push_id, raise_doubt
+from .values import (
+    content_of,
+    count_pushed,
+    from_number,
+    padded_bytes,
+    push_id,
+    raise_doubt,
+    skip_ids,
+    word_of_rank,
+)
 
 
 @inlined
@@ -23,17 +32,17 @@ def add_atom(table, link, words, count):
         pass
     entry = load(table, fields.ATOM_TOP)
     rank = load(table, fields.ATOM_COUNT)
-    end = entry + (4 * (fields.ATOM_CONTENT + count) + 7 & -8)
+    end = entry + padded_bytes(fields.ATOM_CONTENT + count)
     has_room = end <= load(table, fields.ATOM_END) and rank < load(table, fields.ATOM_CAPACITY)
     if has_room and load(link, 0) == 0:
         put32(entry, fields.ATOM_RANK, rank)
         put32(entry, fields.ATOM_LENGTH, count)
         for position in range(count):
             put32(entry, fields.ATOM_CONTENT + position, get32(words, position))
-        store(table, -1 - rank, entry)
+        store(table, word_of_rank(rank), entry)
         store(table, fields.ATOM_TOP, end)
         release(table, fields.ATOM_COUNT, rank + 1)
-        release(link, 0, entry)
+        release(link, 0, entry)  # last, so a reader without the lock finds a complete entry
     release(table, fields.ATOM_LOCK, 0)
 
 
@@ -41,7 +50,7 @@ def add_atom(table, link, words, count):
 def find_rank(table, words, count):
     """The rank of some words, which are added if they are new; -1 if the table is full."""
     hashed = hash_items(words, count, np.int64(0))
-    link = table + 8 * (fields.ATOM_ROOTS + (hashed >> 32 - fields.ROOT_BITS))
+    link = table + 8 * (fields.ATOM_ROOTS + (hashed >> fields.ID_BITS - fields.ROOT_BITS))
     while True:
         if acquire(link, 0) == 0:
             add_atom(table, link, words, count)
@@ -49,16 +58,17 @@ def find_rank(table, words, count):
         if entry == 0:
             return np.int64(-1)
         is_as_long = get32(entry, fields.ATOM_LENGTH) == count
-        if is_as_long and first_difference(entry + 4 * fields.ATOM_CONTENT, words, count) >= count:
+        content = skip_ids(entry, fields.ATOM_CONTENT)
+        if is_as_long and first_difference(content, words, count) >= count:
             return get32(entry, fields.ATOM_RANK)
-        link = entry + 8 * (hashed & 3)
-        hashed >>= 2
+        link = entry + 8 * (hashed & (1 << fields.LINK_BITS) - 1)
+        hashed >>= fields.LINK_BITS
 
 
 @inlined
 def intern_atom(context, first, table_field, atom_class):
     """The id of the words on the stack, which it pops."""
-    count = (load(context, fields.STACK) - first) >> 2
+    count = count_pushed(context, first)
     store(context, fields.STACK, first)
     if load(context, fields.STATUS):
         return np.int64(0)
@@ -103,5 +113,5 @@ def cut_string(context, string, low, high):
     if low <= high:
         if low < 1 or high > min(count, fields.MAX_ITEMS):
             return raise_doubt(context)
-        push_items(context, characters + 4 * (low - 1), high - low + 1)
+        push_items(context, skip_ids(characters, low - 1), high - low + 1)
     return intern_string(context, first)

@@ -6,7 +6,16 @@ from ..instructions import get32, load, put32, store
 from ..table import called, inlined
 from . import heap_fields as fields
 from .store import find_position, intern, push_items
-from .values import domain_of, is_set, items_of, length_of, push_id, raise_doubt
+from .values import (
+    count_pushed,
+    domain_of,
+    is_set,
+    items_of,
+    length_of,
+    push_id,
+    raise_doubt,
+    skip_ids,
+)
 
 NO_DOMAIN = np.int64(0)
 
@@ -35,7 +44,7 @@ def push_subsets(context, elements, size):
 @called
 def enumerate_functions(context, first, domain):
     """All functions on a domain whose values are from the sets on the stack."""
-    n = (load(context, fields.STACK) - first) >> 2
+    n = count_pushed(context, first)
     total: int = np.int64(1)
     for position in range(n):
         choices = get32(first, position)
@@ -55,8 +64,9 @@ def enumerate_functions(context, first, domain):
             size = np.uint32(length_of(context, choices))
             put32(values, position, get32(items_of(context, choices), np.int64(rest % size)))
             rest = np.uint32(rest // size)
-        store(context, fields.STACK, values + 4 * n)
+        store(context, fields.STACK, skip_ids(values, n))
         push_id(context, intern(context, values, domain))
+    # No sorting: the last value changes fastest, and each runs through a sorted set.
     result = intern(context, functions, NO_DOMAIN)
     store(context, fields.STACK, first)
     return result
@@ -70,9 +80,8 @@ def push_extended(context, function, single, domain):
     )
     push_items(context, items_of(context, function), position)
     push_id(context, get32(items_of(context, single), 0))
-    push_items(
-        context, items_of(context, function) + 4 * position, length_of(context, function) - position
-    )
+    rest = skip_ids(items_of(context, function), position)
+    push_items(context, rest, length_of(context, function) - position)
 
 
 @inlined

@@ -16,6 +16,14 @@ are in TLC's order, and those of a function are its values in the order of its d
 
 from itertools import count
 
+# The bits of an id, as in the table above. values.py has a function for each test.
+SMALL_BIT = 1  # set in a number that is its own id
+ATOM_BIT = 2  # set in an atom; in a small number it is a bit of the number
+SCALAR_BITS = SMALL_BIT | ATOM_BIT  # clear in a set or function
+KIND_BITS = 7  # SET or FUNCTION in an object
+ID_BITS = 32
+ID_BYTES = 4
+
 # Classes. Values of two classes are incomparable, unless one is an untyped model value.
 NUMBER = 1
 SET = 0
@@ -32,7 +40,7 @@ FALSE = BOOLEAN
 TRUE = BOOLEAN | 1 << RANK_SHIFT
 MIN_NUMBER = -(1 << 30)
 MAX_NUMBER = (1 << 30) - 1
-ID_MASK = (1 << 32) - 1
+ID_MASK = (1 << ID_BITS) - 1
 MAX_RANK = ID_MASK >> RANK_SHIFT
 
 # The operations of the kernel `calculate`.
@@ -43,8 +51,14 @@ INTERMEDIATE = 16  # a flag: only `calculate` gets the result, so a big one need
 ATOM_COUNT, ATOM_TOP, ATOM_END, ATOM_CAPACITY, ATOM_LOCK = range(5)
 ATOM_ROOTS = 8  # the first of the links to its trees
 ROOT_BITS = 16
+LINK_BITS = 2  # of the hash, which choose one of the links of an entry
 # An entry has four links, and then these words of 32 bits.
 ATOM_RANK, ATOM_LENGTH, ATOM_CONTENT = range(8, 11)
+
+# The first words of an object, of 32 bits each.
+HEADER = 0
+DOMAIN = 1  # of a function
+ELEMENT_CLASS = 1  # of a set
 
 # the header of an object
 SEQUENCE = 1  # the set, or the domain of the function, is 1..n
@@ -191,6 +205,16 @@ LEAST_CACHE = RENAME_CACHE + RENAME_CACHE_BYTES  # of the cache of least permuta
 LEAST_CACHE_BYTES = 1 << 18
 MEMOS = LEAST_CACHE + LEAST_CACHE_BYTES  # the offset of the tables of memos
 
+# An entry of each of these caches has two words. It starts as zeros, which no lookup takes for a
+# result, and it cannot become wrong while ids keep their meaning, since objects never change.
+CACHE_OPERANDS = 0  # two ids
+CACHE_RESULT = 1
+CACHE_ENTRY_BYTES = 16
+
+# The words of an entry of a memo for up to 1, 3 or 7 keys. Each word has two keys, but the last has
+# one key and the value.
+RECALL1_WORDS, RECALL3_WORDS, RECALL7_WORDS = 1, 2, 4
+
 # the record of a unit
 TABLE = 0  # the offset of its memo in the context; for a constant, its value
 MASK = 1  # of the offsets in that table
@@ -215,4 +239,6 @@ STEP_EVENT = 2
 ERROR_EVENT = 4
 DEADLOCK_EVENT = 8
 
-MEMO_CONTEXT = 1  # the word of the search's memo that holds the address of the context
+# the words of the search's memo
+MEMO_EXTRA_STEPS = 0  # the steps of the last expansion that were not cut, but have no row
+MEMO_CONTEXT = 1  # the address of the context

@@ -10,7 +10,7 @@ from ..instructions import acquire, call_at, compare_and_swap, get32, load, put3
 from ..table import called, inlined
 from . import heap_fields as fields
 from .intrinsics import release
-from .values import hash_words, upper_id
+from .values import hash_words, lower_id, pack_ids, upper_id
 
 FIRST_ENTRIES = 1 << 6  # of a memo
 MAX_ENTRIES = 1 << 22
@@ -31,7 +31,12 @@ SHARED_NANOSECONDS = 80  # about what a lookup in the shared memo costs
 MAX_CREDIT = 1 << 13
 # An entry of the shared memo is a stamp, and then four words as in a memo. The stamp is a sequence
 # lock: the number of the unit, a bit that is set during a write, and a count of the writes.
+STAMP, SHARED_KEYS, SHARED_RESULT = 0, 1, 4  # three words of keys; then the last key and the value
 WRITING = fields.MAX_UNITS
+ONE_WRITE = 2 * WRITING  # the unit of that count
+
+# Where each decision takes its bits from the hash of a key. The lowest ones choose the entry.
+FINGERPRINT_SLOT_SHIFT, SHARED_SAMPLE_SHIFT, MISS_SAMPLE_SHIFT = 32, 52, 58
 
 
 @inlined
@@ -126,11 +131,13 @@ def review_memo(context, record, entry_bytes):
 @inlined
 def sample_miss(context, record, entry_bytes, hashed):
     """Notes whether a key that has missed did so before."""
-    if hashed >> 58 & SAMPLING - 1 == 0:
+    if hashed >> MISS_SAMPLE_SHIFT & SAMPLING - 1 == 0:
         size = load(record, fields.MASK) + entry_bytes
         fingerprints = context + load(record, fields.TABLE) + size
-        slot = hashed >> 32 & size // (entry_bytes * ENTRIES_PER_FINGERPRINT) - 1
-        if get32(fingerprints, slot) == hashed & fields.ID_MASK:
+        slot = (
+            hashed >> FINGERPRINT_SLOT_SHIFT & size // (entry_bytes * ENTRIES_PER_FINGERPRINT) - 1
+        )
+        if get32(fingerprints, slot) == lower_id(hashed):
             store(record, fields.REPEATED, load(record, fields.REPEATED) + 1)
         put32(fingerprints, slot, hashed)
 
@@ -153,22 +160,27 @@ def choose_shared_entry(context, record, unit, hashed):
     A sample of the keys is always looked up, which shows when that begins to pay.
     """
     entries = load(context, fields.SHARED_ENTRIES)
-    if entries == 0 or (load(record, fields.CREDIT) < 0 and hashed >> 52 & SAMPLING - 1):
+    is_left_out = hashed >> SHARED_SAMPLE_SHIFT & SAMPLING - 1
+    if entries == 0 or (load(record, fields.CREDIT) < 0 and is_left_out):
         return np.int64(0)
-    slot = (hash_words(hashed, unit) & fields.ID_MASK) * entries >> 32
+    slot = lower_id(hash_words(hashed, unit)) * entries >> fields.ID_BITS  # below `entries`
     return load(context, fields.SHARED_MEMO) + fields.SHARED_ENTRY_BYTES * slot
 
 
 @inlined
 def read_shared(entry, record, unit, key):
-    """The value for a key; 0 if the entry has none."""
-    stamp = acquire(entry, 0)
-    last = acquire(entry, 4)
-    different = (stamp & 2 * WRITING - 1 ^ unit) | (last & fields.ID_MASK ^ key[3])
-    different |= acquire(entry, 1) ^ key[0]
-    different |= acquire(entry, 2) ^ key[1]
-    different |= acquire(entry, 3) ^ key[2]
-    different |= acquire(entry, 0) ^ stamp
+    """The value for a key; 0 if the entry has none.
+
+    It takes no lock. If the stamp has no WRITING and is the same before and after, the words
+    between are those of one write.
+    """
+    stamp = acquire(entry, STAMP)
+    last = acquire(entry, SHARED_RESULT)
+    different = (stamp & ONE_WRITE - 1 ^ unit) | (lower_id(last) ^ key[3])
+    different |= acquire(entry, SHARED_KEYS) ^ key[0]
+    different |= acquire(entry, SHARED_KEYS + 1) ^ key[1]
+    different |= acquire(entry, SHARED_KEYS + 2) ^ key[2]
+    different |= acquire(entry, STAMP) ^ stamp
     if load(record, fields.COST):
         saved = (0 if different else load(record, fields.COST)) - SHARED_NANOSECONDS
         store(
@@ -182,10 +194,10 @@ def read_shared(entry, record, unit, key):
 @inlined
 def write_shared(entry, unit, key, value):
     """Gives up if another thread is writing."""
-    stamp = acquire(entry, 0) & ~WRITING
-    if compare_and_swap(entry, 0, stamp, stamp | WRITING) == stamp:
-        release(entry, 1, key[0])
-        release(entry, 2, key[1])
-        release(entry, 3, key[2])
-        release(entry, 4, key[3] | value << 32)
-        release(entry, 0, (stamp & -WRITING) + 2 * WRITING | unit)
+    stamp = acquire(entry, STAMP) & ~WRITING
+    if compare_and_swap(entry, STAMP, stamp, stamp | WRITING) == stamp:
+        release(entry, SHARED_KEYS, key[0])
+        release(entry, SHARED_KEYS + 1, key[1])
+        release(entry, SHARED_KEYS + 2, key[2])
+        release(entry, SHARED_RESULT, pack_ids(key[3], value))
+        release(entry, STAMP, (stamp & -WRITING) + ONE_WRITE | unit)

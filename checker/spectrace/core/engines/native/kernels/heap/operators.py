@@ -34,18 +34,29 @@ from .symmetry import canonicalise
 from .values import (
     any_number,
     are_comparable,
+    are_sets,
+    are_small,
     class_of,
+    count_ids,
+    count_pushed,
     domain_of,
     from_number,
+    has_pushed_all,
+    id_at,
     is_function,
+    is_object,
     is_sequence,
     is_set,
+    is_small,
     is_string,
     items_of,
     length_of,
+    offset_of,
+    padded_bytes,
     push_id,
     raise_doubt,
     scan,
+    skip_ids,
     to_number,
 )
 
@@ -55,11 +66,14 @@ TERNARY = "int64(int64, int64, int64, int64)"
 
 # Tags in the cache end with the bits 10. `replace` uses those that end with 00, `subsequence` the
 # odd ones. `select` uses a string or, with a set, a number.
+# So no two operators share a key: the lowest byte of a string is below that of every tag here, and
+# `select` and `subsequence` use different caches.
 TAGS = [np.int64(4 * number + 2) for number in range(4, 17)]
 INTERVAL, INSERT, REMOVE, UNION, INTERSECTION, DIFFERENCE, APPEND = TAGS[:7]
 CONCATENATE, SINGLETON, OVERRIDE, POWERSET, FUNCTIONS, PAIR = TAGS[7:]
 STRICT = np.int64(0)
 MAX_MASK_BITS = 61
+UNDECIDED = 1  # a bit that `select` sets in the id of a set
 
 
 @kernel(BINARY)
@@ -78,9 +92,8 @@ def check_pair(context, left, right):
 def check_absent(context, elements, value):
     """The same for a set or function, and the elements of a nonempty set that does not have it."""
     least = get32(items_of(context, elements), 0)
-    if least & 3 == 0 and length_of(context, value) < length_of(
-        context, least
-    ):  # it has no other neighbour
+    # Objects of a class are ordered by length first, so a shorter one has no other neighbour.
+    if is_object(least) and length_of(context, value) < length_of(context, least):
         compare(context, least, value)
     else:
         check_comparable(context, elements, value)
@@ -110,24 +123,24 @@ def index_objects(context, end):
     offset = load(heap, fields.TOP)
     while offset < end:
         address = heap + offset
-        if get32(address, 0) == 0:  # padding
+        if get32(address, fields.HEADER) == 0:  # padding
             offset += 8
             continue
-        value = offset >> 1
+        value = id_at(offset)
         n = length_of(context, value)
         domain = domain_of(context, value) if is_function(value) else NO_DOMAIN
-        if offset + fields.ITEMS + 4 * n > end or domain >= value or not is_set(domain):
+        if skip_ids(offset + fields.ITEMS, n) > end or domain >= value or not is_set(domain):
             return 0
         if is_function(value) and length_of(context, domain) != n:
             return 0
         for position in range(n):
             part = get32(address + fields.ITEMS, position)
-            if part & 3 == 0 and part >= value:
+            if is_object(part) and part >= value:
                 return 0
         if not register_object(heap, value, hash_items(address + fields.ITEMS, n, domain)):
             store(heap, fields.FULL, 1)
             return 0
-        offset += fields.ITEMS + (4 * n + 7 & -8)
+        offset += fields.ITEMS + padded_bytes(n)
     store(heap, fields.TOP, end)
     return 1
 
@@ -154,7 +167,8 @@ def make_set(context, first, is_lenient):
 @kernel(BINARY)
 def make_subset(context, first, whole):
     """The set of some elements of `whole`, which are on the stack in their order."""
-    if is_set(whole) and load(context, fields.STACK) - first == 4 * length_of(context, whole):
+    # A subset of the same size is the set itself.
+    if is_set(whole) and has_pushed_all(context, first, whole):
         store(context, fields.STACK, first)
         return whole
     return intern(context, first, NO_DOMAIN)
@@ -197,7 +211,7 @@ def insert_element(context, elements, value):
     first = load(context, fields.STACK)
     push_items(context, items, smaller)
     push_id(context, value)
-    push_items(context, items + 4 * smaller, n - smaller)
+    push_items(context, skip_ids(items, smaller), n - smaller)
     return write_cache(context, entry, elements, value, INSERT, intern(context, first, NO_DOMAIN))
 
 
@@ -223,13 +237,13 @@ def remove(context, elements, value):
     items = items_of(context, elements)
     first = load(context, fields.STACK)
     push_items(context, items, position)
-    push_items(context, items + 4 * (position + 1), length_of(context, elements) - position - 1)
+    push_items(context, skip_ids(items, position + 1), length_of(context, elements) - position - 1)
     return write_cache(context, entry, elements, value, REMOVE, intern(context, first, NO_DOMAIN))
 
 
 @called
 def unite(context, left, right):
-    if not is_set(left | right):
+    if not are_sets(left, right):
         return raise_doubt(context)
     if length_of(context, left) < length_of(context, right):
         left, right = right, left
@@ -244,12 +258,12 @@ def unite(context, left, right):
     if length_of(context, left) > fields.MAX_ITEMS:
         return raise_doubt(context)
     first = load(context, fields.STACK)
-    left_end = items_of(context, left) + 4 * length_of(context, left)
-    right_end = items_of(context, right) + 4 * length_of(context, right)
+    left_end = skip_ids(items_of(context, left), length_of(context, left))
+    right_end = skip_ids(items_of(context, right), length_of(context, right))
     end = merge_items(
         context, items_of(context, left), left_end, items_of(context, right), right_end, first
     )
-    result = intern_distinct(context, first, first, (end - first) >> 2)
+    result = intern_distinct(context, first, first, count_ids(first, end))
     return write_cache(context, entry, left, right, UNION, result)
 
 
@@ -265,7 +279,7 @@ def select_elements(context, left, right, tag):
     result = read_cache(entry, left, right, tag)
     if result:
         return result
-    if not is_set(left | right):
+    if not are_sets(left, right):
         return raise_doubt(context)
     first = load(context, fields.STACK)
     for position in range(length_of(context, left)):
@@ -290,7 +304,7 @@ def difference(context, left, right):
 
 @kernel(BINARY)
 def is_subset(context, left, right):
-    if not is_set(left | right):
+    if not are_sets(left, right):
         return raise_doubt(context)
     for position in range(length_of(context, left)):
         value = get32(items_of(context, left), position)
@@ -322,11 +336,11 @@ def can_compare(context, left, right):
 def select(context, elements, field, wanted, is_chained):
     """The elements whose field has the wanted value. It never raises a doubt.
 
-    If that test fails for some element, the result is the whole set with its lowest bit set, which
+    If that test fails for some element, the result is the whole set with the bit UNDECIDED, which
     a selection that `is_chained` to this one leaves as it is. The result is 0 for what is no set.
     """
     if not is_set(elements) or elements == 0:
-        return elements if elements & 7 == 1 and is_chained else 0
+        return elements if elements & fields.KIND_BITS == UNDECIDED and is_chained else 0
     if length_of(context, elements) == 0:
         return elements
     entry = cache_entry(context, elements, wanted, field)
@@ -343,25 +357,25 @@ def select(context, elements, field, wanted, is_chained):
     kept = np.int64(0)
     for index in range(n):
         element = get32(items, index)
-        address = heap + 2 * element
+        address = heap + offset_of(element)
         if not is_function(element):
             position = -1
-        elif get32(address, 1) != domain:
-            domain = get32(address, 1)
+        elif get32(address, fields.DOMAIN) != domain:  # equal domains have the same position
+            domain = get32(address, fields.DOMAIN)
             position = find_field(context, domain, field)
         value = get32(address + fields.ITEMS, position) if position >= 0 else 0
         if (
             value == 0
             or wanted == 0
             or not are_comparable(class_of(value), wanted_class)
-            or (wanted & 3 == 0 and not can_compare(context, value, wanted))
+            or (is_object(wanted) and not can_compare(context, value, wanted))
         ):
-            return write_cache(context, entry, elements, wanted, field, elements | 1)
-        put32(first, kept, element)
+            return write_cache(context, entry, elements, wanted, field, elements | UNDECIDED)
+        put32(first, kept, element)  # without a branch: the next overwrites it unless it is kept
         kept += np.int64(value == wanted)
     if kept == n:
         return write_cache(context, entry, elements, wanted, field, elements)
-    store(context, fields.STACK, first + 4 * kept)
+    store(context, fields.STACK, skip_ids(first, kept))
     return write_cache(context, entry, elements, wanted, field, intern(context, first, NO_DOMAIN))
 
 
@@ -373,7 +387,10 @@ def flatten(context, sets):
     first = load(context, fields.STACK)
     for position in range(length_of(context, sets)):
         part = get32(items_of(context, sets), position)
-        if not is_set(part) or load(context, fields.STACK) - first > 4 * fields.MAX_ITEMS:
+        if (
+            not is_set(part)
+            or load(context, fields.STACK) - first > fields.ID_BYTES * fields.MAX_ITEMS
+        ):
             store(context, fields.STACK, first)
             return raise_doubt(context)
         push_items(context, items_of(context, part), length_of(context, part))
@@ -399,7 +416,7 @@ def powerset(context, elements):
 
 @kernel(BINARY)
 def subsets_of_size(context, size, elements):
-    if size & 1 == 0 or not is_set(elements) or length_of(context, elements) > MAX_MASK_BITS:
+    if not is_small(size) or not is_set(elements) or length_of(context, elements) > MAX_MASK_BITS:
         return raise_doubt(context)
     n = length_of(context, elements)
     first = load(context, fields.STACK)
@@ -424,7 +441,7 @@ def function_set(context, domain, choices):
     result = read_cache(entry, domain, choices, FUNCTIONS)
     if result:
         return result
-    if not is_set(domain | choices):
+    if not are_sets(domain, choices):
         return raise_doubt(context)
     first = load(context, fields.STACK)
     for _ in range(length_of(context, domain)):
@@ -452,7 +469,7 @@ def make_function(context, first, domain):
 
 @called
 def intern_sequence(context, first):
-    n = (load(context, fields.STACK) - first) >> 2
+    n = count_pushed(context, first)
     return intern_function(context, first, make_interval(context, from_number(1), from_number(n)))
 
 
@@ -479,7 +496,7 @@ def replace(context, function, position, value):
     items = items_of(context, function)
     if get32(items, position) == value:
         return function
-    tag = position << 2
+    tag = position << 2  # ends with the bits 00; see TAGS
     entry = quick_entry(context, function, value, tag)
     result = read_cache(entry, function, value, tag)
     if result:
@@ -586,9 +603,9 @@ def concatenate(context, left, right):
 
 @kernel(TERNARY)
 def subsequence(context, sequence, low, high):
-    if low & high & 1 and is_string(sequence):
+    if are_small(low, high) and is_string(sequence):
         return cut_string(context, sequence, to_number(low), to_number(high))
-    if low & high & 1 == 0 or not is_function(sequence):
+    if not are_small(low, high) or not is_function(sequence):
         return raise_doubt(context)
     entry = quick_entry(context, sequence, low, high)
     result = read_cache(entry, sequence, low, high)
@@ -601,7 +618,7 @@ def subsequence(context, sequence, low, high):
     if n > 0:
         if to_number(low) < 1 or to_number(high) > length_of(context, sequence):
             return raise_doubt(context)
-        push_items(context, items_of(context, sequence) + 4 * (to_number(low) - 1), n)
+        push_items(context, skip_ids(items_of(context, sequence), to_number(low) - 1), n)
     return write_cache(context, entry, sequence, low, high, intern_sequence(context, first))
 
 

@@ -19,13 +19,13 @@ from .heap_fields import (
     STRING,
     TRUE,
 )
-from .values import any_number, class_of, raise_doubt
+from .values import any_number, class_of, is_small, raise_doubt, skip_ids
 
 
 @inlined
 def find_word(key):
-    word = fields.FIRST_REGISTER + (key if key & 1 else 2 * (key >> RANK_SHIFT))
-    is_key = key & 1 != 0 or class_of(key) == STRING
+    word = fields.FIRST_REGISTER + (key if is_small(key) else 2 * (key >> RANK_SHIFT))
+    is_key = is_small(key) or class_of(key) == STRING
     return word if is_key and word < fields.LOG else fields.NO_REGISTER
 
 
@@ -42,7 +42,7 @@ def append_to_log(bank, word):
 def may_set_register(context, key):
     """The reference evaluator decides which strings are names of registers."""
     word = find_word(key)
-    is_numbered = key & 1 != 0 and word != fields.NO_REGISTER
+    is_numbered = is_small(key) and word != fields.NO_REGISTER
     return 1 if is_numbered else load(load(context, fields.BANK), word)
 
 
@@ -110,7 +110,7 @@ def begin_shuffle(context, size):
     first = load(context, STACK)
     for position in range(size):
         put32(first, position, position)
-    store(context, STACK, first + 4 * size)
+    store(context, STACK, skip_ids(first, size))
     return first
 
 

@@ -18,16 +18,21 @@ from .values import (
     any_number,
     class_of,
     content_of,
+    count_ids,
+    count_pushed,
     domain_of,
     from_number,
+    is_atom,
     is_function,
     is_sequence,
     is_string,
     items_of,
     length_of,
     operate,
+    pack_ids,
     push_id,
     raise_doubt,
+    to_unsigned,
 )
 
 
@@ -50,6 +55,7 @@ TLA, JSON = np.int64(0), np.int64(1)
 ESCAPED = pack(*'"\\\n\t\r\f')
 ESCAPES = pack(*'"\\ntrf')
 MAX_ASCII = 127
+LOWER_CASE_BIT = 32
 CRC_POLYNOMIAL = 0xEDB88320  # that of zlib.crc32
 
 
@@ -79,7 +85,7 @@ def calculate_any(context, flagged, left_id, right_id):
     if result != np.int32(result):
         return raise_doubt(context)
     if flagged & fields.INTERMEDIATE and abs(result) > fields.MAX_NUMBER:
-        return result << 32 | fields.BIG_NUMBER
+        return pack_ids(fields.BIG_NUMBER, result)  # no id; `any_number` reads it
     return intern_number(context, result)
 
 
@@ -129,7 +135,7 @@ def is_identifier(context, string):
     start = np.int64(0)
     for position in range(count):
         character = get32(characters, position)
-        if LOWER_A <= character | 32 <= LOWER_Z:
+        if LOWER_A <= character | LOWER_CASE_BIT <= LOWER_Z:
             has_letter = True
         elif not (ZERO <= character <= NINE or character == UNDERSCORE):
             return False
@@ -157,8 +163,8 @@ def choose_notation(context, value, is_json):
 def quote_text(context, first):
     """Turns the text from this address on into a string literal."""
     quoted = load(context, fields.STACK)
-    push_characters(context, first, quoted - first >> 2, QUOTE)
-    count = load(context, fields.STACK) - quoted >> 2
+    push_characters(context, first, count_ids(first, quoted), QUOTE)
+    count = count_pushed(context, quoted)
     store(context, fields.STACK, first)
     for position in range(count):
         push_id(context, get32(quoted, position))
@@ -173,7 +179,7 @@ def push_text(context, value, is_json):
         push_digits(context, any_number(context, value))
     elif class_of(value) == fields.BOOLEAN:
         push_packed(context, BOOLEANS[2 * is_json + (value == fields.TRUE)])
-    elif value & 2:
+    elif is_atom(value):  # a string or a model value, which only JSON quotes
         push_name(context, value, QUOTE * (is_json | is_string(value)))
     else:
         opening, separator, arrow, closing = choose_notation(context, value, is_json)
@@ -211,7 +217,7 @@ def hash_value(context, value):
     first = load(context, fields.STACK)
     push_text(context, alphabetise(context, value), TLA)
     checksum = np.int64(fields.ID_MASK)
-    for position in range(load(context, fields.STACK) - first >> 2):
+    for position in range(count_pushed(context, first)):
         if get32(first, position) > MAX_ASCII:
             raise_doubt(context)
         checksum ^= get32(first, position)
@@ -237,7 +243,7 @@ def push_code_points(context, string):
 def join_code_points(context, sequence):
     first = load(context, fields.STACK)
     for position in range(0 if load(context, fields.STATUS) else length_of(context, sequence)):
-        push_id(context, get32(items_of(context, sequence), position) >> 1)
+        push_id(context, to_unsigned(get32(items_of(context, sequence), position)))
     return intern_string(context, first)
 
 
@@ -245,7 +251,7 @@ def join_code_points(context, sequence):
 def to_json(context, value):
     first = load(context, fields.STACK)
     push_text(context, value, JSON)
-    for position in range(load(context, fields.STACK) - first >> 2):
+    for position in range(count_pushed(context, first)):
         if get32(first, position) < SPACE:  # JSON has more escapes than TLA+
             raise_doubt(context)
     return intern_string(context, first)

@@ -48,8 +48,8 @@ def record_edge(own, position, target, state):
     words = load(own, fields.EDGE_WORDS)
     if words:
         record = load(own, fields.EDGES) + 8 * words * position
-        put32(record, 0, load(load(own, fields.SEARCH), k.SOURCE))
-        put32(record, 1, target)
+        put32(record, fields.EDGE_SOURCE, load(load(own, fields.SEARCH), k.SOURCE))
+        put32(record, fields.EDGE_TARGET, target)
         copy(state, record + 8, words - 1)
 
 
@@ -165,7 +165,7 @@ def finish_expansion(search, context, own):
     """Counts its steps. Returns an ending, or 0 if the search goes on."""
     generated, fired = load(context, h.GENERATED), load(context, h.FIRED)
     publish_statistics(context, own)
-    store(own, fields.OLD_DIAMETER, load(own, fields.VALUES + 3))
+    store(own, fields.OLD_DIAMETER, load(own, fields.VALUES + fields.DIAMETER))
     add(own, fields.OLD_GENERATED, generated + load(fired, 0) * (search[k.SOURCE] >= 0))
     search[k.BUDGET] -= 1 + generated
     ending = load(own, fields.ENDING)

@@ -3,6 +3,7 @@
 from itertools import count
 
 STATISTICS = ("generated", "distinct", "queue", "diameter")
+DIAMETER = STATISTICS.index("diameter")
 VALUES = 0  # what `TLCGet` now gives for each of these
 REGISTERS = 4  # the word of each in the bank; 0 if the spec does not read it
 
@@ -19,6 +20,8 @@ EDGES = next(_index)  # the address of the next record: a source, a target, and 
 EDGE_WORDS = next(_index)  # the size of a record; 0 if none are wanted
 ENDING = next(_index)  # why the search has ended, or 0
 SIZE = next(_index)
+
+EDGE_SOURCE, EDGE_TARGET = range(2)  # the first words of a record, of 32 bits each
 
 ENDINGS = (None, "done", "exit", "depth", "states", "predicate", "step", "fault", "deadlock")
 DONE, EXIT, DEPTH, STATES, PREDICATE, STEP, FAULT, DEADLOCK = range(1, len(ENDINGS))

@@ -31,12 +31,19 @@ from .values import (
     element_class,
     hash_words,
     is_function,
+    is_object,
     items_of,
     length_of,
+    lower_id,
+    pack_ids,
     push_id,
+    skip_ids,
     upper_id,
 )
 
+DIGIT_BITS = 7  # of a token in each of its bytes
+CONTINUED = 1 << DIGIT_BITS  # set in all of them but the last
+# the bits of the token of an object, as in the table above
 INLINE = 4
 HAS_DOMAIN = 8
 LENGTH_SHIFT = 4
@@ -111,9 +118,8 @@ def has_room(dictionary, shape, size):
 @called
 def enter_object(context, dictionary, shape, start, size):
     """The number of the entry with these bytes, which is added if there is room; else 0."""
-    may_add = has_room(
-        dictionary, shape, size
-    )  # first, as another thread may give the last room to it
+    # This comes first, as another thread may give the last room to the same object.
+    may_add = has_room(dictionary, shape, size)
     number = find_slot(dictionary, start, size)[0]
     if number or not may_add:
         return number
@@ -136,11 +142,17 @@ def enter_object(context, dictionary, shape, start, size):
 
 
 @inlined
+def is_own_token(value):
+    """Is this id its own token? The other tokens look like the ids of objects."""
+    return not is_object(value) or value == 0
+
+
+@inlined
 def write_token(token, out):
-    while token >= 128:
-        put_byte(out, token | 128)
+    while token >= CONTINUED:
+        put_byte(out, token | CONTINUED)
         out += 1
-        token >>= 7
+        token >>= DIGIT_BITS
     put_byte(out, token)
     return out + 1
 
@@ -160,11 +172,11 @@ def write_values(context, dictionary, ids, n, out, end):
         if out >= end:
             break
         value = get32(ids, position)
-        if value & 3 or value == 0:
+        if is_own_token(value):
             out = write_token(value, out)
             continue
         cached = acquire(token_slot(dictionary, value), 0)
-        if cached & heap_fields.ID_MASK == value:
+        if lower_id(cached) == value:
             out = write_token(upper_id(cached), out)
             continue
         start = out
@@ -172,7 +184,12 @@ def write_values(context, dictionary, ids, n, out, end):
         domains = np.int64(is_function(value))  # it precedes the items
         out = write_token(length << LENGTH_SHIFT | HAS_DOMAIN * domains | INLINE, out)
         out = write_values(
-            context, dictionary, items_of(context, value) - 4 * domains, length + domains, out, end
+            context,
+            dictionary,
+            skip_ids(items_of(context, value), -domains),
+            length + domains,
+            out,
+            end,
         )
         if out < end and out - start <= MAX_ENTRY_BYTES:
             token = (
@@ -180,7 +197,7 @@ def write_values(context, dictionary, ids, n, out, end):
                 << ENTRY_SHIFT
             )
             if token:
-                release(token_slot(dictionary, value), 0, token << 32 | value)
+                release(token_slot(dictionary, value), 0, pack_ids(value, token))
                 out = write_token(token, start)
     return out
 
@@ -204,21 +221,21 @@ def push_values(context, dictionary, at, n):
     for _ in range(n):
         token = np.int64(0)
         shift = 0
-        while get_byte(at) >= 128:
-            token |= (get_byte(at) & 127) << shift
-            shift += 7
+        while get_byte(at) >= CONTINUED:
+            token |= (get_byte(at) & CONTINUED - 1) << shift
+            shift += DIGIT_BITS
             at += 1
         token |= get_byte(at) << shift
         at += 1
         top = load(context, heap_fields.STACK)
-        if token & 3 or token == 0:
+        if is_own_token(token):
             push_id(context, token)
         elif token & INLINE:
             domains = np.int64(token & HAS_DOMAIN != 0)
             at = push_values(context, dictionary, at, (token >> LENGTH_SHIFT) + domains)
             value = np.int64(0)
             if load(context, heap_fields.STATUS) == 0:
-                value = intern(context, top + 4 * domains, get32(top, 0) * domains)
+                value = intern(context, skip_ids(top, domains), get32(top, 0) * domains)
             store(context, heap_fields.STACK, top)
             push_id(context, value)
         else:
@@ -230,9 +247,8 @@ def push_values(context, dictionary, at, n):
                 entry = load(dictionary, fields.DATA) + get32(
                     load(dictionary, fields.OFFSETS), number
                 )
-                push_values(
-                    context, dictionary, entry + 1, np.int64(1)
-                )  # Numba cannot recurse with a literal
+                # Numba cannot recurse with a literal.
+                push_values(context, dictionary, entry + 1, np.int64(1))
                 release(load(dictionary, fields.IDS), number, get32(top, 0))
     return at
 
@@ -250,7 +266,7 @@ def read_rows(context, dictionary, at, rows, with_keys):
         store(context, heap_fields.STACK, top)
         if load(context, heap_fields.STATUS):
             break
-        copy_bytes(top, row + 8 * key_words, 4 * n)
+        copy_bytes(top, row + 8 * key_words, heap_fields.ID_BYTES * n)
         if with_keys and key_words:
             write_key(context, row + 8 * key_words, row)
     return load(context, heap_fields.STATUS)

@@ -24,10 +24,20 @@ from .memos import (
     sample_miss,
     write_shared,
 )
-from .values import from_number, hash_four_words, hash_words, memo_entry, unit_record
+from .values import (
+    count_pushed,
+    from_number,
+    hash_four_words,
+    hash_words,
+    is_object,
+    memo_entry,
+    offset_of,
+    unit_record,
+)
 
 MIN_PAGE_BYTES = 1 << 12
 CACHE_LINE = 64
+ONE_LEVEL = 2  # the difference between the ids of consecutive small numbers
 
 
 # units
@@ -83,6 +93,19 @@ def compute_constant(context, unit):
     return value
 
 
+@inlined
+def fill_memo_entry(entry, words, key, value):
+    """Copies the words of the key. The value fills the upper half of the last, which is free."""
+    if words == fields.RECALL7_WORDS:
+        store(entry, 1, key[1])
+        store(entry, 2, key[2])
+        store(entry, 3, key[3])
+    else:
+        store(entry, words - 1, key[1])  # the next store overwrites it if there is one word
+    store(entry, 0, key[0])
+    put32(entry, 2 * words - 1, value)
+
+
 @kernel("int64(int64, int64, int64, int64, int64, int64, int64)")
 def remember(context, unit, words, first, second, third, fourth):
     """Runs a unit, and enters its value into its memo under a key of this many words."""
@@ -96,7 +119,9 @@ def remember(context, unit, words, first, second, third, fourth):
         started = 2 * read_clock(context) - before  # so the time of one reading does not count
     key = first, second, third, fourth
     hashed = (
-        hash_four_words(first, second, third, fourth) if words == 4 else hash_words(first, second)
+        hash_four_words(first, second, third, fourth)
+        if words == fields.RECALL7_WORDS
+        else hash_words(first, second)
     )
     shared = choose_shared_entry(context, record, unit, hashed)
     known = read_shared(shared, record, unit, key) if shared else 0
@@ -114,15 +139,7 @@ def remember(context, unit, words, first, second, third, fourth):
             return value
     if load(record, fields.MASK):
         sample_miss(context, record, 8 * words, hashed)
-    entry = memo_entry(context, record, hashed)
-    if words == 4:
-        store(entry, 1, second)
-        store(entry, 2, third)
-        store(entry, 3, fourth)
-    else:
-        store(entry, words - 1, second)
-    store(entry, 0, first)
-    put32(entry, 2 * words - 1, value)
+    fill_memo_entry(memo_entry(context, record, hashed), words, key, value)
     return value
 
 
@@ -179,7 +196,7 @@ def write_key(context, state, row):
         use_states(context, state, load(context, fields.SPARE))
         state = load(context, fields.STACK)
         call_unit(context, view)
-        n = (load(context, fields.STACK) - state) >> 2 if load(context, fields.STATUS) == 0 else 0
+        n = count_pushed(context, state) if load(context, fields.STATUS) == 0 else 0
         store(context, fields.STACK, state)
     store(row, load(heap, fields.KEY_WORDS) - 1, 0)
     for index in range(n):
@@ -215,6 +232,7 @@ def emit(context):
     fired = load(context, fields.FIRED)
     store(context, fields.GENERATED, load(context, fields.GENERATED) + weight)
     store(fired, load(context, fields.ACTION), load(fired, load(context, fields.ACTION)) + weight)
+    # A stuttering step leads to its source, which is stored and checked already.
     may_skip = source != 0 and load(heap, fields.SKIPS_STUTTERING) != 0
     if may_skip and not differ(source, state, load(heap, fields.STATE_WORDS)):
         if (
@@ -237,6 +255,7 @@ def emit(context):
         store(context, fields.CUT, load(context, fields.CUT) + weight)
     if load(context, fields.UNCHECKED) == 0 and load(context, fields.VIOLATED) == 0:
         use_states(context, state, spare)
+        # A state inside the constraints has a row, for which the search calls `screen`.
         is_correct = is_inside or holds(context, load(heap, fields.INVARIANT))
         if source:
             use_states(context, source, state)
@@ -270,7 +289,7 @@ def restart(context):
         use_states(context, state, load(context, fields.SPARE))
     if load(heap, fields.HAS_LEVEL):
         n = load(heap, fields.VARIABLES)
-        put32(state, n, get32(source, n) + 2 if source else from_number(1))
+        put32(state, n, get32(source, n) + ONE_LEVEL if source else from_number(1))
     store(context, fields.WEIGHT, 1)
     store(context, fields.ACTION, 0)
     store(context, fields.ROWS, 0)
@@ -324,7 +343,7 @@ def prefetch_values(context, row):
     if (following + state_bytes ^ row) < MIN_PAGE_BYTES:  # or it may not be readable
         for index in range(load(heap, fields.VARIABLES)):
             value = get32(following, index)
-            address = heap + 2 * (0 if value & 3 else value)
+            address = heap + offset_of(value if is_object(value) else 0)
             prefetch(address)
             prefetch(address + CACHE_LINE - 8)
 
@@ -333,7 +352,7 @@ def prefetch_values(context, row):
 def successors(row, out, cap, stats, event, memo):
     """`Kernel.successors` of the search. It takes no steps after an error, as errors are slow."""
     context = load(memo, fields.MEMO_CONTEXT)
-    store(memo, 0, 0)
+    store(memo, fields.MEMO_EXTRA_STEPS, 0)
     prefetch_values(context, row)
     if load(context, fields.REPORTED) & fields.ERROR_EVENT or not generate(context, row, out, cap):
         store(event, events.NO_DEADLOCK, 1)
@@ -342,7 +361,11 @@ def successors(row, out, cap, stats, event, memo):
     rows = load(context, fields.ROWS)
     if rows > cap:
         return rows
-    store(memo, 0, load(context, fields.GENERATED) - load(context, fields.CUT) - rows)
+    store(
+        memo,
+        fields.MEMO_EXTRA_STEPS,
+        load(context, fields.GENERATED) - load(context, fields.CUT) - rows,
+    )
     store(event, events.CUT, load(event, events.CUT) + load(context, fields.CUT))
     for action in range(load(load(context, fields.HEAP), fields.ACTIONS)):
         store(stats, action, load(stats, action) + load(load(context, fields.FIRED), action))
@@ -386,7 +409,7 @@ def collect_edges(context, search, buffer, first, ends, targets, arrivals):
 
     Returns how many states are done.
 
-    p: the fields of the search.
+    search: the fields of the search.
     buffer: for the successors of one state.
     arrivals: 0, or the address of an array that gets the successor of each edge. Under a view,
         that may differ from the state that is stored for its target.

@@ -1,7 +1,7 @@
 """Interns sets and functions, and orders values as TLC does.
 
 All threads share the heap. Objects never change, and a hash table finds them; its entries are
-(hash << 32 | id). Its shards have a lock each, and move to the next larger table one by one.
+pack_ids(id, hash). Its shards have a lock each, and move to the next larger table one by one.
 Readers take no lock. A reader that misses takes the lock and looks again, so it does no harm that a
 replaced table reads as empty. Each thread adds objects to a block of its own.
 
@@ -30,17 +30,28 @@ from .values import (
     OTHER_SEED,
     any_number,
     are_comparable,
+    are_small,
+    cache_offset,
     class_of,
+    count_pushed,
     domain_of,
     element_class,
     from_number,
     hash_words,
     have_clashing_domains,
+    id_at,
+    is_atom,
     is_function,
+    is_object,
     items_of,
     length_of,
+    lower_id,
+    offset_of,
+    pack_ids,
+    padded_bytes,
     raise_doubt,
     scan,
+    skip_ids,
     to_number,
     upper_id,
 )
@@ -49,6 +60,7 @@ MAX_SCANNED = 128  # in larger sets a binary search is faster
 MAX_INSERTION_SORT = 12
 WRITE_AHEAD = 256  # bytes of the heap to fetch before objects are added there
 BLOCK_BYTES = 1 << 12
+SHARD_OBJECTS = 0  # the word of the record of a shard that counts its objects
 MIN_RELEASED_BITS = 13  # smaller tables may share a page
 
 # the order of the kinds of values
@@ -61,7 +73,7 @@ MODEL_VALUES, BOOLEANS, NUMBERS, STRINGS, FUNCTIONS, SETS = range(6)
 @inlined
 def hash_items(first, n, domain):
     """A hash of 32 bits."""
-    hashed = np.uint64(domain | n << 32) ^ SEED
+    hashed = np.uint64(pack_ids(domain, n)) ^ SEED
     at = np.int64(0)
     while at + 4 <= n:
         hashed = fold_multiply(get_pair(first, at) ^ OTHER_SEED, get_pair(first, at + 2) ^ hashed)
@@ -77,7 +89,7 @@ def first_difference(left, right, n):
     """The first position at which two lists of `n` ids differ; `n` or more if there is none."""
     start = np.int64(0)
     while True:
-        different = differ_ids(left + 4 * start, right + 4 * start)
+        different = differ_ids(skip_ids(left, start), skip_ids(right, start))
         if different:
             return start + lowest_bit(different)
         start += SCAN_IDS
@@ -87,7 +99,7 @@ def first_difference(left, right, n):
 
 @inlined
 def shard_of(hashed):
-    return hashed >> 32 - fields.LOG_SHARDS
+    return hashed >> fields.ID_BITS - fields.LOG_SHARDS
 
 
 @inlined
@@ -101,12 +113,12 @@ def shard_record(heap, shard):
 
 
 @inlined
-def is_object(heap, value, first, n, domain):
+def has_content(heap, value, first, n, domain):
     """Does an id name the object with these items and this domain (0 for a set)?"""
-    address = heap + 2 * value
+    address = heap + offset_of(value)
     return (
-        get32(address, 0) >> fields.LENGTH_SHIFT == n
-        and (get32(address, 1) if is_function(value) else 0) == domain
+        get32(address, fields.HEADER) >> fields.LENGTH_SHIFT == n
+        and (get32(address, fields.DOMAIN) if is_function(value) else 0) == domain
         and first_difference(address + fields.ITEMS, first, n) >= n
     )
 
@@ -122,8 +134,8 @@ def find_object(heap, first, n, domain, hashed):
         entry = acquire(table, slot)
         if entry == 0:
             return np.int64(0)
-        if upper_id(entry) == hashed and is_object(heap, entry & fields.ID_MASK, first, n, domain):
-            return entry & fields.ID_MASK
+        if upper_id(entry) == hashed and has_content(heap, lower_id(entry), first, n, domain):
+            return lower_id(entry)
         slot = (slot + 1) & mask
 
 
@@ -162,14 +174,14 @@ def register_object(heap, value, hashed):
     """
     shard = shard_of(hashed)
     bits = load(load(heap, fields.SHARD_BITS), shard)
-    objects = load(shard_record(heap, shard), 0) + 1
+    objects = load(shard_record(heap, shard), SHARD_OBJECTS) + 1
     if 2 * objects > 1 << bits - fields.LOG_SHARDS:
         if 16 << bits > load(heap, fields.LIMIT):
             return False
         grow_shard(heap, shard, bits)
         bits += 1
-    store(shard_record(heap, shard), 0, objects)
-    add_entry(table_address(heap, bits, shard), bits, hashed << 32 | value)
+    store(shard_record(heap, shard), SHARD_OBJECTS, objects)
+    add_entry(table_address(heap, bits, shard), bits, pack_ids(value, hashed))
     return True
 
 
@@ -183,6 +195,7 @@ def describe_set(first, n):
             common = own if common == fields.MODEL_VALUE else np.int64(fields.MIXED)
     if n == 0:
         return fields.SEQUENCE, common
+    # The items are sorted and distinct, so `n` numbers from 1 to n are all of 1..n.
     is_interval = get32(first, 0) == from_number(1) and get32(first, n - 1) == from_number(n)
     return (fields.SEQUENCE if is_interval and common == fields.NUMBER else 0), common
 
@@ -214,13 +227,13 @@ def allocate_shared(context, first, n, domain, size):
     newest = domain
     for position in range(n):
         part = get32(first, position)
-        newest = max(newest, 0 if part & 3 else part)
+        newest = max(newest, part if is_object(part) else 0)
     offset = align(load(context, fields.BLOCK_TOP), domain)
-    fits = offset + size <= load(context, fields.BLOCK_END) and load(
-        context, fields.BLOCK_EPOCH
-    ) == load(heap, fields.EPOCH)
+    fits = offset + size <= load(context, fields.BLOCK_END) and (
+        load(context, fields.BLOCK_EPOCH) == load(heap, fields.EPOCH)
+    )
     # An object must follow its parts, so that each prefix of the heap is complete.
-    if size > BLOCK_BYTES // 4 or (fits and 2 * newest > offset):
+    if size > BLOCK_BYTES // 4 or (fits and offset_of(newest) > offset):
         top = take_bytes(heap, size + 8)
         return align(top, domain) if top else top
     if not fits:
@@ -239,18 +252,18 @@ def write_object(heap, offset, first, n, domain, hashed):
     """Returns its id; 0 if the table is full."""
     address = heap + offset
     if domain:
-        flags = get32(heap + 2 * domain, 0) & fields.SEQUENCE
+        flags = get32(heap + offset_of(domain), fields.HEADER) & fields.SEQUENCE
         second = domain
     else:
         flags, second = describe_set(first, n)
-    put32(address, 0, n << fields.LENGTH_SHIFT | flags)
-    put32(address, 1, second)
+    put32(address, fields.HEADER, n << fields.LENGTH_SHIFT | flags)
+    put32(address, fields.DOMAIN, second)  # or ELEMENT_CLASS
     for position in range(n):
         put32(address + fields.ITEMS, position, get32(first, position))
     prefetch(address + WRITE_AHEAD)
-    if register_object(heap, offset >> 1, hashed):
-        return offset >> 1
-    for position in range(n + fields.ITEMS // 4):  # makes it padding again
+    if register_object(heap, id_at(offset), hashed):
+        return id_at(offset)
+    for position in range(n + fields.ITEMS // fields.ID_BYTES):  # makes it padding again
         put32(address, position, 0)
     return np.int64(0)
 
@@ -262,7 +275,7 @@ def add_object(context, first, n, domain, hashed):
         return np.int64(0)
     heap = load(context, fields.HEAP)
     value = np.int64(0)
-    size = fields.ITEMS + (4 * n + 7 & -8)
+    size = fields.ITEMS + padded_bytes(n)
     if load(heap, fields.IS_SHARED):
         mutex = shard_record(heap, shard_of(hashed)) + fields.MUTEX
         call_at(load(heap, fields.LOCK), mutex)
@@ -288,7 +301,7 @@ def add_object(context, first, n, domain, hashed):
 def intern(context, first, domain):
     """The id of the object on the stack: a sorted set, or the values for this domain."""
     heap = load(context, fields.HEAP)
-    n = (load(context, fields.STACK) - first) >> 2
+    n = count_pushed(context, first)
     store(context, fields.STACK, first)
     hashed = hash_items(first, n, domain)
     return find_object(heap, first, n, domain, hashed) or add_object(
@@ -298,10 +311,11 @@ def intern(context, first, domain):
 
 @inlined
 def push_items(context, items, n):
+    """It copies whole vectors. What it writes above the new top is not in use."""
     top = load(context, fields.STACK)
     for start in range(0, n, SCAN_IDS):
-        copy_ids(items + 4 * start, top + 4 * start)
-    store(context, fields.STACK, top + 4 * n)
+        copy_ids(skip_ids(items, start), skip_ids(top, start))
+    store(context, fields.STACK, skip_ids(top, n))
 
 
 # the cache of operators: each entry has two operands, a tag for the operator, and the result
@@ -309,34 +323,36 @@ def push_items(context, items, n):
 
 @inlined
 def cache_entry(context, left, right, tag):
-    return context + fields.CACHE + (hash_words(left | right << 32, tag) & fields.CACHE_BYTES - 16)
+    hashed = hash_words(pack_ids(left, right), tag)
+    return context + fields.CACHE + cache_offset(hashed, fields.CACHE_BYTES)
 
 
 @inlined
 def quick_entry(context, left, right, tag):
     """For an operator that is quick, so that only an entry in the processor's cache helps."""
-    return (
-        context
-        + fields.QUICK_CACHE
-        + (hash_words(left | right << 32, tag) & fields.QUICK_CACHE_BYTES - 16)
-    )
+    hashed = hash_words(pack_ids(left, right), tag)
+    return context + fields.QUICK_CACHE + cache_offset(hashed, fields.QUICK_CACHE_BYTES)
 
 
 @inlined
 def read_cache(entry, left, right, tag):
     """The result that an entry has for these operands; 0 if it has none."""
-    last = load(entry, 1)
-    if (load(entry, 0) ^ (left | right << 32)) | (last & fields.ID_MASK ^ tag):
+    last = load(entry, fields.CACHE_RESULT)
+    if (load(entry, fields.CACHE_OPERANDS) ^ pack_ids(left, right)) | (lower_id(last) ^ tag):
         return np.int64(0)
     return upper_id(last)
 
 
 @inlined
 def write_cache(context, entry, left, right, tag, result):
-    """Returns the result."""
+    """Returns the result.
+
+    A result with a doubt is not kept. So a hit shows that the operands have passed the checks of
+    the operator, which may therefore come after the lookup.
+    """
     if load(context, fields.STATUS) == 0:
-        store(entry, 0, left | right << 32)
-        store(entry, 1, tag | result << 32)
+        store(entry, fields.CACHE_OPERANDS, pack_ids(left, right))
+        store(entry, fields.CACHE_RESULT, pack_ids(tag, result))
     return result
 
 
@@ -360,7 +376,7 @@ def kind_rank(own_class):
 def compare(context, left, right):
     """Negative, 0 or positive. The order is total, but raises a doubt where TLC has none."""
     while left != right:
-        if left & right & 1:
+        if are_small(left, right):
             return to_number(left) - to_number(right)
         left_class = class_of(left)
         right_class = class_of(right)
@@ -371,7 +387,7 @@ def compare(context, left, right):
                 return kind_rank(left_class) - kind_rank(right_class)
             if kind_rank(left_class) == NUMBERS:
                 return any_number(context, left) - any_number(context, right)
-        if left & 2:
+        if is_atom(left):  # so is `right`, and the order of such atoms is that of their ids
             return left - right
         has_other_domain = left_class == fields.FUNCTION and domain_of(context, left) != domain_of(
             context, right
@@ -415,6 +431,7 @@ def find_position(context, elements, value):
     if n <= MAX_SCANNED:
         position = scan(items, n, value)
         return position if position < n else np.int64(-1)
+    # The order is total, so the search is right even where `compare` raises a doubt.
     status = load(context, fields.STATUS)
     position = count_smaller(context, items, n, value)
     store(context, fields.STATUS, status)
@@ -426,7 +443,7 @@ def check_comparable(context, elements, value):
     """Raises a doubt if a value that a set does not have cannot be compared with its elements."""
     if not are_comparable(element_class(context, elements), class_of(value)):
         raise_doubt(context)
-    elif value & 3 == 0:  # if any element clashes with it, a neighbour does
+    elif is_object(value):  # if any element clashes with it, a neighbour does
         count_smaller(context, items_of(context, elements), length_of(context, elements), value)
 
 
@@ -438,11 +455,11 @@ def merge_items(context, left, left_end, right, right_end, out):
             left < left_end and compare(context, get32(left, 0), get32(right, 0)) <= 0
         ):
             put32(out, 0, get32(left, 0))
-            left += 4
+            left += fields.ID_BYTES
         else:
             put32(out, 0, get32(right, 0))
-            right += 4
-        out += 4
+            right += fields.ID_BYTES
+        out += fields.ID_BYTES
     return out
 
 
@@ -459,12 +476,14 @@ def sort_items(context, first, n):
             hole -= 1
         put32(first, hole, value)
     source = first
-    target = first + 4 * n
+    target = skip_ids(first, n)
     while width < n:
         for start in range(0, n, 2 * width):
-            middle = source + 4 * min(start + width, n)
-            end = source + 4 * min(start + 2 * width, n)
-            merge_items(context, source + 4 * start, middle, middle, end, target + 4 * start)
+            middle = skip_ids(source, min(start + width, n))
+            end = skip_ids(source, min(start + 2 * width, n))
+            merge_items(
+                context, skip_ids(source, start), middle, middle, end, skip_ids(target, start)
+            )
         source, target = target, source
         width *= 2
     return source
@@ -479,7 +498,7 @@ def intern_distinct(context, first, source, n):
         if kept == 0 or get32(first, kept - 1) != value:
             put32(first, kept, value)
             kept += 1
-    store(context, fields.STACK, first + 4 * kept)
+    store(context, fields.STACK, skip_ids(first, kept))
     return intern(context, first, np.int64(0))
 
 
@@ -489,7 +508,7 @@ def intern_set(context, first, is_lenient):
 
     is_lenient: raise no doubt about elements that cannot be compared.
     """
-    n = (load(context, fields.STACK) - first) >> 2
+    n = count_pushed(context, first)
     status = load(context, fields.STATUS)
     source = sort_items(context, first, n)
     if is_lenient:

@@ -13,37 +13,54 @@ from ..table import CALLED, called, inlined
 from . import heap_fields as fields
 from .store import compare, find_position, first_difference, intern, intern_set, push_items
 from .values import (
+    cache_offset,
     domain_of,
+    has_pushed_all,
     hash_words,
     is_function,
+    is_object,
     is_sequence,
     is_set,
+    is_small,
     items_of,
     length_of,
+    lower_id,
+    pack_ids,
     push_id,
     scan,
+    skip_ids,
     upper_id,
 )
 
 LENIENT = np.int64(1)
+OF_VARIABLE = 1  # a bit that the id of a set of permutations never has
 MAX_SMALL_LENGTH = 4  # longer values are likely to be new, so they are renamed last
+
+
+@inlined
+def is_hit(entry, left, right):
+    return load(entry, fields.CACHE_OPERANDS) == pack_ids(left, right)
+
+
+@inlined
+def fill_entry(entry, left, right, result):
+    store(entry, fields.CACHE_OPERANDS, pack_ids(left, right))
+    store(entry, fields.CACHE_RESULT, result)
 
 
 @inlined
 def rename_entry(context, value, permutation):
     """The address of an entry in the cache of `rename`: its arguments, and its result."""
-    return (
-        context
-        + fields.RENAME_CACHE
-        + (hash_words(value, permutation) & fields.RENAME_CACHE_BYTES - 16)
-    )
+    hashed = hash_words(value, permutation)
+    return context + fields.RENAME_CACHE + cache_offset(hashed, fields.RENAME_CACHE_BYTES)
 
 
 @inlined
 def recall_image(context, value, permutation):
     """The image of a value if it is at hand; else 0."""
-    if value & 3:
-        if value & 1 or value & fields.CLASS_MASK < fields.MODEL_VALUE:
+    if not is_object(value):
+        # Only model values move, and their classes are the highest.
+        if is_small(value) or value & fields.CLASS_MASK < fields.MODEL_VALUE:
             return value
         moved = domain_of(context, permutation)
         position = scan(items_of(context, moved), length_of(context, moved), value)
@@ -53,7 +70,7 @@ def recall_image(context, value, permutation):
             else value
         )
     entry = rename_entry(context, value, permutation)
-    return load(entry, 1) if load(entry, 0) == value | permutation << 32 else np.int64(0)
+    return load(entry, fields.CACHE_RESULT) if is_hit(entry, value, permutation) else np.int64(0)
 
 
 @njit("int64(int64, int64, int64)", **CALLED)
@@ -78,7 +95,7 @@ def rename_object(context, value, permutation):
         domain = recall_image(context, keys, permutation) or rename_object(
             context, keys, permutation
         )
-        store(context, fields.STACK, first + 4 * n)
+        store(context, fields.STACK, skip_ids(first, n))
         for index in range(n):
             key = get32(items_of(context, keys), index)
             key = recall_image(context, key, permutation) or rename_object(
@@ -99,9 +116,7 @@ def rename_object(context, value, permutation):
     store(context, fields.STACK, first)
     if load(context, fields.STATUS):
         return np.int64(0)
-    entry = rename_entry(context, value, permutation)
-    store(entry, 0, value | permutation << 32)
-    store(entry, 1, result)
+    fill_entry(rename_entry(context, value, permutation), value, permutation, result)
     return result
 
 
@@ -124,7 +139,7 @@ def precedes(context, left, right, is_exact):
 
 @inlined
 def is_long(context, value):
-    return value & 3 == 0 and length_of(context, value) > MAX_SMALL_LENGTH
+    return is_object(value) and length_of(context, value) > MAX_SMALL_LENGTH
 
 
 @called
@@ -140,31 +155,31 @@ def find_least(context, value, tied, is_exact):
             store(context, fields.STACK, first)
         if image == least:
             push_id(context, permutation)
-    if load(context, fields.STACK) - first == 4 * length_of(context, tied):
+    if has_pushed_all(context, first, tied):
         store(context, fields.STACK, first)
-        return least | tied << 32
-    return least | intern(context, first, np.int64(0)) << 32
+        return pack_ids(least, tied)
+    return pack_ids(least, intern(context, first, np.int64(0)))
 
 
 @inlined
 def least_entry(context, value, tied):
     """The address of an entry in the cache of `find_least`: its arguments, and its result."""
-    return context + fields.LEAST_CACHE + (hash_words(value, tied) & fields.LEAST_CACHE_BYTES - 16)
+    hashed = hash_words(value, tied)
+    return context + fields.LEAST_CACHE + cache_offset(hashed, fields.LEAST_CACHE_BYTES)
 
 
 @inlined
 def remember_least(context, value, tied, result):
     if load(context, fields.STATUS) == 0:
-        store(least_entry(context, value, tied), 0, value | tied << 32)
-        store(least_entry(context, value, tied), 1, result)
+        fill_entry(least_entry(context, value, tied), value, tied, result)
     return result
 
 
 @inlined
 def recall_least(context, part, tied, is_exact):
     entry = least_entry(context, part, tied)
-    if load(entry, 0) == part | tied << 32:
-        return load(entry, 1)
+    if is_hit(entry, part, tied):
+        return load(entry, fields.CACHE_RESULT)
     return remember_least(context, part, tied, find_least(context, part, tied, is_exact))
 
 
@@ -178,7 +193,7 @@ def narrow_by_elements(context, elements, tied, is_exact):
     least = np.int64(0)
     for index in range(length_of(context, elements)):
         result = recall_least(context, get32(items_of(context, elements), index), tied, is_exact)
-        image = result & fields.ID_MASK
+        image = lower_id(result)
         if index == 0 or precedes(context, image, least, is_exact):
             least = image
             store(context, fields.STACK, first)
@@ -195,7 +210,7 @@ def has_atomic_keys(context, value):
     if not is_function(value) or length_of(context, value) == 0:
         return False
     keys = items_of(context, domain_of(context, value))
-    return get32(keys, length_of(context, value) - 1) & 3 != 0
+    return not is_object(get32(keys, length_of(context, value) - 1))
 
 
 @inlined
@@ -214,12 +229,12 @@ def find_least_function(context, function, tied, is_exact):
     result = recall_least(context, domain_of(context, function), tied, is_exact)
     if load(context, fields.STATUS):
         return np.int64(0)
-    keys, tied = items_of(context, result & fields.ID_MASK), upper_id(result)
+    keys, tied = items_of(context, lower_id(result)), upper_id(result)
     first = load(context, fields.STACK)
     count = length_of(context, tied)
     push_items(context, items_of(context, tied), count)
     for position in range(length_of(context, function)):
-        if count == 1:
+        if count == 1:  # later keys only break ties
             break
         least = kept = np.int64(0)
         for index in range(count):
@@ -231,20 +246,20 @@ def find_least_function(context, function, tied, is_exact):
             kept += image == least
         count = kept
     least = rename(context, function, get32(first, 0))
-    store(context, fields.STACK, first + 4 * count)
-    return least | intern(context, first, np.int64(0)) << 32
+    store(context, fields.STACK, skip_ids(first, count))
+    return pack_ids(least, intern(context, first, np.int64(0)))
 
 
 @inlined
 def minimise(context, value, tied, is_exact):
     """Like `find_least`, through the cache."""
     if length_of(context, tied) == 1:
-        return rename(context, value, get32(items_of(context, tied), 0)) | tied << 32
-    # A variable may have the value of an element, so its entries differ by the lowest bit.
-    key = tied | 1
+        return pack_ids(rename(context, value, get32(items_of(context, tied), 0)), tied)
+    # A variable may have the value of an element, so its entries differ by a bit.
+    key = tied | OF_VARIABLE
     entry = least_entry(context, value, key)
-    if load(entry, 0) == value | key << 32:
-        return load(entry, 1)
+    if is_hit(entry, value, key):
+        return load(entry, fields.CACHE_RESULT)
     is_by_id = not is_exact and load(load(context, fields.HEAP), fields.FUNCTIONS_BY_ID) != 0
     if has_atomic_keys(context, value) and not is_by_id:
         result = find_least_function(context, value, tied, is_exact)
@@ -269,6 +284,7 @@ def canonicalise(context, state, out, is_exact):
     postponed = load(context, fields.STACK)
     for rank in range(load(heap, fields.RANKED_VARIABLES)):
         index = load(load(heap, fields.VARIABLE_ORDER), rank)
+        # The view does not read such a variable, so it only serves to break ties.
         if index & fields.HIDDEN and length_of(context, tied) == 1:
             continue
         index &= fields.ID_MASK
@@ -279,7 +295,7 @@ def canonicalise(context, state, out, is_exact):
         result = minimise(context, value, tied, is_exact)
         put32(out, index, result)
         tied = upper_id(result)
-    for address in range(postponed, load(context, fields.STACK), 4):
+    for address in range(postponed, load(context, fields.STACK), fields.ID_BYTES):
         index = get32(address, 0)
         result = minimise(context, get32(state, index), tied, is_exact)
         put32(out, index, result)

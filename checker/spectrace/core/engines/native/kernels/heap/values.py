@@ -18,13 +18,53 @@ def raise_doubt(context):
 
 
 @inlined
+def is_small(value):
+    """Is it a number that is its own id? The bitwise and of ids is small if all of them are."""
+    return value & fields.SMALL_BIT != 0
+
+
+@inlined
+def are_small(left, right):
+    return is_small(left & right)
+
+
+@inlined
+def is_atom(value):
+    """For a value that is known not to be small."""
+    return value & fields.ATOM_BIT != 0
+
+
+@inlined
+def is_object(value):
+    """Is it a set, a function, or the id 0?"""
+    return value & fields.SCALAR_BITS == 0
+
+
+@inlined
+def are_objects(left, right):
+    return is_object(left | right)
+
+
+@inlined
+def is_untyped(value):
+    """Is it an untyped model value, which can be compared with every value?"""
+    return value & fields.CLASS_MASK == fields.MODEL_VALUE
+
+
+@inlined
+def are_sets(left, right):
+    """One test suffices, since the bits of SET are 0."""
+    return is_set(left | right)
+
+
+@inlined
 def is_set(value):
-    return value & 7 == fields.SET
+    return value & fields.KIND_BITS == fields.SET
 
 
 @inlined
 def is_function(value):
-    return value & 7 == fields.FUNCTION
+    return value & fields.KIND_BITS == fields.FUNCTION
 
 
 @inlined
@@ -34,9 +74,9 @@ def is_string(value):
 
 @inlined
 def class_of(value):
-    if (value & 1 != 0) | (value & fields.CLASS_MASK == fields.BIG_NUMBER):
+    if is_small(value) | (value & fields.CLASS_MASK == fields.BIG_NUMBER):
         return np.int64(fields.NUMBER)
-    return value & (fields.CLASS_MASK if value & 2 else fields.FUNCTION)
+    return value & (fields.CLASS_MASK if is_atom(value) else fields.FUNCTION)
 
 
 @inlined
@@ -54,24 +94,73 @@ def to_number(value):
 
 
 @inlined
+def to_unsigned(value):
+    """`to_number` without the sign: a negative number reads as 2**30 or more, above any length."""
+    return value >> 1
+
+
+@inlined
 def from_number(number):
-    return (number << 1 | 1) & fields.ID_MASK
+    """This keeps the order: as signed numbers of 32 bits, small ids compare like their numbers."""
+    return (number << 1 | fields.SMALL_BIT) & fields.ID_MASK
+
+
+@inlined
+def skip_ids(address, n):
+    """The address after `n` ids, or after `n` other words of 32 bits."""
+    return address + fields.ID_BYTES * n
+
+
+@inlined
+def count_ids(first, end):
+    return (end - first) >> 2  # by ID_BYTES; `//` would add code for negative numbers
+
+
+@inlined
+def count_pushed(context, first):
+    """The ids on the stack from this address on."""
+    return count_ids(first, load(context, fields.STACK))
+
+
+@inlined
+def padded_bytes(n):
+    """The size of `n` ids, rounded up to whole words of 64 bits."""
+    return fields.ID_BYTES * n + 7 & -8
+
+
+@inlined
+def offset_of(value):
+    """The offset of an object in the heap. It is a multiple of 8, so the id has no SCALAR_BITS."""
+    return 2 * value
+
+
+@inlined
+def id_at(offset):
+    return offset >> 1
+
+
+@inlined
+def word_of_rank(rank):
+    """The word of a table of atoms that has the address of an entry. These precede the table."""
+    return -1 - rank
 
 
 @inlined
 def content_of(context, table_field, atom):
     """The address and the number of the words that a table of atoms has for an id."""
-    entry = load(load(load(context, fields.HEAP), table_field), -1 - (atom >> fields.RANK_SHIFT))
-    return entry + 4 * fields.ATOM_CONTENT, get32(entry, fields.ATOM_LENGTH)
+    entry = load(
+        load(load(context, fields.HEAP), table_field), word_of_rank(atom >> fields.RANK_SHIFT)
+    )
+    return skip_ids(entry, fields.ATOM_CONTENT), get32(entry, fields.ATOM_LENGTH)
 
 
 @inlined
 def any_number(context, value):
     """The number that an id stands for, be it small, big, or an intermediate result."""
-    if value & 1:
+    if is_small(value):
         return to_number(value)
-    if value >> 32:
-        return value >> 32
+    if value >> fields.ID_BITS:  # only an intermediate result has an upper half: its number
+        return value >> fields.ID_BITS
     return np.int64(np.int32(get32(content_of(context, fields.BIG_NUMBERS, value)[0], 0)))
 
 
@@ -101,7 +190,7 @@ def operate(operation, left, right):
 
 @inlined
 def address_of(context, value):
-    return load(context, fields.HEAP) + 2 * value
+    return load(context, fields.HEAP) + offset_of(value)
 
 
 @inlined
@@ -112,23 +201,26 @@ def items_of(context, value):
 
 @inlined
 def length_of(context, value):
-    return get32(address_of(context, value), 0) >> fields.LENGTH_SHIFT
+    return get32(address_of(context, value), fields.HEADER) >> fields.LENGTH_SHIFT
 
 
 @inlined
 def domain_of(context, function):
-    return get32(address_of(context, function), 1)
+    return get32(address_of(context, function), fields.DOMAIN)
 
 
 @inlined
 def element_class(context, elements):
     """The class of the elements of a set; MODEL_VALUE if it is empty."""
-    return get32(address_of(context, elements), 1)
+    return get32(address_of(context, elements), fields.ELEMENT_CLASS)
 
 
 @inlined
 def is_sequence(context, value):
-    return is_function(value) and get32(address_of(context, value), 0) & fields.SEQUENCE != 0
+    return (
+        is_function(value)
+        and get32(address_of(context, value), fields.HEADER) & fields.SEQUENCE != 0
+    )
 
 
 @inlined
@@ -138,19 +230,17 @@ def refuses(context, left, right):
     if length_of(context, keys) == 0:
         return False
     if is_sequence(context, left):
-        return (
-            length_of(context, left) == length_of(context, keys)
-            and get32(items_of(context, keys), 0) & 1 == 0
+        return length_of(context, left) == length_of(context, keys) and not is_small(
+            get32(items_of(context, keys), 0)
         )
-    first_key = get32(
-        items_of(context, domain_of(context, left)), 0
-    )  # model values would come first
+    # Model values would come first.
+    first_key = get32(items_of(context, domain_of(context, left)), 0)
     return class_of(first_key) == fields.STRING and element_class(context, keys) != fields.STRING
 
 
 @inlined
 def have_clashing_domains(context, left, right):
-    """For two functions. Nearly always both are records."""
+    """For two functions. Nearly always both are records, and no record refuses another."""
     if (
         element_class(context, domain_of(context, left))
         == element_class(context, domain_of(context, right))
@@ -162,10 +252,14 @@ def have_clashing_domains(context, left, right):
 
 @inlined
 def scan(items, n, value):
-    """The position of a value among `n` items; `n` or more if it is absent."""
+    """The position of a value among `n` items; `n` or more if it is absent.
+
+    It may read up to SCAN_IDS ids past the end. A match there comes after any true one, and its
+    position is `n` or more.
+    """
     start = np.int64(0)
     while True:
-        matches = match_id(items + 4 * start, value)
+        matches = match_id(skip_ids(items, start), value)
         if matches:
             return start + lowest_bit(matches)
         start += SCAN_IDS
@@ -177,7 +271,13 @@ def scan(items, n, value):
 def push_id(context, value):
     top = load(context, fields.STACK)
     put32(top, 0, value)
-    store(context, fields.STACK, top + 4)
+    store(context, fields.STACK, top + fields.ID_BYTES)
+
+
+@inlined
+def has_pushed_all(context, first, whole):
+    """Are as many ids on the stack from this address on as an object has items?"""
+    return load(context, fields.STACK) - first == fields.ID_BYTES * length_of(context, whole)
 
 
 @inlined
@@ -192,8 +292,25 @@ def hash_four_words(first, second, third, fourth):
 
 
 @inlined
+def pack_ids(lower, upper):
+    """Two ids as one word, so that one comparison tests both."""
+    return lower | upper << fields.ID_BITS
+
+
+@inlined
+def lower_id(word):
+    return word & fields.ID_MASK
+
+
+@inlined
 def upper_id(word):
-    return word >> 32 & fields.ID_MASK
+    return word >> fields.ID_BITS & fields.ID_MASK
+
+
+@inlined
+def cache_offset(hashed, cache_bytes):
+    """The offset of the entry for a hash in a cache whose size is a power of 2."""
+    return hashed & cache_bytes - fields.CACHE_ENTRY_BYTES
 
 
 @inlined

@@ -1,4 +1,4 @@
-; made from ae75fe76fd3b46f410a3fa22eb155258c229c9806eec22a09505c187e25e5674
+; made from f45ae604af4e522911efe29d48318436b04b5da43f103ad4d2a692825ebbf2d8
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @truth(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, -257
@@ -91,7 +91,7 @@ define i64 @equal_empty(i64 %0, i64 %1, i64 %2) nounwind {
   %17 = zext i1 %16 to i64
   br label %18
 18:
-  %19 = phi i64 [ %17, %15 ], [ 0, %10 ]
+  %19 = phi i64 [ 0, %10 ], [ %17, %15 ]
   ret i64 %19
 }
 define i64 @equal_atom(i64 %0, i64 %1, i64 %2) nounwind {
@@ -118,7 +118,7 @@ define i64 @equal_atom(i64 %0, i64 %1, i64 %2) nounwind {
   %20 = zext i1 %19 to i64
   br label %21
 21:
-  %22 = phi i64 [ %20, %18 ], [ 0, %13 ]
+  %22 = phi i64 [ 0, %13 ], [ %20, %18 ]
   ret i64 %22
 }
 define i64 @has_class(i64 %0, i64 %1, i64 %2) nounwind {
@@ -519,7 +519,7 @@ define i64 @less(i64 %0, i64 %1, i64 %2) nounwind {
   %18 = zext i1 %17 to i64
   br label %19
 19:
-  %20 = phi i64 [ %18, %14 ], [ %13, %7 ]
+  %20 = phi i64 [ %13, %7 ], [ %18, %14 ]
   ret i64 %20
 }
 define i64 @at_most(i64 %0, i64 %1, i64 %2) nounwind {
@@ -541,7 +541,7 @@ define i64 @at_most(i64 %0, i64 %1, i64 %2) nounwind {
   %17 = icmp sle i32 %15, %16
   br label %18
 18:
-  %19 = phi i1 [ %17, %14 ], [ %13, %7 ]
+  %19 = phi i1 [ %13, %7 ], [ %17, %14 ]
   %20 = zext i1 %19 to i64
   ret i64 %20
 }
@@ -918,7 +918,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %22 = load i64, ptr %21, align 8
   %23 = or i64 %22, 1
   store i64 %23, ptr %21, align 8
-  br label %172
+  br label %170
 24:
   %25 = shl nsw i64 %1, 1
   %26 = load i64, ptr %10, align 8
@@ -934,12 +934,12 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %35 = lshr i64 %30, 1
   %36 = icmp sgt i64 %34, %35
   %37 = add nsw i64 %34, -1
-  br i1 %36, label %72, label %165
+  br i1 %36, label %72, label %164
 38:
-  %39 = phi i64 [ %25, %24 ], [ %13, %11 ]
+  %39 = phi i64 [ %27, %24 ], [ %14, %11 ]
   %40 = phi i64 [ %26, %24 ], [ %12, %11 ]
-  %41 = phi i64 [ %27, %24 ], [ %14, %11 ]
-  %42 = add i64 %41, 4
+  %41 = phi i64 [ %25, %24 ], [ %13, %11 ]
+  %42 = add i64 %39, 4
   %43 = inttoptr i64 %42 to ptr
   %44 = load i32, ptr %43, align 4
   %45 = zext i32 %44 to i64
@@ -955,7 +955,7 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %54 = load i64, ptr %53, align 8
   %55 = inttoptr i64 %54 to ptr
   %56 = tail call i64 %55(i64 %0, i64 %45, i64 %2)
-  br label %165
+  br label %164
 57:
   %58 = lshr i32 %49, 1
   %59 = zext nneg i32 %58 to i64
@@ -971,124 +971,122 @@ define i64 @locate(i64 %0, i64 %1, i64 %2) nounwind {
   %69 = or disjoint i64 %68, 256
   %70 = tail call i64 @llvm.cttz.i64(i64 %69, i1 true)
   %71 = icmp samesign ult i64 %70, %59
-  br i1 %71, label %172, label %72
+  br i1 %71, label %170, label %72
 72:
-  %73 = phi i1 [ %166, %170 ], [ %8, %57 ], [ true, %33 ]
-  %74 = phi i64 [ %167, %170 ], [ %39, %57 ], [ %25, %33 ]
-  %75 = phi i64 [ %171, %170 ], [ %40, %57 ], [ %26, %33 ]
-  %76 = phi i64 [ %168, %170 ], [ -1, %57 ], [ -1, %33 ]
-  %77 = add nuw nsw i64 %74, 4
-  %78 = add i64 %77, %75
-  %79 = inttoptr i64 %78 to ptr
-  %80 = load i32, ptr %79, align 4
-  %81 = zext i32 %80 to i64
-  %82 = shl nuw nsw i64 %81, 1
-  %83 = add nuw nsw i64 %82, 4
-  %84 = add i64 %83, %75
-  %85 = inttoptr i64 %84 to ptr
-  %86 = load i32, ptr %85, align 4
-  %87 = icmp eq i32 %86, 6
-  br i1 %87, label %88, label %104
-88:
-  %89 = and i64 %2, 255
-  %90 = icmp eq i64 %89, 10
-  %91 = or i1 %73, %90
-  br i1 %91, label %98, label %92
-92:
-  %93 = and i64 %2, 2
-  %94 = icmp eq i64 %93, 0
-  %95 = select i1 %94, i64 4, i64 254
-  %96 = and i64 %95, %2
-  %97 = icmp eq i64 %96, 6
-  br i1 %97, label %104, label %98
-98:
-  %99 = add i64 %0, 40
-  %100 = inttoptr i64 %99 to ptr
-  %101 = load i64, ptr %100, align 8
-  %102 = or i64 %101, 1
-  store i64 %102, ptr %100, align 8
-  %103 = load i64, ptr %10, align 8
-  br label %104
-104:
-  %105 = phi i64 [ %103, %98 ], [ %75, %92 ], [ %75, %72 ]
-  %106 = and i64 %2, 3
-  %107 = icmp eq i64 %106, 0
-  br i1 %107, label %108, label %142
-108:
-  %109 = add nsw i64 %105, %82
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i32, ptr %110, align 4
-  %112 = icmp ult i32 %111, 2
-  br i1 %112, label %142, label %113
-113:
-  %114 = add nsw i64 %0, 35914240
-  %115 = shl i64 %2, 32
-  %116 = or disjoint i64 %115, %81
-  %117 = xor i64 %116, -7046029254386353131
-  %118 = zext i64 %117 to i128
-  %119 = mul nuw i128 %118, 15485907386658061781
-  %120 = lshr i128 %119, 64
-  %121 = xor i128 %120, %119
-  %122 = trunc i128 %121 to i64
-  %123 = and i64 %122, 32752
-  %124 = add nsw i64 %114, %123
-  %125 = add i64 %124, 8
-  %126 = inttoptr i64 %125 to ptr
-  %127 = load i64, ptr %126, align 8
-  %128 = inttoptr i64 %124 to ptr
-  %129 = load i64, ptr %128, align 8
-  %130 = and i64 %127, 4294967295
-  %131 = icmp ne i64 %129, %116
-  %132 = icmp ne i64 %130, 70
-  %133 = or i1 %131, %132
-  %134 = icmp ult i64 %127, 4294967296
-  %135 = or i1 %134, %133
-  br i1 %135, label %136, label %172
-136:
-  %137 = add i64 %0, 304
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load i64, ptr %138, align 8
-  %140 = inttoptr i64 %139 to ptr
-  %141 = tail call i64 %140(i64 %0, i64 %81, i64 %2)
-  br label %172
-142:
-  %143 = add i64 %83, %105
-  %144 = inttoptr i64 %143 to ptr
-  %145 = load i32, ptr %144, align 4
-  %146 = zext i32 %145 to i64
-  %147 = and i64 %2, 255
-  %148 = icmp eq i64 %147, 10
-  %149 = or i1 %73, %148
-  %150 = and i64 %2, 2
-  %151 = icmp eq i64 %150, 0
-  %152 = select i1 %151, i64 4, i64 255
-  %153 = and i64 %152, %2
-  %154 = select i1 %149, i64 1, i64 %153
-  %155 = icmp eq i64 %154, %146
-  %156 = icmp eq i32 %145, 14
-  %157 = or i1 %156, %155
-  %158 = icmp eq i64 %154, 14
-  %159 = or i1 %158, %157
-  br i1 %159, label %172, label %160
-160:
-  %161 = add i64 %0, 40
-  %162 = inttoptr i64 %161 to ptr
-  %163 = load i64, ptr %162, align 8
-  %164 = or i64 %163, 1
-  store i64 %164, ptr %162, align 8
-  br label %172
-165:
-  %166 = phi i1 [ true, %33 ], [ %8, %51 ]
-  %167 = phi i64 [ %25, %33 ], [ %39, %51 ]
-  %168 = phi i64 [ %37, %33 ], [ %56, %51 ]
-  %169 = icmp slt i64 %168, 0
-  br i1 %169, label %170, label %172
-170:
-  %171 = load i64, ptr %10, align 8
+  %73 = phi i64 [ %165, %168 ], [ %41, %57 ], [ %25, %33 ]
+  %74 = phi i64 [ %169, %168 ], [ %40, %57 ], [ %26, %33 ]
+  %75 = phi i64 [ %166, %168 ], [ -1, %57 ], [ -1, %33 ]
+  %76 = add nuw nsw i64 %73, 4
+  %77 = add i64 %76, %74
+  %78 = inttoptr i64 %77 to ptr
+  %79 = load i32, ptr %78, align 4
+  %80 = zext i32 %79 to i64
+  %81 = shl nuw nsw i64 %80, 1
+  %82 = add nuw nsw i64 %81, 4
+  %83 = add i64 %82, %74
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i32, ptr %84, align 4
+  %86 = icmp eq i32 %85, 6
+  br i1 %86, label %93, label %103
+87:
+  %88 = and i64 %2, 2
+  %89 = icmp eq i64 %88, 0
+  %90 = select i1 %89, i64 4, i64 254
+  %91 = and i64 %90, %2
+  %92 = icmp eq i64 %91, 6
+  br i1 %92, label %103, label %97
+93:
+  %94 = and i64 %2, 255
+  %95 = icmp eq i64 %94, 10
+  %96 = or i1 %8, %95
+  br i1 %96, label %97, label %87
+97:
+  %98 = add i64 %0, 40
+  %99 = inttoptr i64 %98 to ptr
+  %100 = load i64, ptr %99, align 8
+  %101 = or i64 %100, 1
+  store i64 %101, ptr %99, align 8
+  %102 = load i64, ptr %10, align 8
+  br label %103
+103:
+  %104 = phi i64 [ %102, %97 ], [ %74, %87 ], [ %74, %72 ]
+  %105 = and i64 %2, 3
+  %106 = icmp eq i64 %105, 0
+  br i1 %106, label %107, label %141
+107:
+  %108 = add nsw i64 %104, %81
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load i32, ptr %109, align 4
+  %111 = icmp ult i32 %110, 2
+  br i1 %111, label %141, label %112
+112:
+  %113 = shl i64 %2, 32
+  %114 = or disjoint i64 %113, %80
+  %115 = xor i64 %114, -7046029254386353131
+  %116 = zext i64 %115 to i128
+  %117 = mul nuw i128 %116, 15485907386658061781
+  %118 = lshr i128 %117, 64
+  %119 = xor i128 %118, %117
+  %120 = trunc i128 %119 to i64
+  %121 = add nsw i64 %0, 35914240
+  %122 = and i64 %120, 32752
+  %123 = add nsw i64 %121, %122
+  %124 = add i64 %123, 8
+  %125 = inttoptr i64 %124 to ptr
+  %126 = load i64, ptr %125, align 8
+  %127 = inttoptr i64 %123 to ptr
+  %128 = load i64, ptr %127, align 8
+  %129 = and i64 %126, 4294967295
+  %130 = icmp ne i64 %128, %114
+  %131 = icmp ne i64 %129, 70
+  %132 = or i1 %130, %131
+  %133 = icmp ult i64 %126, 4294967296
+  %134 = or i1 %133, %132
+  br i1 %134, label %135, label %170
+135:
+  %136 = add i64 %0, 304
+  %137 = inttoptr i64 %136 to ptr
+  %138 = load i64, ptr %137, align 8
+  %139 = inttoptr i64 %138 to ptr
+  %140 = tail call i64 %139(i64 %0, i64 %80, i64 %2)
+  br label %170
+141:
+  %142 = add i64 %82, %104
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load i32, ptr %143, align 4
+  %145 = zext i32 %144 to i64
+  %146 = and i64 %2, 255
+  %147 = icmp eq i64 %146, 10
+  %148 = or i1 %8, %147
+  %149 = and i64 %2, 2
+  %150 = icmp eq i64 %149, 0
+  %151 = select i1 %150, i64 4, i64 255
+  %152 = and i64 %151, %2
+  %153 = select i1 %148, i64 1, i64 %152
+  %154 = icmp eq i64 %153, %145
+  %155 = icmp eq i32 %144, 14
+  %156 = or i1 %155, %154
+  %157 = icmp eq i64 %153, 14
+  %158 = or i1 %157, %156
+  br i1 %158, label %170, label %159
+159:
+  %160 = add i64 %0, 40
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i64, ptr %161, align 8
+  %163 = or i64 %162, 1
+  store i64 %163, ptr %161, align 8
+  br label %170
+164:
+  %165 = phi i64 [ %25, %33 ], [ %41, %51 ]
+  %166 = phi i64 [ %37, %33 ], [ %56, %51 ]
+  %167 = icmp slt i64 %166, 0
+  br i1 %167, label %168, label %170
+168:
+  %169 = load i64, ptr %10, align 8
   br label %72
-172:
-  %173 = phi i64 [ -1, %19 ], [ %168, %165 ], [ %76, %136 ], [ %76, %113 ], [ %76, %142 ], [ %76, %160 ], [ %70, %57 ]
-  ret i64 %173
+170:
+  %171 = phi i64 [ -1, %19 ], [ %166, %164 ], [ %75, %135 ], [ %75, %112 ], [ %75, %141 ], [ %75, %159 ], [ %70, %57 ]
+  ret i64 %171
 }
 define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = and i64 %1, 7
@@ -1191,24 +1189,24 @@ define i64 @count_copies(i64 %0, i64 %1, i64 %2) nounwind {
   %90 = icmp ult i32 %89, 2
   br i1 %90, label %120, label %91
 91:
-  %92 = add nsw i64 %0, 35914240
-  %93 = shl i64 %2, 32
-  %94 = or disjoint i64 %93, %68
-  %95 = xor i64 %94, -7046029254386353131
-  %96 = zext i64 %95 to i128
-  %97 = mul nuw i128 %96, 15485907386658061781
-  %98 = lshr i128 %97, 64
-  %99 = xor i128 %98, %97
-  %100 = trunc i128 %99 to i64
-  %101 = and i64 %100, 32752
-  %102 = add nsw i64 %92, %101
+  %92 = shl i64 %2, 32
+  %93 = or disjoint i64 %92, %68
+  %94 = xor i64 %93, -7046029254386353131
+  %95 = zext i64 %94 to i128
+  %96 = mul nuw i128 %95, 15485907386658061781
+  %97 = lshr i128 %96, 64
+  %98 = xor i128 %97, %96
+  %99 = trunc i128 %98 to i64
+  %100 = add nsw i64 %0, 35914240
+  %101 = and i64 %99, 32752
+  %102 = add nsw i64 %100, %101
   %103 = add i64 %102, 8
   %104 = inttoptr i64 %103 to ptr
   %105 = load i64, ptr %104, align 8
   %106 = inttoptr i64 %102 to ptr
   %107 = load i64, ptr %106, align 8
   %108 = and i64 %105, 4294967295
-  %109 = icmp ne i64 %107, %94
+  %109 = icmp ne i64 %107, %93
   %110 = icmp ne i64 %108, 70
   %111 = or i1 %109, %110
   %112 = icmp ult i64 %105, 4294967296
@@ -1299,15 +1297,15 @@ define i64 @extreme(i64 %0, i64 %1, i64 %2) nounwind {
   %40 = inttoptr i64 %39 to ptr
   %41 = load i32, ptr %40, align 4
   %42 = zext i32 %41 to i64
-  %43 = and i64 %42, 1
-  %44 = icmp ne i64 %43, 0
+  %43 = and i32 %41, 1
+  %44 = icmp ne i32 %43, 0
   %45 = and i64 %42, 255
   %46 = icmp eq i64 %45, 10
   %47 = or i1 %44, %46
   br i1 %47, label %26, label %48
 48:
-  %49 = and i64 %42, 2
-  %50 = icmp eq i64 %49, 0
+  %49 = and i32 %41, 2
+  %50 = icmp eq i32 %49, 0
   %51 = select i1 %50, i64 4, i64 254
   %52 = and i64 %51, %42
   %53 = icmp eq i64 %52, 14
@@ -1365,24 +1363,24 @@ define i64 @contains(i64 %0, i64 %1, i64 %2) nounwind {
   %43 = icmp ult i32 %42, 2
   br i1 %43, label %73, label %44
 44:
-  %45 = add nsw i64 %0, 35914240
-  %46 = shl i64 %2, 32
-  %47 = or i64 %46, %1
-  %48 = xor i64 %47, -7046029254386353131
-  %49 = zext i64 %48 to i128
-  %50 = mul nuw i128 %49, 15485907386658061781
-  %51 = lshr i128 %50, 64
-  %52 = xor i128 %51, %50
-  %53 = trunc i128 %52 to i64
-  %54 = and i64 %53, 32752
-  %55 = add nsw i64 %45, %54
+  %45 = shl i64 %2, 32
+  %46 = or i64 %45, %1
+  %47 = xor i64 %46, -7046029254386353131
+  %48 = zext i64 %47 to i128
+  %49 = mul nuw i128 %48, 15485907386658061781
+  %50 = lshr i128 %49, 64
+  %51 = xor i128 %50, %49
+  %52 = trunc i128 %51 to i64
+  %53 = add nsw i64 %0, 35914240
+  %54 = and i64 %52, 32752
+  %55 = add nsw i64 %53, %54
   %56 = add i64 %55, 8
   %57 = inttoptr i64 %56 to ptr
   %58 = load i64, ptr %57, align 8
   %59 = inttoptr i64 %55 to ptr
   %60 = load i64, ptr %59, align 8
   %61 = and i64 %58, 4294967295
-  %62 = icmp ne i64 %60, %47
+  %62 = icmp ne i64 %60, %46
   %63 = icmp ne i64 %61, 70
   %64 = or i1 %62, %63
   %65 = icmp ult i64 %58, 4294967296
@@ -1810,30 +1808,30 @@ define i64 @recall3(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %8 = add nsw i64 %6, %7
   %9 = shl i64 %3, 32
   %10 = or i64 %9, %2
-  %11 = inttoptr i64 %8 to ptr
-  %12 = load i64, ptr %11, align 8
-  %13 = add nsw i64 %12, %0
-  %14 = add i64 %8, 8
-  %15 = inttoptr i64 %14 to ptr
-  %16 = load i64, ptr %15, align 8
-  %17 = xor i64 %10, -7046029254386353131
-  %18 = zext i64 %17 to i128
-  %19 = xor i64 %4, -2960836687051489901
-  %20 = zext i64 %19 to i128
-  %21 = mul nuw i128 %18, %20
-  %22 = lshr i128 %21, 64
-  %23 = xor i128 %22, %21
-  %24 = trunc i128 %23 to i64
-  %25 = and i64 %16, %24
-  %26 = add nsw i64 %13, %25
+  %11 = xor i64 %10, -7046029254386353131
+  %12 = zext i64 %11 to i128
+  %13 = xor i64 %4, -2960836687051489901
+  %14 = zext i64 %13 to i128
+  %15 = mul nuw i128 %12, %14
+  %16 = lshr i128 %15, 64
+  %17 = xor i128 %16, %15
+  %18 = trunc i128 %17 to i64
+  %19 = inttoptr i64 %8 to ptr
+  %20 = load i64, ptr %19, align 8
+  %21 = add nsw i64 %20, %0
+  %22 = add i64 %8, 8
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = and i64 %24, %18
+  %26 = add nsw i64 %21, %25
   %27 = add i64 %26, 8
   %28 = inttoptr i64 %27 to ptr
   %29 = load i64, ptr %28, align 8
-  %30 = inttoptr i64 %26 to ptr
-  %31 = load i64, ptr %30, align 8
-  %32 = and i64 %29, 4294967295
-  %33 = icmp eq i64 %31, %10
-  %34 = icmp eq i64 %32, %4
+  %30 = and i64 %29, 4294967295
+  %31 = inttoptr i64 %26 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = icmp eq i64 %32, %10
+  %34 = icmp eq i64 %30, %4
   %35 = and i1 %33, %34
   br i1 %35, label %36, label %44
 36:
@@ -1868,47 +1866,47 @@ define i64 @recall7(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, i64 
   %16 = or i64 %15, %4
   %17 = shl i64 %7, 32
   %18 = or i64 %17, %6
-  %19 = inttoptr i64 %12 to ptr
-  %20 = load i64, ptr %19, align 8
-  %21 = add nsw i64 %20, %0
-  %22 = add i64 %12, 8
-  %23 = inttoptr i64 %22 to ptr
-  %24 = load i64, ptr %23, align 8
-  %25 = xor i64 %18, -6884282663029611473
-  %26 = zext i64 %25 to i128
-  %27 = xor i64 %8, -7046029254386353131
-  %28 = zext i64 %27 to i128
-  %29 = mul nuw i128 %26, %28
-  %30 = xor i64 %14, -7046029254386353131
-  %31 = zext i64 %30 to i128
-  %32 = xor i64 %16, -2960836687051489901
-  %33 = zext i64 %32 to i128
-  %34 = mul nuw i128 %33, %31
-  %35 = xor i128 %29, %34
-  %36 = lshr i128 %35, 64
-  %37 = xor i128 %34, %36
-  %38 = xor i128 %37, %29
-  %39 = trunc i128 %38 to i64
-  %40 = and i64 %24, %39
-  %41 = add nsw i64 %21, %40
+  %19 = xor i64 %14, -7046029254386353131
+  %20 = zext i64 %19 to i128
+  %21 = xor i64 %16, -2960836687051489901
+  %22 = zext i64 %21 to i128
+  %23 = mul nuw i128 %22, %20
+  %24 = xor i64 %18, -6884282663029611473
+  %25 = zext i64 %24 to i128
+  %26 = xor i64 %8, -7046029254386353131
+  %27 = zext i64 %26 to i128
+  %28 = mul nuw i128 %25, %27
+  %29 = xor i128 %28, %23
+  %30 = lshr i128 %29, 64
+  %31 = xor i128 %23, %30
+  %32 = xor i128 %31, %28
+  %33 = trunc i128 %32 to i64
+  %34 = inttoptr i64 %12 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = add nsw i64 %35, %0
+  %37 = add i64 %12, 8
+  %38 = inttoptr i64 %37 to ptr
+  %39 = load i64, ptr %38, align 8
+  %40 = and i64 %39, %33
+  %41 = add nsw i64 %36, %40
   %42 = add i64 %41, 24
   %43 = inttoptr i64 %42 to ptr
   %44 = load i64, ptr %43, align 8
-  %45 = inttoptr i64 %41 to ptr
-  %46 = load i64, ptr %45, align 8
-  %47 = add i64 %41, 8
-  %48 = inttoptr i64 %47 to ptr
-  %49 = load i64, ptr %48, align 8
-  %50 = add i64 %41, 16
-  %51 = inttoptr i64 %50 to ptr
-  %52 = load i64, ptr %51, align 8
-  %53 = and i64 %44, 4294967295
-  %54 = icmp eq i64 %46, %14
-  %55 = icmp eq i64 %49, %16
+  %45 = and i64 %44, 4294967295
+  %46 = inttoptr i64 %41 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = add i64 %41, 8
+  %49 = inttoptr i64 %48 to ptr
+  %50 = load i64, ptr %49, align 8
+  %51 = add i64 %41, 16
+  %52 = inttoptr i64 %51 to ptr
+  %53 = load i64, ptr %52, align 8
+  %54 = icmp eq i64 %47, %14
+  %55 = icmp eq i64 %50, %16
   %56 = and i1 %54, %55
-  %57 = icmp eq i64 %52, %18
+  %57 = icmp eq i64 %53, %18
   %58 = and i1 %56, %57
-  %59 = icmp eq i64 %53, %8
+  %59 = icmp eq i64 %45, %8
   %60 = and i1 %59, %58
   br i1 %60, label %61, label %69
 61:

@@ -1,4 +1,4 @@
-; made from f891626e2e13df8c9a25fd05be45c0983f55a0e007a77efbca412618f6143067
+; made from e7406847e46953b41c531baaac5d73c337744ffbeb9a71df3f89a837ca69fa6d
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [7 x i64] [i64 5, i64 0, i64 1, i64 0, i64 4, i64 0, i64 3], align 8
 @1 = private constant [7 x i64] [i64 -5, i64 0, i64 -1, i64 0, i64 -4, i64 0, i64 -3], align 8
@@ -189,33 +189,33 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %60 = icmp samesign ult i64 %32, 7
   br i1 %60, label %251, label %254
 61:
-  br i1 %44, label %62, label %84
+  br i1 %44, label %83, label %84
 62:
-  br i1 %24, label %63, label %66
-63:
-  %64 = shl i64 %12, 32
-  %65 = ashr i64 %64, 33
+  %63 = shl i64 %12, 32
+  %64 = ashr i64 %63, 33
   br label %264
-66:
-  %67 = ashr i64 %12, 32
-  %68 = icmp eq i64 %67, 0
-  br i1 %68, label %69, label %264
-69:
-  %70 = load i64, ptr %10, align 8
-  %71 = add i64 %70, 200
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i64, ptr %72, align 8
-  %74 = lshr i64 %12, 8
-  %75 = xor i64 %74, -1
-  %76 = shl nsw i64 %75, 3
-  %77 = add i64 %73, %76
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i64, ptr %78, align 8
-  %80 = add nsw i64 %79, 40
-  %81 = inttoptr i64 %80 to ptr
-  %82 = load i32, ptr %81, align 4
-  %83 = sext i32 %82 to i64
+65:
+  %66 = ashr i64 %12, 32
+  %67 = icmp eq i64 %66, 0
+  br i1 %67, label %68, label %264
+68:
+  %69 = load i64, ptr %10, align 8
+  %70 = add i64 %69, 200
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = lshr i64 %12, 8
+  %74 = xor i64 %73, -1
+  %75 = shl nsw i64 %74, 3
+  %76 = add i64 %72, %75
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  %79 = add nsw i64 %78, 40
+  %80 = inttoptr i64 %79 to ptr
+  %81 = load i32, ptr %80, align 4
+  %82 = sext i32 %81 to i64
   br label %264
+83:
+  br i1 %24, label %62, label %65
 84:
   br i1 %29, label %89, label %87
 85:
@@ -300,15 +300,15 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %152 = inttoptr i64 %151 to ptr
   %153 = load i32, ptr %152, align 4
   %154 = zext i32 %153 to i64
-  %155 = and i64 %154, 1
-  %156 = icmp ne i64 %155, 0
+  %155 = and i32 %153, 1
+  %156 = icmp ne i32 %155, 0
   %157 = and i64 %154, 255
   %158 = icmp eq i64 %157, 10
   %159 = or i1 %156, %158
   br i1 %159, label %167, label %160
 160:
-  %161 = and i64 %154, 2
-  %162 = icmp eq i64 %161, 0
+  %161 = and i32 %153, 2
+  %162 = icmp eq i32 %161, 0
   %163 = select i1 %162, i64 4, i64 254
   %164 = and i64 %163, %154
   %165 = icmp ne i64 %164, 6
@@ -345,15 +345,15 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %190 = inttoptr i64 %189 to ptr
   %191 = load i32, ptr %190, align 4
   %192 = zext i32 %191 to i64
-  %193 = and i64 %192, 1
-  %194 = icmp ne i64 %193, 0
+  %193 = and i32 %191, 1
+  %194 = icmp ne i32 %193, 0
   %195 = and i64 %192, 255
   %196 = icmp eq i64 %195, 10
   %197 = or i1 %194, %196
   br i1 %197, label %209, label %198
 198:
-  %199 = and i64 %192, 2
-  %200 = icmp eq i64 %199, 0
+  %199 = and i32 %191, 2
+  %200 = icmp eq i32 %199, 0
   %201 = select i1 %200, i64 4, i64 254
   %202 = and i64 %201, %192
   %203 = icmp ne i64 %202, 6
@@ -436,7 +436,7 @@ define internal fastcc void @4(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %263 = add nsw i64 %262, %255
   br label %85
 264:
-  %265 = phi i64 [ %65, %63 ], [ %83, %69 ], [ %67, %66 ]
+  %265 = phi i64 [ %64, %62 ], [ %82, %68 ], [ %66, %65 ]
   br i1 %34, label %266, label %269
 266:
   %267 = shl i64 %13, 32
@@ -659,7 +659,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %15 = icmp eq i64 %14, 0
   br i1 %15, label %18, label %16
 16:
-  %17 = phi i64 [ %280, %460 ], [ 0, %4 ], [ 0, %279 ]
+  %17 = phi i64 [ %265, %460 ], [ 0, %4 ], [ 0, %264 ]
   store i64 %17, ptr %0, align 8
   ret void
 18:
@@ -684,15 +684,15 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %35, label %117, label %36
 36:
   %37 = shl nuw nsw i64 %3, 1
-  %38 = add nsw i64 %1, 35947008
-  %39 = xor i64 %3, -2960836687051489901
-  %40 = zext i64 %39 to i128
+  %38 = xor i64 %3, -2960836687051489901
+  %39 = zext i64 %38 to i128
+  %40 = add nsw i64 %1, 35947008
   %41 = shl nuw i64 %3, 32
-  br label %283
+  br label %268
 42:
-  %43 = and i64 %291, 1
-  %44 = icmp ne i64 %43, 0
-  %45 = and i64 %291, 254
+  %43 = and i32 %275, 1
+  %44 = icmp ne i32 %43, 0
+  %45 = and i64 %276, 254
   %46 = icmp samesign ult i64 %45, 14
   %47 = select i1 %44, i1 true, i1 %46
   br i1 %47, label %110, label %48
@@ -710,7 +710,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %59 = load i32, ptr %58, align 4
   %60 = lshr i32 %59, 1
   %61 = zext nneg i32 %60 to i64
-  %62 = insertelement <8 x i32> poison, i32 %290, i64 0
+  %62 = insertelement <8 x i32> poison, i32 %275, i64 0
   %63 = shufflevector <8 x i32> %62, <8 x i32> poison, <8 x i32> zeroinitializer
   br label %88
 64:
@@ -720,26 +720,26 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %68 = inttoptr i64 %67 to ptr
   %69 = load i32, ptr %68, align 4
   %70 = zext i32 %69 to i64
-  br label %294
+  br label %279
 71:
-  %72 = xor i64 %291, -7046029254386353131
+  %72 = xor i64 %276, -7046029254386353131
   %73 = zext i64 %72 to i128
-  %74 = mul nuw i128 %73, %40
+  %74 = mul nuw i128 %73, %39
   %75 = lshr i128 %74, 64
   %76 = xor i128 %75, %74
   %77 = trunc i128 %76 to i64
   %78 = and i64 %77, 524272
-  %79 = add nsw i64 %38, %78
+  %79 = add nsw i64 %40, %78
   %80 = inttoptr i64 %79 to ptr
   %81 = load i64, ptr %80, align 8
-  %82 = or disjoint i64 %41, %291
+  %82 = or disjoint i64 %41, %276
   %83 = icmp eq i64 %81, %82
   br i1 %83, label %84, label %107
 84:
   %85 = add i64 %79, 8
   %86 = inttoptr i64 %85 to ptr
   %87 = load i64, ptr %86, align 8
-  br label %294
+  br label %279
 88:
   %89 = phi i64 [ 0, %48 ], [ %102, %101 ]
   %90 = shl nsw i64 %89, 2
@@ -762,23 +762,23 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 104:
   %105 = phi i64 [ %100, %97 ], [ %102, %101 ]
   %106 = icmp slt i64 %105, %61
-  br i1 %106, label %64, label %294
+  br i1 %106, label %64, label %279
 107:
   store i64 0, ptr %5, align 8
-  call fastcc void @5(ptr %5, i64 %1, i64 %291, i64 %3)
+  call fastcc void @5(ptr %5, i64 %1, i64 %276, i64 %3)
   %108 = load i64, ptr %5, align 8
   %109 = load i64, ptr %20, align 8
   br label %110
 110:
-  %111 = phi i64 [ %284, %294 ], [ %109, %107 ], [ %284, %42 ]
-  %112 = phi i64 [ %295, %294 ], [ %108, %107 ], [ %291, %42 ]
+  %111 = phi i64 [ %269, %279 ], [ %109, %107 ], [ %269, %42 ]
+  %112 = phi i64 [ %280, %279 ], [ %108, %107 ], [ %276, %42 ]
   %113 = trunc i64 %112 to i32
   %114 = inttoptr i64 %111 to ptr
   store i32 %113, ptr %114, align 4
   %115 = add nsw i64 %111, 4
   store i64 %115, ptr %20, align 8
-  %116 = icmp eq i64 %286, %31
-  br i1 %116, label %117, label %283
+  %116 = icmp eq i64 %271, %31
+  br i1 %116, label %117, label %268
 117:
   br label %118
 118:
@@ -799,16 +799,16 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %132 = zext nneg i8 %131 to i64
   %133 = or disjoint i64 %119, %132
   %134 = icmp samesign ult i64 %133, %31
-  br i1 %134, label %138, label %279
+  br i1 %134, label %138, label %264
 135:
   %136 = add nuw nsw i64 %119, 8
   %137 = icmp samesign ult i64 %136, %31
-  br i1 %137, label %118, label %279
+  br i1 %137, label %118, label %264
 138:
   store i64 0, ptr %6, align 8
   call fastcc void @7(ptr %6, i64 %1, i64 %21, i64 1)
   %139 = load i64, ptr %6, align 8
-  br label %279
+  br label %264
 140:
   %141 = add i64 %26, 4
   %142 = inttoptr i64 %141 to ptr
@@ -816,284 +816,284 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %144 = zext i32 %143 to i64
   %145 = and i64 %144, 3
   %146 = icmp eq i64 %145, 0
-  br i1 %146, label %326, label %297
+  br i1 %146, label %311, label %282
 147:
   store i64 0, ptr %7, align 8
   call fastcc void @5(ptr %7, i64 %1, i64 %144, i64 %3)
   %148 = load i64, ptr %7, align 8
-  br label %149
+  br label %354
 149:
-  %150 = phi i64 [ %367, %366 ], [ %148, %147 ], [ %144, %297 ]
-  %151 = shl nuw nsw i64 %31, 2
-  %152 = add nsw i64 %151, %21
-  store i64 %152, ptr %20, align 8
-  %153 = icmp eq i32 %30, 0
-  br i1 %153, label %252, label %154
-154:
-  %155 = shl nuw nsw i64 %144, 1
-  %156 = add nuw nsw i64 %155, 8
-  %157 = shl nuw nsw i64 %3, 1
-  %158 = add nsw i64 %1, 35947008
-  %159 = xor i64 %3, -2960836687051489901
-  %160 = zext i64 %159 to i128
-  %161 = shl nuw i64 %3, 32
-  %162 = shl nsw i64 %150, 1
-  %163 = add i64 %162, 8
-  br label %369
-164:
   store i64 0, ptr %8, align 8
   call fastcc void @5(ptr %8, i64 %1, i64 %378, i64 %3)
-  %165 = load i64, ptr %8, align 8
-  %166 = load i64, ptr %23, align 8
+  %150 = load i64, ptr %8, align 8
+  %151 = load i64, ptr %23, align 8
   br label %448
-167:
+152:
   store i64 0, ptr %9, align 8
-  call fastcc void @2(ptr %9, i64 %1, i64 %150, i64 %450)
-  %168 = load i64, ptr %9, align 8
-  %169 = tail call i64 @llvm.smax.i64(i64 %168, i64 0)
-  br label %170
-170:
-  %171 = phi i64 [ %169, %167 ], [ %370, %448 ]
-  %172 = add i64 %373, %27
+  call fastcc void @2(ptr %9, i64 %1, i64 %355, i64 %450)
+  %153 = load i64, ptr %9, align 8
+  %154 = tail call i64 @llvm.smax.i64(i64 %153, i64 0)
+  br label %155
+155:
+  %156 = phi i64 [ %154, %152 ], [ %370, %448 ]
+  %157 = add i64 %373, %27
+  %158 = inttoptr i64 %157 to ptr
+  %159 = load i32, ptr %158, align 4
+  %160 = zext i32 %159 to i64
+  %161 = and i64 %160, 3
+  %162 = icmp eq i64 %161, 0
+  br i1 %162, label %192, label %163
+163:
+  %164 = and i32 %159, 1
+  %165 = icmp ne i32 %164, 0
+  %166 = and i64 %160, 254
+  %167 = icmp samesign ult i64 %166, 14
+  %168 = select i1 %165, i1 true, i1 %167
+  br i1 %168, label %230, label %169
+169:
+  %170 = load i64, ptr %23, align 8
+  %171 = add nsw i64 %170, %362
+  %172 = add i64 %171, 4
   %173 = inttoptr i64 %172 to ptr
   %174 = load i32, ptr %173, align 4
   %175 = zext i32 %174 to i64
-  %176 = and i64 %175, 3
-  %177 = icmp eq i64 %176, 0
-  br i1 %177, label %207, label %178
-178:
-  %179 = and i64 %175, 1
-  %180 = icmp ne i64 %179, 0
-  %181 = and i64 %175, 254
-  %182 = icmp samesign ult i64 %181, 14
-  %183 = select i1 %180, i1 true, i1 %182
-  br i1 %183, label %245, label %184
-184:
-  %185 = load i64, ptr %23, align 8
-  %186 = add nsw i64 %185, %157
-  %187 = add i64 %186, 4
-  %188 = inttoptr i64 %187 to ptr
-  %189 = load i32, ptr %188, align 4
-  %190 = zext i32 %189 to i64
-  %191 = shl nuw nsw i64 %190, 1
-  %192 = add nsw i64 %191, %185
-  %193 = add nsw i64 %192, 8
-  %194 = inttoptr i64 %192 to ptr
-  %195 = load i32, ptr %194, align 4
-  %196 = lshr i32 %195, 1
-  %197 = zext nneg i32 %196 to i64
-  %198 = insertelement <8 x i32> poison, i32 %174, i64 0
-  %199 = shufflevector <8 x i32> %198, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %224
-200:
-  %201 = add nsw i64 %186, 8
-  %202 = shl i64 %241, 2
-  %203 = add i64 %201, %202
-  %204 = inttoptr i64 %203 to ptr
-  %205 = load i32, ptr %204, align 4
-  %206 = zext i32 %205 to i64
+  %176 = shl nuw nsw i64 %175, 1
+  %177 = add nsw i64 %176, %170
+  %178 = add nsw i64 %177, 8
+  %179 = inttoptr i64 %177 to ptr
+  %180 = load i32, ptr %179, align 4
+  %181 = lshr i32 %180, 1
+  %182 = zext nneg i32 %181 to i64
+  %183 = insertelement <8 x i32> poison, i32 %159, i64 0
+  %184 = shufflevector <8 x i32> %183, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %209
+185:
+  %186 = add nsw i64 %171, 8
+  %187 = shl i64 %226, 2
+  %188 = add i64 %186, %187
+  %189 = inttoptr i64 %188 to ptr
+  %190 = load i32, ptr %189, align 4
+  %191 = zext i32 %190 to i64
   br label %457
-207:
-  %208 = xor i64 %175, -7046029254386353131
-  %209 = zext i64 %208 to i128
-  %210 = mul nuw i128 %209, %160
-  %211 = lshr i128 %210, 64
-  %212 = xor i128 %211, %210
-  %213 = trunc i128 %212 to i64
-  %214 = and i64 %213, 524272
-  %215 = add nsw i64 %158, %214
-  %216 = inttoptr i64 %215 to ptr
-  %217 = load i64, ptr %216, align 8
-  %218 = or disjoint i64 %161, %175
-  %219 = icmp eq i64 %217, %218
-  br i1 %219, label %220, label %243
-220:
-  %221 = add i64 %215, 8
-  %222 = inttoptr i64 %221 to ptr
-  %223 = load i64, ptr %222, align 8
+192:
+  %193 = xor i64 %160, -7046029254386353131
+  %194 = zext i64 %193 to i128
+  %195 = mul nuw i128 %194, %364
+  %196 = lshr i128 %195, 64
+  %197 = xor i128 %196, %195
+  %198 = trunc i128 %197 to i64
+  %199 = and i64 %198, 524272
+  %200 = add nsw i64 %365, %199
+  %201 = inttoptr i64 %200 to ptr
+  %202 = load i64, ptr %201, align 8
+  %203 = or disjoint i64 %366, %160
+  %204 = icmp eq i64 %202, %203
+  br i1 %204, label %205, label %228
+205:
+  %206 = add i64 %200, 8
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load i64, ptr %207, align 8
   br label %457
-224:
-  %225 = phi i64 [ 0, %184 ], [ %238, %237 ]
-  %226 = shl nsw i64 %225, 2
-  %227 = add nsw i64 %193, %226
-  %228 = inttoptr i64 %227 to ptr
-  %229 = load <8 x i32>, ptr %228, align 4
-  %230 = icmp eq <8 x i32> %229, %199
-  %231 = bitcast <8 x i1> %230 to i8
-  %232 = icmp eq i8 %231, 0
-  br i1 %232, label %237, label %233
-233:
-  %234 = tail call i8 @llvm.cttz.i8(i8 %231, i1 true)
-  %235 = zext nneg i8 %234 to i64
-  %236 = or disjoint i64 %225, %235
-  br label %240
-237:
-  %238 = add nuw nsw i64 %225, 8
-  %239 = icmp samesign ult i64 %238, %197
-  br i1 %239, label %224, label %240
-240:
-  %241 = phi i64 [ %236, %233 ], [ %238, %237 ]
-  %242 = icmp slt i64 %241, %197
-  br i1 %242, label %200, label %457
-243:
+209:
+  %210 = phi i64 [ 0, %169 ], [ %223, %222 ]
+  %211 = shl nsw i64 %210, 2
+  %212 = add nsw i64 %178, %211
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load <8 x i32>, ptr %213, align 4
+  %215 = icmp eq <8 x i32> %214, %184
+  %216 = bitcast <8 x i1> %215 to i8
+  %217 = icmp eq i8 %216, 0
+  br i1 %217, label %222, label %218
+218:
+  %219 = tail call i8 @llvm.cttz.i8(i8 %216, i1 true)
+  %220 = zext nneg i8 %219 to i64
+  %221 = or disjoint i64 %210, %220
+  br label %225
+222:
+  %223 = add nuw nsw i64 %210, 8
+  %224 = icmp samesign ult i64 %223, %182
+  br i1 %224, label %209, label %225
+225:
+  %226 = phi i64 [ %221, %218 ], [ %223, %222 ]
+  %227 = icmp slt i64 %226, %182
+  br i1 %227, label %185, label %457
+228:
   store i64 0, ptr %10, align 8
-  call fastcc void @5(ptr %10, i64 %1, i64 %175, i64 %3)
-  %244 = load i64, ptr %10, align 8
-  br label %245
-245:
-  %246 = phi i64 [ %458, %457 ], [ %244, %243 ], [ %175, %178 ]
-  %247 = trunc i64 %246 to i32
-  %248 = shl i64 %171, 2
-  %249 = add i64 %248, %21
-  %250 = inttoptr i64 %249 to ptr
-  store i32 %247, ptr %250, align 4
-  %251 = icmp eq i64 %371, %31
-  br i1 %251, label %252, label %369
-252:
-  %253 = icmp eq i64 %150, %144
-  br i1 %253, label %254, label %274
-254:
-  %255 = phi i64 [ %272, %271 ], [ 0, %252 ]
-  %256 = shl nsw i64 %255, 2
-  %257 = add nsw i64 %256, %21
-  %258 = add nsw i64 %256, %27
-  %259 = inttoptr i64 %257 to ptr
-  %260 = load <8 x i32>, ptr %259, align 4
-  %261 = inttoptr i64 %258 to ptr
-  %262 = load <8 x i32>, ptr %261, align 4
-  %263 = icmp ne <8 x i32> %260, %262
-  %264 = bitcast <8 x i1> %263 to i8
-  %265 = icmp eq i8 %264, 0
-  br i1 %265, label %271, label %266
-266:
-  %267 = tail call i8 @llvm.cttz.i8(i8 %264, i1 true)
-  %268 = zext nneg i8 %267 to i64
-  %269 = or disjoint i64 %255, %268
-  %270 = icmp samesign ult i64 %269, %31
-  br i1 %270, label %274, label %279
-271:
-  %272 = add nuw nsw i64 %255, 8
-  %273 = icmp samesign ult i64 %272, %31
-  br i1 %273, label %254, label %279
-274:
-  %275 = load i64, ptr %13, align 8
-  %276 = icmp eq i64 %275, 0
-  br i1 %276, label %277, label %279
-277:
+  call fastcc void @5(ptr %10, i64 %1, i64 %160, i64 %3)
+  %229 = load i64, ptr %10, align 8
+  br label %230
+230:
+  %231 = phi i64 [ %458, %457 ], [ %229, %228 ], [ %160, %163 ]
+  %232 = trunc i64 %231 to i32
+  %233 = shl i64 %156, 2
+  %234 = add i64 %233, %21
+  %235 = inttoptr i64 %234 to ptr
+  store i32 %232, ptr %235, align 4
+  %236 = icmp eq i64 %371, %31
+  br i1 %236, label %237, label %369
+237:
+  %238 = icmp eq i64 %355, %144
+  br i1 %238, label %239, label %259
+239:
+  %240 = phi i64 [ %257, %256 ], [ 0, %237 ]
+  %241 = shl nsw i64 %240, 2
+  %242 = add nsw i64 %241, %21
+  %243 = add nsw i64 %241, %27
+  %244 = inttoptr i64 %242 to ptr
+  %245 = load <8 x i32>, ptr %244, align 4
+  %246 = inttoptr i64 %243 to ptr
+  %247 = load <8 x i32>, ptr %246, align 4
+  %248 = icmp ne <8 x i32> %245, %247
+  %249 = bitcast <8 x i1> %248 to i8
+  %250 = icmp eq i8 %249, 0
+  br i1 %250, label %256, label %251
+251:
+  %252 = tail call i8 @llvm.cttz.i8(i8 %249, i1 true)
+  %253 = zext nneg i8 %252 to i64
+  %254 = or disjoint i64 %240, %253
+  %255 = icmp samesign ult i64 %254, %31
+  br i1 %255, label %259, label %264
+256:
+  %257 = add nuw nsw i64 %240, 8
+  %258 = icmp samesign ult i64 %257, %31
+  br i1 %258, label %239, label %264
+259:
+  %260 = load i64, ptr %13, align 8
+  %261 = icmp eq i64 %260, 0
+  br i1 %261, label %262, label %264
+262:
   store i64 0, ptr %11, align 8
-  call fastcc void @6(ptr %11, i64 %1, i64 %21, i64 %150)
-  %278 = load i64, ptr %11, align 8
-  br label %279
-279:
-  %280 = phi i64 [ %2, %130 ], [ %139, %138 ], [ %278, %277 ], [ %2, %274 ], [ %2, %266 ], [ %2, %135 ], [ %2, %271 ]
+  call fastcc void @6(ptr %11, i64 %1, i64 %21, i64 %355)
+  %263 = load i64, ptr %11, align 8
+  br label %264
+264:
+  %265 = phi i64 [ %2, %130 ], [ %139, %138 ], [ %263, %262 ], [ %2, %259 ], [ %2, %251 ], [ %2, %135 ], [ %2, %256 ]
   store i64 %21, ptr %20, align 8
-  %281 = load i64, ptr %13, align 8
-  %282 = icmp eq i64 %281, 0
-  br i1 %282, label %460, label %16
-283:
-  %284 = phi i64 [ %21, %36 ], [ %115, %110 ]
-  %285 = phi i64 [ 0, %36 ], [ %286, %110 ]
-  %286 = add nuw nsw i64 %285, 1
-  %287 = shl i64 %285, 2
-  %288 = add i64 %287, %27
-  %289 = inttoptr i64 %288 to ptr
-  %290 = load i32, ptr %289, align 4
-  %291 = zext i32 %290 to i64
-  %292 = and i64 %291, 3
-  %293 = icmp eq i64 %292, 0
-  br i1 %293, label %71, label %42
-294:
-  %295 = phi i64 [ %291, %104 ], [ %87, %84 ], [ %70, %64 ]
-  %296 = icmp eq i64 %295, 0
-  br i1 %296, label %107, label %110
-297:
-  %298 = and i64 %144, 1
-  %299 = icmp ne i64 %298, 0
-  %300 = and i64 %144, 254
-  %301 = icmp samesign ult i64 %300, 14
-  %302 = select i1 %299, i1 true, i1 %301
-  br i1 %302, label %149, label %303
-303:
-  %304 = shl nuw nsw i64 %3, 1
-  %305 = add nsw i64 %24, %304
-  %306 = add i64 %305, 4
-  %307 = inttoptr i64 %306 to ptr
-  %308 = load i32, ptr %307, align 4
-  %309 = zext i32 %308 to i64
-  %310 = shl nuw nsw i64 %309, 1
-  %311 = add nsw i64 %310, %24
-  %312 = add nsw i64 %311, 8
-  %313 = inttoptr i64 %311 to ptr
-  %314 = load i32, ptr %313, align 4
-  %315 = lshr i32 %314, 1
-  %316 = zext nneg i32 %315 to i64
-  %317 = insertelement <8 x i32> poison, i32 %143, i64 0
-  %318 = shufflevector <8 x i32> %317, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %347
-319:
-  %320 = add nsw i64 %305, 8
-  %321 = shl i64 %364, 2
-  %322 = add i64 %320, %321
+  %266 = load i64, ptr %13, align 8
+  %267 = icmp eq i64 %266, 0
+  br i1 %267, label %460, label %16
+268:
+  %269 = phi i64 [ %21, %36 ], [ %115, %110 ]
+  %270 = phi i64 [ 0, %36 ], [ %271, %110 ]
+  %271 = add nuw nsw i64 %270, 1
+  %272 = shl i64 %270, 2
+  %273 = add i64 %272, %27
+  %274 = inttoptr i64 %273 to ptr
+  %275 = load i32, ptr %274, align 4
+  %276 = zext i32 %275 to i64
+  %277 = and i64 %276, 3
+  %278 = icmp eq i64 %277, 0
+  br i1 %278, label %71, label %42
+279:
+  %280 = phi i64 [ %276, %104 ], [ %87, %84 ], [ %70, %64 ]
+  %281 = icmp eq i64 %280, 0
+  br i1 %281, label %107, label %110
+282:
+  %283 = and i32 %143, 1
+  %284 = icmp ne i32 %283, 0
+  %285 = and i64 %144, 254
+  %286 = icmp samesign ult i64 %285, 14
+  %287 = select i1 %284, i1 true, i1 %286
+  br i1 %287, label %354, label %288
+288:
+  %289 = shl nuw nsw i64 %3, 1
+  %290 = add nsw i64 %24, %289
+  %291 = add i64 %290, 4
+  %292 = inttoptr i64 %291 to ptr
+  %293 = load i32, ptr %292, align 4
+  %294 = zext i32 %293 to i64
+  %295 = shl nuw nsw i64 %294, 1
+  %296 = add nsw i64 %295, %24
+  %297 = add nsw i64 %296, 8
+  %298 = inttoptr i64 %296 to ptr
+  %299 = load i32, ptr %298, align 4
+  %300 = lshr i32 %299, 1
+  %301 = zext nneg i32 %300 to i64
+  %302 = insertelement <8 x i32> poison, i32 %143, i64 0
+  %303 = shufflevector <8 x i32> %302, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %332
+304:
+  %305 = add nsw i64 %290, 8
+  %306 = shl i64 %349, 2
+  %307 = add i64 %305, %306
+  %308 = inttoptr i64 %307 to ptr
+  %309 = load i32, ptr %308, align 4
+  %310 = zext i32 %309 to i64
+  br label %351
+311:
+  %312 = xor i64 %144, -7046029254386353131
+  %313 = xor i64 %3, -2960836687051489901
+  %314 = zext i64 %312 to i128
+  %315 = zext i64 %313 to i128
+  %316 = mul nuw i128 %314, %315
+  %317 = lshr i128 %316, 64
+  %318 = xor i128 %317, %316
+  %319 = trunc i128 %318 to i64
+  %320 = add nsw i64 %1, 35947008
+  %321 = and i64 %319, 524272
+  %322 = add nsw i64 %320, %321
   %323 = inttoptr i64 %322 to ptr
-  %324 = load i32, ptr %323, align 4
-  %325 = zext i32 %324 to i64
-  br label %366
-326:
-  %327 = add nsw i64 %1, 35947008
-  %328 = xor i64 %144, -7046029254386353131
-  %329 = xor i64 %3, -2960836687051489901
-  %330 = zext i64 %328 to i128
-  %331 = zext i64 %329 to i128
-  %332 = mul nuw i128 %330, %331
-  %333 = lshr i128 %332, 64
-  %334 = xor i128 %333, %332
-  %335 = trunc i128 %334 to i64
-  %336 = and i64 %335, 524272
-  %337 = add nsw i64 %327, %336
-  %338 = inttoptr i64 %337 to ptr
-  %339 = load i64, ptr %338, align 8
-  %340 = shl nuw i64 %3, 32
-  %341 = or disjoint i64 %340, %144
-  %342 = icmp eq i64 %339, %341
-  br i1 %342, label %343, label %147
-343:
-  %344 = add i64 %337, 8
-  %345 = inttoptr i64 %344 to ptr
-  %346 = load i64, ptr %345, align 8
-  br label %366
-347:
-  %348 = phi i64 [ 0, %303 ], [ %361, %360 ]
-  %349 = shl nsw i64 %348, 2
-  %350 = add nsw i64 %312, %349
-  %351 = inttoptr i64 %350 to ptr
-  %352 = load <8 x i32>, ptr %351, align 4
-  %353 = icmp eq <8 x i32> %352, %318
-  %354 = bitcast <8 x i1> %353 to i8
-  %355 = icmp eq i8 %354, 0
-  br i1 %355, label %360, label %356
-356:
-  %357 = tail call i8 @llvm.cttz.i8(i8 %354, i1 true)
-  %358 = zext nneg i8 %357 to i64
-  %359 = or disjoint i64 %348, %358
-  br label %363
-360:
-  %361 = add nuw nsw i64 %348, 8
-  %362 = icmp samesign ult i64 %361, %316
-  br i1 %362, label %347, label %363
-363:
-  %364 = phi i64 [ %359, %356 ], [ %361, %360 ]
-  %365 = icmp slt i64 %364, %316
-  br i1 %365, label %319, label %366
-366:
-  %367 = phi i64 [ %144, %363 ], [ %346, %343 ], [ %325, %319 ]
-  %368 = icmp eq i64 %367, 0
-  br i1 %368, label %147, label %149
+  %324 = load i64, ptr %323, align 8
+  %325 = shl nuw i64 %3, 32
+  %326 = or disjoint i64 %325, %144
+  %327 = icmp eq i64 %324, %326
+  br i1 %327, label %328, label %147
+328:
+  %329 = add i64 %322, 8
+  %330 = inttoptr i64 %329 to ptr
+  %331 = load i64, ptr %330, align 8
+  br label %351
+332:
+  %333 = phi i64 [ 0, %288 ], [ %346, %345 ]
+  %334 = shl nsw i64 %333, 2
+  %335 = add nsw i64 %297, %334
+  %336 = inttoptr i64 %335 to ptr
+  %337 = load <8 x i32>, ptr %336, align 4
+  %338 = icmp eq <8 x i32> %337, %303
+  %339 = bitcast <8 x i1> %338 to i8
+  %340 = icmp eq i8 %339, 0
+  br i1 %340, label %345, label %341
+341:
+  %342 = tail call i8 @llvm.cttz.i8(i8 %339, i1 true)
+  %343 = zext nneg i8 %342 to i64
+  %344 = or disjoint i64 %333, %343
+  br label %348
+345:
+  %346 = add nuw nsw i64 %333, 8
+  %347 = icmp samesign ult i64 %346, %301
+  br i1 %347, label %332, label %348
+348:
+  %349 = phi i64 [ %344, %341 ], [ %346, %345 ]
+  %350 = icmp slt i64 %349, %301
+  br i1 %350, label %304, label %351
+351:
+  %352 = phi i64 [ %144, %348 ], [ %331, %328 ], [ %310, %304 ]
+  %353 = icmp eq i64 %352, 0
+  br i1 %353, label %147, label %354
+354:
+  %355 = phi i64 [ %352, %351 ], [ %148, %147 ], [ %144, %282 ]
+  %356 = shl nuw nsw i64 %31, 2
+  %357 = add nsw i64 %356, %21
+  store i64 %357, ptr %20, align 8
+  %358 = icmp eq i32 %30, 0
+  br i1 %358, label %237, label %359
+359:
+  %360 = shl nuw nsw i64 %144, 1
+  %361 = add nuw nsw i64 %360, 8
+  %362 = shl nuw nsw i64 %3, 1
+  %363 = xor i64 %3, -2960836687051489901
+  %364 = zext i64 %363 to i128
+  %365 = add nsw i64 %1, 35947008
+  %366 = shl nuw i64 %3, 32
+  %367 = shl nsw i64 %355, 1
+  %368 = add i64 %367, 8
+  br label %369
 369:
-  %370 = phi i64 [ 0, %154 ], [ %371, %245 ]
+  %370 = phi i64 [ 0, %359 ], [ %371, %230 ]
   %371 = add nuw nsw i64 %370, 1
   %372 = load i64, ptr %23, align 8
   %373 = shl i64 %370, 2
-  %374 = add nuw nsw i64 %373, %156
+  %374 = add nuw nsw i64 %373, %361
   %375 = add i64 %374, %372
   %376 = inttoptr i64 %375 to ptr
   %377 = load i32, ptr %376, align 4
@@ -1102,14 +1102,14 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %380 = icmp eq i64 %379, 0
   br i1 %380, label %409, label %381
 381:
-  %382 = and i64 %378, 1
-  %383 = icmp ne i64 %382, 0
+  %382 = and i32 %377, 1
+  %383 = icmp ne i32 %382, 0
   %384 = and i64 %378, 254
   %385 = icmp samesign ult i64 %384, 14
   %386 = select i1 %383, i1 true, i1 %385
   br i1 %386, label %448, label %387
 387:
-  %388 = add nsw i64 %372, %157
+  %388 = add nsw i64 %372, %362
   %389 = add i64 %388, 4
   %390 = inttoptr i64 %389 to ptr
   %391 = load i32, ptr %390, align 4
@@ -1135,17 +1135,17 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 409:
   %410 = xor i64 %378, -7046029254386353131
   %411 = zext i64 %410 to i128
-  %412 = mul nuw i128 %411, %160
+  %412 = mul nuw i128 %411, %364
   %413 = lshr i128 %412, 64
   %414 = xor i128 %413, %412
   %415 = trunc i128 %414 to i64
   %416 = and i64 %415, 524272
-  %417 = add nsw i64 %158, %416
+  %417 = add nsw i64 %365, %416
   %418 = inttoptr i64 %417 to ptr
   %419 = load i64, ptr %418, align 8
-  %420 = or disjoint i64 %161, %378
+  %420 = or disjoint i64 %366, %378
   %421 = icmp eq i64 %419, %420
-  br i1 %421, label %422, label %164
+  br i1 %421, label %422, label %149
 422:
   %423 = add i64 %417, 8
   %424 = inttoptr i64 %423 to ptr
@@ -1177,21 +1177,21 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 445:
   %446 = phi i64 [ %378, %442 ], [ %425, %422 ], [ %408, %402 ]
   %447 = icmp eq i64 %446, 0
-  br i1 %447, label %164, label %448
+  br i1 %447, label %149, label %448
 448:
-  %449 = phi i64 [ %372, %445 ], [ %166, %164 ], [ %372, %381 ]
-  %450 = phi i64 [ %446, %445 ], [ %165, %164 ], [ %378, %381 ]
-  %451 = add i64 %163, %373
+  %449 = phi i64 [ %372, %445 ], [ %151, %149 ], [ %372, %381 ]
+  %450 = phi i64 [ %446, %445 ], [ %150, %149 ], [ %378, %381 ]
+  %451 = add i64 %368, %373
   %452 = add i64 %451, %449
   %453 = inttoptr i64 %452 to ptr
   %454 = load i32, ptr %453, align 4
   %455 = zext i32 %454 to i64
   %456 = icmp eq i64 %450, %455
-  br i1 %456, label %170, label %167
+  br i1 %456, label %155, label %152
 457:
-  %458 = phi i64 [ %175, %240 ], [ %223, %220 ], [ %206, %200 ]
+  %458 = phi i64 [ %160, %225 ], [ %208, %205 ], [ %191, %185 ]
   %459 = icmp eq i64 %458, 0
-  br i1 %459, label %243, label %245
+  br i1 %459, label %228, label %230
 460:
   %461 = add nsw i64 %1, 35947008
   %462 = xor i64 %2, -7046029254386353131
@@ -1210,7 +1210,7 @@ define internal fastcc void @5(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i64 %473, ptr %474, align 8
   %475 = add i64 %471, 8
   %476 = inttoptr i64 %475 to ptr
-  store i64 %280, ptr %476, align 8
+  store i64 %265, ptr %476, align 8
   br label %16
 }
 define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -1229,411 +1229,411 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %16 = or i64 %15, %3
   %17 = xor i64 %16, -7046029254386353131
   %18 = icmp sgt i64 %14, 3
-  br i1 %18, label %19, label %42
+  br i1 %18, label %19, label %309
 19:
   %20 = add i64 %2, 8
   %21 = add nsw i64 %14, -8
-  br label %22
+  br label %289
 22:
-  %23 = phi i64 [ %39, %22 ], [ %17, %19 ]
-  %24 = phi i64 [ %40, %22 ], [ 0, %19 ]
-  %25 = shl i64 %24, 2
-  %26 = add i64 %25, %2
-  %27 = inttoptr i64 %26 to ptr
-  %28 = load i64, ptr %27, align 4
-  %29 = xor i64 %28, -6884282663029611473
-  %30 = add i64 %20, %25
-  %31 = inttoptr i64 %30 to ptr
-  %32 = load i64, ptr %31, align 4
-  %33 = xor i64 %32, %23
-  %34 = zext i64 %29 to i128
-  %35 = zext i64 %33 to i128
-  %36 = mul nuw i128 %35, %34
-  %37 = lshr i128 %36, 64
-  %38 = xor i128 %37, %36
-  %39 = trunc i128 %38 to i64
-  %40 = add nuw nsw i64 %24, 4
-  %41 = icmp sgt i64 %24, %21
-  br i1 %41, label %42, label %22
-42:
-  %43 = phi i64 [ %17, %4 ], [ %39, %22 ]
-  %44 = phi i64 [ 0, %4 ], [ %40, %22 ]
-  %45 = icmp slt i64 %44, %14
-  br i1 %45, label %46, label %62
-46:
-  %47 = phi i64 [ %59, %46 ], [ %43, %42 ]
-  %48 = phi i64 [ %60, %46 ], [ %44, %42 ]
-  %49 = shl i64 %48, 2
-  %50 = add i64 %49, %2
-  %51 = inttoptr i64 %50 to ptr
-  %52 = load i32, ptr %51, align 4
-  %53 = zext i32 %52 to i64
-  %54 = xor i64 %47, %53
-  %55 = zext i64 %54 to i128
-  %56 = mul nuw i128 %55, 15485907386658061715
-  %57 = lshr i128 %56, 64
-  %58 = xor i128 %57, %56
-  %59 = trunc i128 %58 to i64
-  %60 = add nuw nsw i64 %48, 1
-  %61 = icmp eq i64 %60, %14
-  br i1 %61, label %62, label %46
-62:
-  %63 = phi i64 [ %43, %42 ], [ %59, %46 ]
-  %64 = zext i64 %63 to i128
-  %65 = mul nuw i128 %64, 15485907386658061715
-  %66 = lshr i128 %65, 64
-  %67 = xor i128 %66, %65
-  %68 = trunc i128 %67 to i64
-  %69 = and i64 %68, 4294967295
-  %70 = add i64 %9, 120
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i64, ptr %71, align 8
-  %73 = lshr i64 %69, 24
-  %74 = shl nuw nsw i64 %73, 3
-  %75 = add i64 %74, %72
-  %76 = inttoptr i64 %75 to ptr
-  %77 = load atomic i64, ptr %76 acquire, align 8
-  %78 = add i64 %9, 80
-  %79 = inttoptr i64 %78 to ptr
-  %80 = load i64, ptr %79, align 8
-  %81 = or disjoint i64 %74, 2048
-  %82 = add nsw i64 %77, -8
-  %83 = shl i64 %81, %82
-  %84 = add nsw i64 %83, %80
-  %85 = shl nsw i64 -1, %82
-  %86 = xor i64 %85, -1
-  %87 = and i64 %69, %86
-  %88 = shl nuw nsw i64 %87, 3
-  %89 = add i64 %84, %88
-  %90 = inttoptr i64 %89 to ptr
-  %91 = load atomic i64, ptr %90 acquire, align 8
-  %92 = icmp eq i64 %91, 0
-  br i1 %92, label %93, label %360
-93:
   store i64 0, ptr %5, align 8
   store i64 0, ptr %6, align 8
-  %94 = add i64 %1, 40
-  %95 = inttoptr i64 %94 to ptr
-  %96 = load i64, ptr %95, align 8
-  %97 = icmp eq i64 %96, 0
-  br i1 %97, label %98, label %356
+  %23 = add i64 %1, 40
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = icmp eq i64 %25, 0
+  br i1 %26, label %27, label %285
+27:
+  %28 = load i64, ptr %8, align 8
+  %29 = and i64 %13, -4
+  %30 = add nsw i64 %29, 7
+  %31 = and i64 %30, -8
+  %32 = add nsw i64 %31, 8
+  %33 = add i64 %28, 416
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = icmp eq i64 %35, 0
+  br i1 %36, label %195, label %37
+37:
+  %38 = add i64 %28, 96
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = shl nuw nsw i64 %340, 7
+  %42 = or disjoint i64 %41, 8
+  %43 = add i64 %42, %40
+  %44 = add i64 %28, 104
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = inttoptr i64 %46 to ptr
+  %48 = tail call i64 %47(i64 %43)
+  %49 = add i64 %28, 120
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = add i64 %51, %341
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load atomic i64, ptr %53 acquire, align 8
+  %55 = add i64 %28, 80
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = add nsw i64 %54, -8
+  %59 = shl i64 %348, %58
+  %60 = add nsw i64 %59, %57
+  %61 = shl nsw i64 -1, %58
+  %62 = xor i64 %61, -1
+  %63 = and i64 %336, %62
+  %64 = shl nuw nsw i64 %63, 3
+  %65 = add i64 %64, %60
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load atomic i64, ptr %66 acquire, align 8
+  %68 = icmp eq i64 %67, 0
+  br i1 %68, label %69, label %228
+69:
+  %70 = load i64, ptr %8, align 8
+  %71 = icmp slt i64 %14, 1
+  br i1 %71, label %72, label %169
+72:
+  %73 = phi i64 [ %3, %69 ], [ %181, %169 ]
+  %74 = add i64 %1, 352
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = icmp eq i64 %3, 0
+  %78 = select i1 %77, i64 0, i64 8
+  %79 = and i64 %76, 8
+  %80 = xor i64 %79, %78
+  %81 = add nsw i64 %80, %76
+  %82 = add nsw i64 %81, %32
+  %83 = add i64 %1, 360
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = icmp sgt i64 %82, %85
+  br i1 %86, label %95, label %87
+87:
+  %88 = add i64 %1, 368
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load i64, ptr %89, align 8
+  %91 = add i64 %70, 128
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = icmp eq i64 %90, %93
+  br label %95
+95:
+  %96 = phi i1 [ %94, %87 ], [ false, %72 ]
+  %97 = icmp sgt i64 %31, 1023
+  br i1 %97, label %102, label %98
 98:
-  %99 = load i64, ptr %8, align 8
-  %100 = and i64 %13, -4
-  %101 = add nsw i64 %100, 7
-  %102 = and i64 %101, -8
-  %103 = add nsw i64 %102, 8
-  %104 = add i64 %99, 416
+  %99 = shl nsw i64 %73, 1
+  %100 = icmp sgt i64 %99, %81
+  %101 = select i1 %96, i1 %100, i1 false
+  br i1 %101, label %102, label %131
+102:
+  %103 = add nsw i64 %31, 16
+  %104 = add i64 %70, 512
   %105 = inttoptr i64 %104 to ptr
-  %106 = load i64, ptr %105, align 8
-  %107 = icmp eq i64 %106, 0
-  br i1 %107, label %266, label %108
-108:
-  %109 = add i64 %99, 96
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = shl nuw nsw i64 %73, 7
-  %113 = or disjoint i64 %112, 8
-  %114 = add i64 %113, %111
-  %115 = add i64 %99, 104
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = inttoptr i64 %117 to ptr
-  %119 = tail call i64 %118(i64 %114)
-  %120 = add i64 %99, 120
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = add i64 %122, %74
-  %124 = inttoptr i64 %123 to ptr
-  %125 = load atomic i64, ptr %124 acquire, align 8
-  %126 = add i64 %99, 80
-  %127 = inttoptr i64 %126 to ptr
-  %128 = load i64, ptr %127, align 8
-  %129 = add nsw i64 %125, -8
-  %130 = shl i64 %81, %129
-  %131 = add nsw i64 %130, %128
-  %132 = shl nsw i64 -1, %129
-  %133 = xor i64 %132, -1
-  %134 = and i64 %69, %133
-  %135 = shl nuw nsw i64 %134, 3
-  %136 = add i64 %135, %131
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load atomic i64, ptr %137 acquire, align 8
-  %139 = icmp eq i64 %138, 0
-  br i1 %139, label %140, label %299
-140:
-  %141 = load i64, ptr %8, align 8
-  %142 = icmp slt i64 %14, 1
-  br i1 %142, label %143, label %240
-143:
-  %144 = phi i64 [ %3, %140 ], [ %252, %240 ]
-  %145 = add i64 %1, 352
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i64, ptr %146, align 8
-  %148 = icmp eq i64 %3, 0
-  %149 = select i1 %148, i64 0, i64 8
-  %150 = and i64 %147, 8
-  %151 = xor i64 %150, %149
-  %152 = add nsw i64 %151, %147
-  %153 = add nsw i64 %152, %103
-  %154 = add i64 %1, 360
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load i64, ptr %155, align 8
-  %157 = icmp sgt i64 %153, %156
-  br i1 %157, label %166, label %158
-158:
-  %159 = add i64 %1, 368
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load i64, ptr %160, align 8
-  %162 = add i64 %141, 128
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i64, ptr %163, align 8
-  %165 = icmp eq i64 %161, %164
+  %106 = load atomic i64, ptr %105 acquire, align 8
+  %107 = add nsw i64 %106, %103
+  %108 = add i64 %70, 88
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load atomic i64, ptr %109 acquire, align 8
+  %111 = shl i64 8, %110
+  %112 = add nsw i64 %107, %111
+  %113 = add i64 %70, 136
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i64, ptr %114, align 8
+  %116 = icmp sgt i64 %112, %115
+  br i1 %116, label %188, label %117
+117:
+  %118 = atomicrmw add ptr %105, i64 %103 acq_rel, align 8
+  %119 = freeze i64 %118
+  %120 = add nsw i64 %119, %103
+  %121 = load atomic i64, ptr %109 acquire, align 8
+  %122 = shl i64 8, %121
+  %123 = add nsw i64 %120, %122
+  %124 = load i64, ptr %114, align 8
+  %125 = icmp sgt i64 %123, %124
+  br i1 %125, label %188, label %126
+126:
+  %127 = icmp eq i64 %119, 0
+  %128 = and i64 %119, 8
+  %129 = xor i64 %128, %78
+  %130 = add nsw i64 %129, %119
+  br i1 %127, label %188, label %183
+131:
+  br i1 %96, label %166, label %132
+132:
+  %133 = add i64 %70, 512
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load atomic i64, ptr %134 acquire, align 8
+  %136 = add nsw i64 %135, 4096
+  %137 = add i64 %70, 88
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load atomic i64, ptr %138 acquire, align 8
+  %140 = shl i64 8, %139
+  %141 = add nsw i64 %136, %140
+  %142 = add i64 %70, 136
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load i64, ptr %143, align 8
+  %145 = icmp sgt i64 %141, %144
+  br i1 %145, label %188, label %146
+146:
+  %147 = atomicrmw add ptr %134, i64 4096 acq_rel, align 8
+  %148 = add nsw i64 %147, 4096
+  %149 = load atomic i64, ptr %138 acquire, align 8
+  %150 = shl i64 8, %149
+  %151 = add nsw i64 %150, %148
+  %152 = load i64, ptr %143, align 8
+  %153 = icmp sgt i64 %151, %152
+  %154 = icmp eq i64 %147, 0
+  %155 = or i1 %154, %153
+  br i1 %155, label %188, label %156
+156:
+  %157 = and i64 %147, 8
+  %158 = xor i64 %157, %78
+  %159 = add nsw i64 %158, %147
+  store i64 %148, ptr %84, align 8
+  %160 = add i64 %70, 128
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i64, ptr %161, align 8
+  %163 = add i64 %1, 368
+  %164 = inttoptr i64 %163 to ptr
+  store i64 %162, ptr %164, align 8
+  %165 = add nsw i64 %159, %32
   br label %166
 166:
-  %167 = phi i1 [ %165, %158 ], [ false, %143 ]
-  %168 = icmp sgt i64 %102, 1023
-  br i1 %168, label %173, label %169
+  %167 = phi i64 [ %165, %156 ], [ %82, %131 ]
+  %168 = phi i64 [ %159, %156 ], [ %81, %131 ]
+  store i64 %167, ptr %75, align 8
+  br label %183
 169:
-  %170 = shl nsw i64 %144, 1
-  %171 = icmp sgt i64 %170, %152
-  %172 = select i1 %167, i1 %171, i1 false
-  br i1 %172, label %173, label %202
-173:
-  %174 = add nsw i64 %102, 16
-  %175 = add i64 %141, 512
-  %176 = inttoptr i64 %175 to ptr
-  %177 = load atomic i64, ptr %176 acquire, align 8
-  %178 = add nsw i64 %177, %174
-  %179 = add i64 %141, 88
-  %180 = inttoptr i64 %179 to ptr
-  %181 = load atomic i64, ptr %180 acquire, align 8
-  %182 = shl i64 8, %181
-  %183 = add nsw i64 %178, %182
-  %184 = add i64 %141, 136
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i64, ptr %185, align 8
-  %187 = icmp sgt i64 %183, %186
-  br i1 %187, label %259, label %188
-188:
-  %189 = atomicrmw add ptr %176, i64 %174 acq_rel, align 8
-  %190 = freeze i64 %189
-  %191 = add nsw i64 %190, %174
-  %192 = load atomic i64, ptr %180 acquire, align 8
-  %193 = shl i64 8, %192
-  %194 = add nsw i64 %191, %193
-  %195 = load i64, ptr %185, align 8
-  %196 = icmp sgt i64 %194, %195
-  br i1 %196, label %259, label %197
-197:
-  %198 = icmp eq i64 %190, 0
-  %199 = and i64 %190, 8
-  %200 = xor i64 %199, %149
-  %201 = add nsw i64 %200, %190
-  br i1 %198, label %259, label %254
-202:
-  br i1 %167, label %237, label %203
-203:
-  %204 = add i64 %141, 512
-  %205 = inttoptr i64 %204 to ptr
-  %206 = load atomic i64, ptr %205 acquire, align 8
-  %207 = add nsw i64 %206, 4096
-  %208 = add i64 %141, 88
-  %209 = inttoptr i64 %208 to ptr
-  %210 = load atomic i64, ptr %209 acquire, align 8
-  %211 = shl i64 8, %210
-  %212 = add nsw i64 %207, %211
-  %213 = add i64 %141, 136
-  %214 = inttoptr i64 %213 to ptr
-  %215 = load i64, ptr %214, align 8
-  %216 = icmp sgt i64 %212, %215
-  br i1 %216, label %259, label %217
-217:
-  %218 = atomicrmw add ptr %205, i64 4096 acq_rel, align 8
-  %219 = add nsw i64 %218, 4096
-  %220 = load atomic i64, ptr %209 acquire, align 8
-  %221 = shl i64 8, %220
-  %222 = add nsw i64 %221, %219
-  %223 = load i64, ptr %214, align 8
-  %224 = icmp sgt i64 %222, %223
-  %225 = icmp eq i64 %218, 0
-  %226 = or i1 %225, %224
-  br i1 %226, label %259, label %227
-227:
-  %228 = and i64 %218, 8
-  %229 = xor i64 %228, %149
-  %230 = add nsw i64 %229, %218
-  store i64 %219, ptr %155, align 8
-  %231 = add i64 %141, 128
-  %232 = inttoptr i64 %231 to ptr
-  %233 = load i64, ptr %232, align 8
-  %234 = add i64 %1, 368
-  %235 = inttoptr i64 %234 to ptr
-  store i64 %233, ptr %235, align 8
-  %236 = add nsw i64 %230, %103
-  br label %237
-237:
-  %238 = phi i64 [ %236, %227 ], [ %153, %202 ]
-  %239 = phi i64 [ %230, %227 ], [ %152, %202 ]
-  store i64 %238, ptr %146, align 8
-  br label %254
-240:
-  %241 = phi i64 [ %252, %240 ], [ %3, %140 ]
-  %242 = phi i64 [ %243, %240 ], [ 0, %140 ]
-  %243 = add nuw nsw i64 %242, 1
-  %244 = shl i64 %242, 2
-  %245 = add i64 %244, %2
-  %246 = inttoptr i64 %245 to ptr
-  %247 = load i32, ptr %246, align 4
-  %248 = zext i32 %247 to i64
-  %249 = and i64 %248, 3
-  %250 = icmp eq i64 %249, 0
-  %251 = select i1 %250, i64 %248, i64 0
-  %252 = tail call i64 @llvm.smax.i64(i64 %251, i64 %241)
-  %253 = icmp eq i64 %14, %243
-  br i1 %253, label %143, label %240
-254:
-  %255 = phi i64 [ %201, %197 ], [ %239, %237 ]
-  %256 = icmp eq i64 %255, 0
-  br i1 %256, label %259, label %257
-257:
+  %170 = phi i64 [ %181, %169 ], [ %3, %69 ]
+  %171 = phi i64 [ %172, %169 ], [ 0, %69 ]
+  %172 = add nuw nsw i64 %171, 1
+  %173 = shl i64 %171, 2
+  %174 = add i64 %173, %2
+  %175 = inttoptr i64 %174 to ptr
+  %176 = load i32, ptr %175, align 4
+  %177 = zext i32 %176 to i64
+  %178 = and i64 %177, 3
+  %179 = icmp eq i64 %178, 0
+  %180 = select i1 %179, i64 %177, i64 0
+  %181 = tail call i64 @llvm.smax.i64(i64 %180, i64 %170)
+  %182 = icmp eq i64 %14, %172
+  br i1 %182, label %72, label %169
+183:
+  %184 = phi i64 [ %130, %126 ], [ %168, %166 ]
+  %185 = icmp eq i64 %184, 0
+  br i1 %185, label %188, label %186
+186:
   store i64 0, ptr %5, align 8
-  call fastcc void @10(ptr %5, i64 %99, i64 %255, i64 %2, i64 %14, i64 %3, i64 %69)
-  %258 = load i64, ptr %5, align 8
-  br label %259
-259:
-  %260 = phi i64 [ %258, %257 ], [ 0, %254 ], [ 0, %188 ], [ %305, %354 ], [ 0, %217 ], [ 0, %197 ], [ 0, %173 ], [ 0, %203 ]
-  %261 = add i64 %99, 112
-  %262 = inttoptr i64 %261 to ptr
-  %263 = load i64, ptr %262, align 8
-  %264 = inttoptr i64 %263 to ptr
-  %265 = tail call i64 %264(i64 %114)
-  br label %287
-266:
-  %267 = add i64 %99, 512
-  %268 = inttoptr i64 %267 to ptr
-  %269 = load i64, ptr %268, align 8
-  %270 = icmp eq i64 %3, 0
-  %271 = select i1 %270, i64 0, i64 8
-  %272 = and i64 %269, 8
-  %273 = xor i64 %272, %271
-  %274 = add nsw i64 %273, %269
-  %275 = add nsw i64 %274, %103
-  %276 = add i64 %99, 88
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load atomic i64, ptr %277 acquire, align 8
-  %279 = shl i64 8, %278
-  %280 = add nsw i64 %275, %279
-  %281 = add i64 %99, 136
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load i64, ptr %282, align 8
-  %284 = icmp sgt i64 %280, %283
-  br i1 %284, label %290, label %285
-285:
+  call fastcc void @10(ptr %5, i64 %28, i64 %184, i64 %2, i64 %14, i64 %3, i64 %336)
+  %187 = load i64, ptr %5, align 8
+  br label %188
+188:
+  %189 = phi i64 [ %187, %186 ], [ 0, %183 ], [ 0, %117 ], [ %234, %283 ], [ 0, %146 ], [ 0, %126 ], [ 0, %102 ], [ 0, %132 ]
+  %190 = add i64 %28, 112
+  %191 = inttoptr i64 %190 to ptr
+  %192 = load i64, ptr %191, align 8
+  %193 = inttoptr i64 %192 to ptr
+  %194 = tail call i64 %193(i64 %43)
+  br label %216
+195:
+  %196 = add i64 %28, 512
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i64, ptr %197, align 8
+  %199 = icmp eq i64 %3, 0
+  %200 = select i1 %199, i64 0, i64 8
+  %201 = and i64 %198, 8
+  %202 = xor i64 %201, %200
+  %203 = add nsw i64 %202, %198
+  %204 = add nsw i64 %203, %32
+  %205 = add i64 %28, 88
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load atomic i64, ptr %206 acquire, align 8
+  %208 = shl i64 8, %207
+  %209 = add nsw i64 %204, %208
+  %210 = add i64 %28, 136
+  %211 = inttoptr i64 %210 to ptr
+  %212 = load i64, ptr %211, align 8
+  %213 = icmp sgt i64 %209, %212
+  br i1 %213, label %219, label %214
+214:
   store i64 0, ptr %6, align 8
-  call fastcc void @10(ptr %6, i64 %99, i64 %274, i64 %2, i64 %14, i64 %3, i64 %69)
-  %286 = load i64, ptr %6, align 8
-  store atomic i64 %275, ptr %268 release, align 8
+  call fastcc void @10(ptr %6, i64 %28, i64 %203, i64 %2, i64 %14, i64 %3, i64 %336)
+  %215 = load i64, ptr %6, align 8
+  store atomic i64 %204, ptr %197 release, align 8
+  br label %216
+216:
+  %217 = phi i64 [ %189, %188 ], [ %215, %214 ]
+  %218 = icmp eq i64 %217, 0
+  br i1 %218, label %219, label %285
+219:
+  %220 = add i64 %28, 144
+  %221 = inttoptr i64 %220 to ptr
+  store i64 1, ptr %221, align 8
+  %222 = add i64 %28, 64
+  %223 = inttoptr i64 %222 to ptr
+  store i64 1, ptr %223, align 8
+  %224 = add i64 %28, 72
+  %225 = inttoptr i64 %224 to ptr
+  %226 = load i64, ptr %225, align 8
+  %227 = inttoptr i64 %226 to ptr
+  store i64 1, ptr %227, align 8
+  store i64 2, ptr %24, align 8
+  br label %285
+228:
+  %229 = phi i64 [ %248, %242 ], [ %67, %37 ]
+  %230 = phi i64 [ %244, %242 ], [ %63, %37 ]
+  %231 = lshr i64 %229, 32
+  %232 = icmp eq i64 %231, %336
+  br i1 %232, label %233, label %242
+233:
+  %234 = and i64 %229, 4294967295
+  %235 = shl nuw nsw i64 %234, 1
+  %236 = add nsw i64 %235, %28
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load i32, ptr %237, align 4
+  %239 = lshr i32 %238, 1
+  %240 = zext nneg i32 %239 to i64
+  %241 = icmp eq i64 %14, %240
+  br i1 %241, label %250, label %242
+242:
+  %243 = add nuw nsw i64 %230, 1
+  %244 = and i64 %243, %62
+  %245 = shl i64 %244, 3
+  %246 = add i64 %245, %60
+  %247 = inttoptr i64 %246 to ptr
+  %248 = load atomic i64, ptr %247 acquire, align 8
+  %249 = icmp eq i64 %248, 0
+  br i1 %249, label %69, label %228
+250:
+  %251 = and i64 %229, 7
+  %252 = icmp eq i64 %251, 4
+  br i1 %252, label %253, label %258
+253:
+  %254 = add i64 %236, 4
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i32, ptr %255, align 4
+  %257 = zext i32 %256 to i64
+  br label %258
+258:
+  %259 = phi i64 [ %257, %253 ], [ 0, %250 ]
+  %260 = icmp eq i64 %259, %3
+  br i1 %260, label %261, label %242
+261:
+  %262 = add nsw i64 %236, 8
+  br label %263
+263:
+  %264 = phi i64 [ 0, %261 ], [ %281, %280 ]
+  %265 = shl nsw i64 %264, 2
+  %266 = add nsw i64 %262, %265
+  %267 = add nsw i64 %265, %2
+  %268 = inttoptr i64 %266 to ptr
+  %269 = load <8 x i32>, ptr %268, align 4
+  %270 = inttoptr i64 %267 to ptr
+  %271 = load <8 x i32>, ptr %270, align 4
+  %272 = icmp ne <8 x i32> %269, %271
+  %273 = bitcast <8 x i1> %272 to i8
+  %274 = icmp eq i8 %273, 0
+  br i1 %274, label %280, label %275
+275:
+  %276 = tail call i8 @llvm.cttz.i8(i8 %273, i1 true)
+  %277 = zext nneg i8 %276 to i64
+  %278 = or disjoint i64 %264, %277
+  %279 = icmp slt i64 %278, %14
+  br i1 %279, label %242, label %283
+280:
+  %281 = add nuw nsw i64 %264, 8
+  %282 = icmp slt i64 %281, %14
+  br i1 %282, label %263, label %283
+283:
+  %284 = icmp eq i64 %234, 0
+  br i1 %284, label %69, label %188
+285:
+  %286 = phi i64 [ 0, %22 ], [ 0, %219 ], [ %217, %216 ]
   br label %287
 287:
-  %288 = phi i64 [ %260, %259 ], [ %286, %285 ]
-  %289 = icmp eq i64 %288, 0
-  br i1 %289, label %290, label %356
-290:
-  %291 = add i64 %99, 144
-  %292 = inttoptr i64 %291 to ptr
-  store i64 1, ptr %292, align 8
-  %293 = add i64 %99, 64
+  %288 = phi i64 [ %366, %415 ], [ %286, %285 ]
+  store i64 %288, ptr %0, align 8
+  ret void
+289:
+  %290 = phi i64 [ %306, %289 ], [ %17, %19 ]
+  %291 = phi i64 [ %307, %289 ], [ 0, %19 ]
+  %292 = shl i64 %291, 2
+  %293 = add i64 %292, %2
   %294 = inttoptr i64 %293 to ptr
-  store i64 1, ptr %294, align 8
-  %295 = add i64 %99, 72
-  %296 = inttoptr i64 %295 to ptr
-  %297 = load i64, ptr %296, align 8
+  %295 = load i64, ptr %294, align 4
+  %296 = xor i64 %295, -6884282663029611473
+  %297 = add i64 %20, %292
   %298 = inttoptr i64 %297 to ptr
-  store i64 1, ptr %298, align 8
-  store i64 2, ptr %95, align 8
-  br label %356
-299:
-  %300 = phi i64 [ %352, %346 ], [ %138, %108 ]
-  %301 = phi i64 [ %348, %346 ], [ %134, %108 ]
-  %302 = lshr i64 %300, 32
-  %303 = icmp eq i64 %302, %69
-  br i1 %303, label %304, label %346
-304:
-  %305 = and i64 %300, 4294967295
-  %306 = shl nuw nsw i64 %305, 1
-  %307 = add nsw i64 %306, %99
-  %308 = inttoptr i64 %307 to ptr
-  %309 = load i32, ptr %308, align 4
-  %310 = lshr i32 %309, 1
-  %311 = zext nneg i32 %310 to i64
-  %312 = icmp eq i64 %14, %311
-  br i1 %312, label %313, label %346
+  %299 = load i64, ptr %298, align 4
+  %300 = xor i64 %299, %290
+  %301 = zext i64 %296 to i128
+  %302 = zext i64 %300 to i128
+  %303 = mul nuw i128 %302, %301
+  %304 = lshr i128 %303, 64
+  %305 = xor i128 %304, %303
+  %306 = trunc i128 %305 to i64
+  %307 = add nuw nsw i64 %291, 4
+  %308 = icmp sgt i64 %291, %21
+  br i1 %308, label %309, label %289
+309:
+  %310 = phi i64 [ %17, %4 ], [ %306, %289 ]
+  %311 = phi i64 [ 0, %4 ], [ %307, %289 ]
+  %312 = icmp slt i64 %311, %14
+  br i1 %312, label %313, label %329
 313:
-  %314 = and i64 %300, 7
-  %315 = icmp eq i64 %314, 4
-  br i1 %315, label %316, label %321
-316:
-  %317 = add i64 %307, 4
+  %314 = phi i64 [ %326, %313 ], [ %310, %309 ]
+  %315 = phi i64 [ %327, %313 ], [ %311, %309 ]
+  %316 = shl i64 %315, 2
+  %317 = add i64 %316, %2
   %318 = inttoptr i64 %317 to ptr
   %319 = load i32, ptr %318, align 4
   %320 = zext i32 %319 to i64
-  br label %321
-321:
-  %322 = phi i64 [ %320, %316 ], [ 0, %313 ]
-  %323 = icmp eq i64 %322, %3
-  br i1 %323, label %324, label %346
-324:
-  %325 = add nsw i64 %307, 8
-  br label %326
-326:
-  %327 = phi i64 [ 0, %324 ], [ %344, %343 ]
-  %328 = shl nsw i64 %327, 2
-  %329 = add nsw i64 %325, %328
-  %330 = add nsw i64 %328, %2
-  %331 = inttoptr i64 %329 to ptr
-  %332 = load <8 x i32>, ptr %331, align 4
-  %333 = inttoptr i64 %330 to ptr
-  %334 = load <8 x i32>, ptr %333, align 4
-  %335 = icmp ne <8 x i32> %332, %334
-  %336 = bitcast <8 x i1> %335 to i8
-  %337 = icmp eq i8 %336, 0
-  br i1 %337, label %343, label %338
-338:
-  %339 = tail call i8 @llvm.cttz.i8(i8 %336, i1 true)
-  %340 = zext nneg i8 %339 to i64
-  %341 = or disjoint i64 %327, %340
-  %342 = icmp slt i64 %341, %14
-  br i1 %342, label %346, label %354
-343:
-  %344 = add nuw nsw i64 %327, 8
-  %345 = icmp slt i64 %344, %14
-  br i1 %345, label %326, label %354
-346:
-  %347 = add nuw nsw i64 %301, 1
-  %348 = and i64 %347, %133
-  %349 = shl i64 %348, 3
-  %350 = add i64 %349, %131
-  %351 = inttoptr i64 %350 to ptr
-  %352 = load atomic i64, ptr %351 acquire, align 8
-  %353 = icmp eq i64 %352, 0
-  br i1 %353, label %140, label %299
-354:
-  %355 = icmp eq i64 %305, 0
-  br i1 %355, label %140, label %259
-356:
-  %357 = phi i64 [ 0, %93 ], [ 0, %290 ], [ %288, %287 ]
-  br label %358
-358:
-  %359 = phi i64 [ %366, %415 ], [ %357, %356 ]
-  store i64 %359, ptr %0, align 8
-  ret void
+  %321 = xor i64 %314, %320
+  %322 = zext i64 %321 to i128
+  %323 = mul nuw i128 %322, 15485907386658061715
+  %324 = lshr i128 %323, 64
+  %325 = xor i128 %324, %323
+  %326 = trunc i128 %325 to i64
+  %327 = add nuw nsw i64 %315, 1
+  %328 = icmp eq i64 %327, %14
+  br i1 %328, label %329, label %313
+329:
+  %330 = phi i64 [ %310, %309 ], [ %326, %313 ]
+  %331 = zext i64 %330 to i128
+  %332 = mul nuw i128 %331, 15485907386658061715
+  %333 = lshr i128 %332, 64
+  %334 = xor i128 %333, %332
+  %335 = trunc i128 %334 to i64
+  %336 = and i64 %335, 4294967295
+  %337 = add i64 %9, 120
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = lshr i64 %336, 24
+  %341 = shl nuw nsw i64 %340, 3
+  %342 = add i64 %341, %339
+  %343 = inttoptr i64 %342 to ptr
+  %344 = load atomic i64, ptr %343 acquire, align 8
+  %345 = add i64 %9, 80
+  %346 = inttoptr i64 %345 to ptr
+  %347 = load i64, ptr %346, align 8
+  %348 = or disjoint i64 %341, 2048
+  %349 = add nsw i64 %344, -8
+  %350 = shl i64 %348, %349
+  %351 = add nsw i64 %350, %347
+  %352 = shl nsw i64 -1, %349
+  %353 = xor i64 %352, -1
+  %354 = and i64 %336, %353
+  %355 = shl nuw nsw i64 %354, 3
+  %356 = add i64 %351, %355
+  %357 = inttoptr i64 %356 to ptr
+  %358 = load atomic i64, ptr %357 acquire, align 8
+  %359 = icmp eq i64 %358, 0
+  br i1 %359, label %22, label %360
 360:
-  %361 = phi i64 [ %413, %407 ], [ %91, %62 ]
-  %362 = phi i64 [ %409, %407 ], [ %87, %62 ]
+  %361 = phi i64 [ %380, %374 ], [ %358, %329 ]
+  %362 = phi i64 [ %376, %374 ], [ %354, %329 ]
   %363 = lshr i64 %361, 32
-  %364 = icmp eq i64 %363, %69
-  br i1 %364, label %365, label %407
+  %364 = icmp eq i64 %363, %336
+  br i1 %364, label %365, label %374
 365:
   %366 = and i64 %361, 4294967295
   %367 = shl nuw nsw i64 %366, 1
@@ -1643,59 +1643,59 @@ define internal fastcc void @6(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %371 = lshr i32 %370, 1
   %372 = zext nneg i32 %371 to i64
   %373 = icmp eq i64 %14, %372
-  br i1 %373, label %374, label %407
+  br i1 %373, label %382, label %374
 374:
-  %375 = and i64 %361, 7
-  %376 = icmp eq i64 %375, 4
-  br i1 %376, label %377, label %382
-377:
-  %378 = add i64 %368, 4
+  %375 = add nuw nsw i64 %362, 1
+  %376 = and i64 %375, %353
+  %377 = shl i64 %376, 3
+  %378 = add i64 %351, %377
   %379 = inttoptr i64 %378 to ptr
-  %380 = load i32, ptr %379, align 4
-  %381 = zext i32 %380 to i64
-  br label %382
+  %380 = load atomic i64, ptr %379 acquire, align 8
+  %381 = icmp eq i64 %380, 0
+  br i1 %381, label %22, label %360
 382:
-  %383 = phi i64 [ %381, %377 ], [ 0, %374 ]
-  %384 = icmp eq i64 %383, %3
-  br i1 %384, label %385, label %407
+  %383 = and i64 %361, 7
+  %384 = icmp eq i64 %383, 4
+  br i1 %384, label %385, label %390
 385:
-  %386 = add nsw i64 %368, 8
-  br label %387
-387:
-  %388 = phi i64 [ 0, %385 ], [ %405, %404 ]
-  %389 = shl nsw i64 %388, 2
-  %390 = add nsw i64 %386, %389
-  %391 = add nsw i64 %389, %2
-  %392 = inttoptr i64 %390 to ptr
-  %393 = load <8 x i32>, ptr %392, align 4
-  %394 = inttoptr i64 %391 to ptr
-  %395 = load <8 x i32>, ptr %394, align 4
-  %396 = icmp ne <8 x i32> %393, %395
-  %397 = bitcast <8 x i1> %396 to i8
-  %398 = icmp eq i8 %397, 0
-  br i1 %398, label %404, label %399
-399:
-  %400 = tail call i8 @llvm.cttz.i8(i8 %397, i1 true)
-  %401 = zext nneg i8 %400 to i64
-  %402 = or disjoint i64 %388, %401
-  %403 = icmp slt i64 %402, %14
-  br i1 %403, label %407, label %415
-404:
-  %405 = add nuw nsw i64 %388, 8
-  %406 = icmp slt i64 %405, %14
-  br i1 %406, label %387, label %415
+  %386 = add i64 %368, 4
+  %387 = inttoptr i64 %386 to ptr
+  %388 = load i32, ptr %387, align 4
+  %389 = zext i32 %388 to i64
+  br label %390
+390:
+  %391 = phi i64 [ %389, %385 ], [ 0, %382 ]
+  %392 = icmp eq i64 %391, %3
+  br i1 %392, label %393, label %374
+393:
+  %394 = add nsw i64 %368, 8
+  br label %395
+395:
+  %396 = phi i64 [ 0, %393 ], [ %413, %412 ]
+  %397 = shl nsw i64 %396, 2
+  %398 = add nsw i64 %394, %397
+  %399 = add nsw i64 %397, %2
+  %400 = inttoptr i64 %398 to ptr
+  %401 = load <8 x i32>, ptr %400, align 4
+  %402 = inttoptr i64 %399 to ptr
+  %403 = load <8 x i32>, ptr %402, align 4
+  %404 = icmp ne <8 x i32> %401, %403
+  %405 = bitcast <8 x i1> %404 to i8
+  %406 = icmp eq i8 %405, 0
+  br i1 %406, label %412, label %407
 407:
-  %408 = add nuw nsw i64 %362, 1
-  %409 = and i64 %408, %86
-  %410 = shl i64 %409, 3
-  %411 = add i64 %84, %410
-  %412 = inttoptr i64 %411 to ptr
-  %413 = load atomic i64, ptr %412 acquire, align 8
-  %414 = icmp eq i64 %413, 0
-  br i1 %414, label %93, label %360
+  %408 = tail call i8 @llvm.cttz.i8(i8 %405, i1 true)
+  %409 = zext nneg i8 %408 to i64
+  %410 = or disjoint i64 %396, %409
+  %411 = icmp slt i64 %410, %14
+  br i1 %411, label %374, label %415
+412:
+  %413 = add nuw nsw i64 %396, 8
+  %414 = icmp slt i64 %413, %14
+  br i1 %414, label %395, label %415
 415:
   %416 = icmp eq i64 %366, 0
-  br i1 %416, label %93, label %358
+  br i1 %416, label %22, label %287
 }
 define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
@@ -1715,19 +1715,19 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 18:
   %19 = add i64 %2, -4
   %20 = add i64 %2, -8
-  br label %67
+  br label %62
 21:
-  %22 = add i64 %19, %70
+  %22 = add i64 %19, %65
   %23 = inttoptr i64 %22 to ptr
   %24 = load i32, ptr %23, align 4
   %25 = zext i32 %24 to i64
   store i64 0, ptr %7, align 8
-  call fastcc void @4(ptr %7, i64 %1, i64 %25, i64 %74)
+  call fastcc void @4(ptr %7, i64 %1, i64 %25, i64 %69)
   %26 = load i64, ptr %7, align 8
   %27 = icmp sgt i64 %26, 0
   br i1 %27, label %28, label %46
 28:
-  %29 = phi i64 [ %30, %39 ], [ %68, %21 ]
+  %29 = phi i64 [ %30, %39 ], [ %63, %21 ]
   %30 = add nsw i64 %29, -1
   %31 = shl i64 %30, 2
   %32 = add i64 %31, %2
@@ -1737,7 +1737,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %36 = add i64 %35, %2
   %37 = inttoptr i64 %36 to ptr
   store i32 %34, ptr %37, align 4
-  %38 = icmp sgt i64 %30, %76
+  %38 = icmp sgt i64 %30, %71
   br i1 %38, label %39, label %46
 39:
   %40 = add i64 %20, %35
@@ -1745,73 +1745,73 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %42 = load i32, ptr %41, align 4
   %43 = zext i32 %42 to i64
   store i64 0, ptr %8, align 8
-  call fastcc void @4(ptr %8, i64 %1, i64 %43, i64 %74)
+  call fastcc void @4(ptr %8, i64 %1, i64 %43, i64 %69)
   %44 = load i64, ptr %8, align 8
   %45 = icmp sgt i64 %44, 0
   br i1 %45, label %28, label %46
 46:
-  %47 = phi ptr [ %72, %67 ], [ %72, %21 ], [ %33, %28 ], [ %33, %39 ]
-  store i32 %73, ptr %47, align 4
-  %48 = icmp eq i64 %69, %13
-  br i1 %48, label %49, label %67
+  %47 = phi ptr [ %67, %62 ], [ %67, %21 ], [ %33, %28 ], [ %33, %39 ]
+  store i32 %68, ptr %47, align 4
+  %48 = icmp eq i64 %64, %13
+  br i1 %48, label %73, label %62
 49:
-  %50 = icmp sgt i64 %13, 12
-  br i1 %50, label %51, label %136
-51:
-  %52 = and i64 %12, -4
-  %53 = add nsw i64 %52, %2
-  br label %54
-54:
-  %55 = phi i64 [ %58, %65 ], [ 12, %51 ]
-  %56 = phi i64 [ %57, %65 ], [ %2, %51 ]
-  %57 = phi i64 [ %56, %65 ], [ %53, %51 ]
-  %58 = shl nsw i64 %55, 1
-  %59 = srem i64 %13, %58
-  %60 = icmp sgt i64 %59, 0
-  %61 = sdiv i64 %13, %58
-  %62 = zext i1 %60 to i64
-  %63 = add nsw i64 %61, %62
-  %64 = icmp sgt i64 %63, 0
-  br i1 %64, label %78, label %65
-65:
-  %66 = icmp slt i64 %58, %13
-  br i1 %66, label %54, label %136
-67:
-  %68 = phi i64 [ 0, %18 ], [ %69, %46 ]
-  %69 = add nuw nsw i64 %68, 1
-  %70 = shl i64 %68, 2
-  %71 = add i64 %70, %2
-  %72 = inttoptr i64 %71 to ptr
-  %73 = load i32, ptr %72, align 4
-  %74 = zext i32 %73 to i64
-  %75 = urem i64 %68, 12
-  %76 = sub nuw nsw i64 %68, %75
-  %77 = icmp eq i64 %75, 0
-  br i1 %77, label %46, label %21
+  %50 = phi i64 [ %53, %60 ], [ 12, %75 ]
+  %51 = phi i64 [ %52, %60 ], [ %2, %75 ]
+  %52 = phi i64 [ %51, %60 ], [ %77, %75 ]
+  %53 = shl nsw i64 %50, 1
+  %54 = srem i64 %13, %53
+  %55 = icmp sgt i64 %54, 0
+  %56 = sdiv i64 %13, %53
+  %57 = zext i1 %55 to i64
+  %58 = add nsw i64 %56, %57
+  %59 = icmp sgt i64 %58, 0
+  br i1 %59, label %78, label %60
+60:
+  %61 = icmp slt i64 %53, %13
+  br i1 %61, label %49, label %136
+62:
+  %63 = phi i64 [ 0, %18 ], [ %64, %46 ]
+  %64 = add nuw nsw i64 %63, 1
+  %65 = shl i64 %63, 2
+  %66 = add i64 %65, %2
+  %67 = inttoptr i64 %66 to ptr
+  %68 = load i32, ptr %67, align 4
+  %69 = zext i32 %68 to i64
+  %70 = urem i64 %63, 12
+  %71 = sub nuw nsw i64 %63, %70
+  %72 = icmp eq i64 %70, 0
+  br i1 %72, label %46, label %21
+73:
+  %74 = icmp sgt i64 %13, 12
+  br i1 %74, label %75, label %136
+75:
+  %76 = and i64 %12, -4
+  %77 = add nsw i64 %76, %2
+  br label %49
 78:
-  %79 = phi i64 [ %82, %134 ], [ 0, %54 ]
-  %80 = phi i64 [ %81, %134 ], [ %63, %54 ]
+  %79 = phi i64 [ %82, %134 ], [ 0, %49 ]
+  %80 = phi i64 [ %81, %134 ], [ %58, %49 ]
   %81 = add nsw i64 %80, -1
-  %82 = add i64 %79, %58
-  %83 = add nsw i64 %79, %55
+  %82 = add i64 %79, %53
+  %83 = add nsw i64 %79, %50
   %84 = tail call i64 @llvm.smin.i64(i64 %13, i64 %83)
-  %85 = tail call i64 @llvm.smin.i64(i64 %13, i64 %82)
-  %86 = shl nsw i64 %84, 2
-  %87 = add nsw i64 %86, %56
-  %88 = shl nsw i64 %85, 2
-  %89 = add nsw i64 %88, %56
+  %85 = shl nsw i64 %84, 2
+  %86 = add nsw i64 %85, %51
+  %87 = tail call i64 @llvm.smin.i64(i64 %13, i64 %82)
+  %88 = shl nsw i64 %87, 2
+  %89 = add nsw i64 %88, %51
   %90 = shl nsw i64 %79, 2
-  %91 = icmp slt i64 %90, %86
-  %92 = icmp slt i64 %86, %88
+  %91 = icmp slt i64 %90, %85
+  %92 = icmp slt i64 %85, %88
   %93 = select i1 %91, i1 true, i1 %92
   br i1 %93, label %94, label %134
 94:
-  %95 = add nsw i64 %90, %57
-  %96 = add nsw i64 %90, %56
+  %95 = add nsw i64 %90, %52
+  %96 = add nsw i64 %90, %51
   br label %97
 97:
   %98 = phi i64 [ %129, %127 ], [ %96, %94 ]
-  %99 = phi i64 [ %128, %127 ], [ %87, %94 ]
+  %99 = phi i64 [ %128, %127 ], [ %86, %94 ]
   %100 = phi i64 [ %130, %127 ], [ %95, %94 ]
   %101 = icmp eq i64 %99, %89
   br i1 %101, label %102, label %104
@@ -1819,7 +1819,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %103 = inttoptr i64 %98 to ptr
   br label %117
 104:
-  %105 = icmp slt i64 %98, %87
+  %105 = icmp slt i64 %98, %86
   br i1 %105, label %108, label %106
 106:
   %107 = inttoptr i64 %99 to ptr
@@ -1854,15 +1854,15 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %128 = phi i64 [ %99, %117 ], [ %126, %122 ]
   %129 = phi i64 [ %121, %117 ], [ %98, %122 ]
   %130 = add nsw i64 %100, 4
-  %131 = icmp slt i64 %129, %87
+  %131 = icmp slt i64 %129, %86
   %132 = icmp slt i64 %128, %89
   %133 = select i1 %131, i1 true, i1 %132
   br i1 %133, label %97, label %134
 134:
   %135 = icmp sgt i64 %80, 1
-  br i1 %135, label %78, label %65
+  br i1 %135, label %78, label %60
 136:
-  %137 = phi i64 [ %2, %49 ], [ %2, %4 ], [ %57, %65 ]
+  %137 = phi i64 [ %2, %73 ], [ %2, %4 ], [ %52, %60 ]
   %138 = icmp eq i64 %3, 0
   br i1 %138, label %140, label %139
 139:
@@ -1872,40 +1872,40 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   br i1 %17, label %168, label %141
 141:
   %142 = add i64 %2, -4
-  br label %159
+  br label %157
 143:
-  %144 = shl i64 %160, 2
+  %144 = shl i64 %158, 2
   %145 = add i64 %142, %144
   %146 = inttoptr i64 %145 to ptr
   %147 = load i32, ptr %146, align 4
-  %148 = icmp eq i32 %147, %166
+  %148 = icmp eq i32 %147, %164
   br i1 %148, label %154, label %149
 149:
-  %150 = phi i64 [ %144, %143 ], [ 0, %159 ]
+  %150 = phi i64 [ %144, %143 ], [ 0, %157 ]
   %151 = add i64 %150, %2
   %152 = inttoptr i64 %151 to ptr
-  store i32 %166, ptr %152, align 4
-  %153 = add nsw i64 %160, 1
+  store i32 %164, ptr %152, align 4
+  %153 = add nsw i64 %158, 1
   br label %154
 154:
-  %155 = phi i64 [ %153, %149 ], [ %160, %143 ]
-  %156 = icmp eq i64 %162, %13
-  br i1 %156, label %157, label %159
+  %155 = phi i64 [ %153, %149 ], [ %158, %143 ]
+  %156 = icmp eq i64 %160, %13
+  br i1 %156, label %166, label %157
 157:
-  %158 = shl nsw i64 %155, 2
+  %158 = phi i64 [ 0, %141 ], [ %155, %154 ]
+  %159 = phi i64 [ 0, %141 ], [ %160, %154 ]
+  %160 = add nuw nsw i64 %159, 1
+  %161 = shl i64 %159, 2
+  %162 = add i64 %161, %137
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i32, ptr %163, align 4
+  %165 = icmp eq i64 %158, 0
+  br i1 %165, label %149, label %143
+166:
+  %167 = shl nsw i64 %155, 2
   br label %168
-159:
-  %160 = phi i64 [ 0, %141 ], [ %155, %154 ]
-  %161 = phi i64 [ 0, %141 ], [ %162, %154 ]
-  %162 = add nuw nsw i64 %161, 1
-  %163 = shl i64 %161, 2
-  %164 = add i64 %163, %137
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i32, ptr %165, align 4
-  %167 = icmp eq i64 %160, 0
-  br i1 %167, label %149, label %143
 168:
-  %169 = phi i64 [ 0, %140 ], [ %158, %157 ]
+  %169 = phi i64 [ 0, %140 ], [ %167, %166 ]
   %170 = add nsw i64 %169, %2
   store i64 %170, ptr %10, align 8
   store i64 0, ptr %5, align 8
@@ -1917,52 +1917,52 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define internal fastcc void @8(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %6 = alloca i64, align 8
   %7 = icmp slt i64 %4, 1
-  br i1 %7, label %26, label %8
+  br i1 %7, label %35, label %8
 8:
   %9 = add i64 %2, -4
-  br label %32
+  br label %24
 10:
-  %11 = shl i64 %33, 2
+  %11 = shl i64 %25, 2
   %12 = add i64 %9, %11
   %13 = inttoptr i64 %12 to ptr
   %14 = load i32, ptr %13, align 4
-  %15 = icmp eq i32 %14, %39
+  %15 = icmp eq i32 %14, %31
   br i1 %15, label %21, label %16
 16:
-  %17 = phi i64 [ %11, %10 ], [ 0, %32 ]
+  %17 = phi i64 [ %11, %10 ], [ 0, %24 ]
   %18 = add i64 %17, %2
   %19 = inttoptr i64 %18 to ptr
-  store i32 %39, ptr %19, align 4
-  %20 = add nsw i64 %33, 1
+  store i32 %31, ptr %19, align 4
+  %20 = add nsw i64 %25, 1
   br label %21
 21:
-  %22 = phi i64 [ %20, %16 ], [ %33, %10 ]
-  %23 = icmp eq i64 %35, %4
-  br i1 %23, label %24, label %32
+  %22 = phi i64 [ %20, %16 ], [ %25, %10 ]
+  %23 = icmp eq i64 %27, %4
+  br i1 %23, label %33, label %24
 24:
-  %25 = shl nsw i64 %22, 2
-  br label %26
-26:
-  %27 = phi i64 [ 0, %5 ], [ %25, %24 ]
-  %28 = add nsw i64 %27, %2
-  %29 = add i64 %1, 48
+  %25 = phi i64 [ 0, %8 ], [ %22, %21 ]
+  %26 = phi i64 [ 0, %8 ], [ %27, %21 ]
+  %27 = add nuw nsw i64 %26, 1
+  %28 = shl i64 %26, 2
+  %29 = add i64 %28, %3
   %30 = inttoptr i64 %29 to ptr
-  store i64 %28, ptr %30, align 8
+  %31 = load i32, ptr %30, align 4
+  %32 = icmp eq i64 %25, 0
+  br i1 %32, label %16, label %10
+33:
+  %34 = shl nsw i64 %22, 2
+  br label %35
+35:
+  %36 = phi i64 [ 0, %5 ], [ %34, %33 ]
+  %37 = add nsw i64 %36, %2
+  %38 = add i64 %1, 48
+  %39 = inttoptr i64 %38 to ptr
+  store i64 %37, ptr %39, align 8
   store i64 0, ptr %6, align 8
   call fastcc void @6(ptr %6, i64 %1, i64 %2, i64 0)
-  %31 = load i64, ptr %6, align 8
-  store i64 %31, ptr %0, align 8
+  %40 = load i64, ptr %6, align 8
+  store i64 %40, ptr %0, align 8
   ret void
-32:
-  %33 = phi i64 [ 0, %8 ], [ %22, %21 ]
-  %34 = phi i64 [ 0, %8 ], [ %35, %21 ]
-  %35 = add nuw nsw i64 %34, 1
-  %36 = shl i64 %34, 2
-  %37 = add i64 %36, %3
-  %38 = inttoptr i64 %37 to ptr
-  %39 = load i32, ptr %38, align 4
-  %40 = icmp eq i64 %33, 0
-  br i1 %40, label %16, label %10
 }
 define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = alloca i64, align 8
@@ -2027,295 +2027,295 @@ define internal fastcc void @9(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
-  br i1 %9, label %17, label %10
+  br i1 %9, label %10, label %108
 10:
-  %11 = shl nsw i64 %5, 1
-  %12 = add nsw i64 %11, %1
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i32, ptr %13, align 4
-  %15 = and i32 %14, 1
-  %16 = zext nneg i32 %15 to i64
-  br label %72
-17:
-  %18 = icmp slt i64 %4, 1
-  br i1 %18, label %19, label %46
-19:
-  %20 = icmp eq i64 %4, 0
-  br i1 %20, label %21, label %25
-21:
-  %22 = inttoptr i64 %8 to ptr
-  store i32 1, ptr %22, align 4
-  %23 = add i64 %8, 4
-  %24 = inttoptr i64 %23 to ptr
-  store i32 14, ptr %24, align 4
-  br label %85
-25:
-  %26 = phi i64 [ 14, %19 ], [ %70, %46 ]
-  %27 = inttoptr i64 %3 to ptr
+  %11 = icmp slt i64 %4, 1
+  br i1 %11, label %12, label %39
+12:
+  %13 = icmp eq i64 %4, 0
+  br i1 %13, label %14, label %18
+14:
+  %15 = inttoptr i64 %8 to ptr
+  store i32 1, ptr %15, align 4
+  %16 = add i64 %8, 4
+  %17 = inttoptr i64 %16 to ptr
+  store i32 14, ptr %17, align 4
+  br label %78
+18:
+  %19 = phi i64 [ 14, %12 ], [ %63, %39 ]
+  %20 = inttoptr i64 %3 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = icmp eq i32 %21, 3
+  br i1 %22, label %23, label %34
+23:
+  %24 = shl nsw i64 %4, 2
+  %25 = add i64 %3, -4
+  %26 = add i64 %25, %24
+  %27 = inttoptr i64 %26 to ptr
   %28 = load i32, ptr %27, align 4
-  %29 = icmp eq i32 %28, 3
-  br i1 %29, label %30, label %41
-30:
-  %31 = shl nsw i64 %4, 2
-  %32 = add i64 %3, -4
-  %33 = add i64 %32, %31
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i32, ptr %34, align 4
-  %36 = zext i32 %35 to i64
-  %37 = shl nsw i64 %4, 1
-  %38 = and i64 %37, 4294967294
-  %39 = or disjoint i64 %38, 1
-  %40 = icmp eq i64 %39, %36
-  br label %41
-41:
-  %42 = phi i1 [ %40, %30 ], [ false, %25 ]
-  %43 = icmp eq i64 %26, 1
-  %44 = select i1 %42, i1 %43, i1 false
-  %45 = zext i1 %44 to i64
-  br label %72
-46:
-  %47 = phi i64 [ %70, %46 ], [ 14, %17 ]
-  %48 = phi i64 [ %49, %46 ], [ 0, %17 ]
-  %49 = add nuw nsw i64 %48, 1
-  %50 = shl i64 %48, 2
-  %51 = add i64 %50, %3
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load i32, ptr %52, align 4
-  %54 = zext i32 %53 to i64
-  %55 = and i64 %54, 1
-  %56 = icmp ne i64 %55, 0
-  %57 = and i64 %54, 255
-  %58 = icmp eq i64 %57, 10
-  %59 = or i1 %56, %58
-  %60 = and i64 %54, 2
-  %61 = icmp eq i64 %60, 0
-  %62 = select i1 %61, i64 4, i64 255
-  %63 = and i64 %62, %54
-  %64 = select i1 %59, i64 1, i64 %63
-  %65 = icmp eq i64 %64, %47
-  %66 = icmp eq i64 %64, 14
-  %67 = or i1 %65, %66
-  %68 = icmp eq i64 %47, 14
-  %69 = select i1 %68, i64 %64, i64 255
-  %70 = select i1 %67, i64 %47, i64 %69
-  %71 = icmp eq i64 %4, %49
-  br i1 %71, label %25, label %46
-72:
-  %73 = phi i64 [ %16, %10 ], [ %45, %41 ]
-  %74 = phi i64 [ %5, %10 ], [ %26, %41 ]
-  %75 = shl nsw i64 %4, 1
-  %76 = or i64 %73, %75
-  %77 = trunc i64 %76 to i32
-  %78 = inttoptr i64 %8 to ptr
-  store i32 %77, ptr %78, align 4
-  %79 = trunc i64 %74 to i32
-  %80 = add i64 %8, 4
-  %81 = inttoptr i64 %80 to ptr
-  store i32 %79, ptr %81, align 4
-  %82 = icmp slt i64 %4, 1
-  br i1 %82, label %85, label %83
-83:
-  %84 = add nsw i64 %8, 8
-  br label %244
-85:
-  %86 = add nsw i64 %8, 256
-  %87 = inttoptr i64 %86 to ptr
-  tail call void @llvm.prefetch.p0(ptr %87, i32 0, i32 3, i32 1)
-  %88 = ashr i64 %2, 1
-  %89 = lshr i64 %6, 24
-  %90 = add i64 %1, 120
+  %29 = zext i32 %28 to i64
+  %30 = shl nsw i64 %4, 1
+  %31 = and i64 %30, 4294967294
+  %32 = or disjoint i64 %31, 1
+  %33 = icmp eq i64 %32, %29
+  br label %34
+34:
+  %35 = phi i1 [ %33, %23 ], [ false, %18 ]
+  %36 = icmp eq i64 %19, 1
+  %37 = select i1 %35, i1 %36, i1 false
+  %38 = zext i1 %37 to i64
+  br label %65
+39:
+  %40 = phi i64 [ %63, %39 ], [ 14, %10 ]
+  %41 = phi i64 [ %42, %39 ], [ 0, %10 ]
+  %42 = add nuw nsw i64 %41, 1
+  %43 = shl i64 %41, 2
+  %44 = add i64 %43, %3
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i32, ptr %45, align 4
+  %47 = zext i32 %46 to i64
+  %48 = and i32 %46, 1
+  %49 = icmp ne i32 %48, 0
+  %50 = and i64 %47, 255
+  %51 = icmp eq i64 %50, 10
+  %52 = or i1 %49, %51
+  %53 = and i32 %46, 2
+  %54 = icmp eq i32 %53, 0
+  %55 = select i1 %54, i64 4, i64 255
+  %56 = and i64 %55, %47
+  %57 = select i1 %52, i64 1, i64 %56
+  %58 = icmp eq i64 %57, %40
+  %59 = icmp eq i64 %57, 14
+  %60 = or i1 %58, %59
+  %61 = icmp eq i64 %40, 14
+  %62 = select i1 %61, i64 %57, i64 255
+  %63 = select i1 %60, i64 %40, i64 %62
+  %64 = icmp eq i64 %4, %42
+  br i1 %64, label %18, label %39
+65:
+  %66 = phi i64 [ %114, %108 ], [ %38, %34 ]
+  %67 = phi i64 [ %5, %108 ], [ %19, %34 ]
+  %68 = shl nsw i64 %4, 1
+  %69 = or i64 %66, %68
+  %70 = trunc i64 %69 to i32
+  %71 = inttoptr i64 %8 to ptr
+  store i32 %70, ptr %71, align 4
+  %72 = trunc i64 %67 to i32
+  %73 = add i64 %8, 4
+  %74 = inttoptr i64 %73 to ptr
+  store i32 %72, ptr %74, align 4
+  %75 = icmp slt i64 %4, 1
+  br i1 %75, label %78, label %76
+76:
+  %77 = add nsw i64 %8, 8
+  br label %115
+78:
+  %79 = add nsw i64 %8, 256
+  %80 = inttoptr i64 %79 to ptr
+  tail call void @llvm.prefetch.p0(ptr %80, i32 0, i32 3, i32 1)
+  %81 = ashr i64 %2, 1
+  %82 = lshr i64 %6, 24
+  %83 = add i64 %1, 120
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = shl nuw nsw i64 %82, 3
+  %87 = add i64 %85, %86
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = add i64 %1, 96
   %91 = inttoptr i64 %90 to ptr
   %92 = load i64, ptr %91, align 8
-  %93 = shl nuw nsw i64 %89, 3
-  %94 = add i64 %92, %93
+  %93 = shl nuw nsw i64 %82, 7
+  %94 = add nsw i64 %92, %93
   %95 = inttoptr i64 %94 to ptr
   %96 = load i64, ptr %95, align 8
-  %97 = add i64 %1, 96
-  %98 = inttoptr i64 %97 to ptr
-  %99 = load i64, ptr %98, align 8
-  %100 = shl nuw nsw i64 %89, 7
-  %101 = add nsw i64 %99, %100
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load i64, ptr %102, align 8
-  %104 = add nsw i64 %103, 1
-  %105 = shl nsw i64 %104, 1
-  %106 = add nsw i64 %96, -8
-  %107 = shl nuw i64 1, %106
-  %108 = icmp sgt i64 %105, %107
-  br i1 %108, label %113, label %109
-109:
-  %110 = add i64 %1, 80
-  %111 = inttoptr i64 %110 to ptr
-  %112 = or disjoint i64 %93, 2048
-  br label %209
-113:
-  %114 = shl i64 16, %96
-  %115 = add i64 %1, 136
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = icmp sgt i64 %114, %117
-  br i1 %118, label %254, label %119
-119:
-  %120 = add i64 %1, 80
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = or disjoint i64 %93, 2048
-  %124 = shl i64 %123, %106
-  %125 = add nsw i64 %122, %124
-  %126 = icmp eq i64 %106, 63
-  %127 = select i1 %126, i64 0, i64 %107
-  %128 = icmp sgt i64 %127, 0
-  br i1 %128, label %129, label %150
-129:
-  %130 = add nsw i64 %96, -7
-  %131 = shl i64 %123, %130
-  %132 = shl nsw i64 -1, %130
-  %133 = xor i64 %132, -1
-  br label %173
-134:
-  %135 = load i64, ptr %121, align 8
-  %136 = add nsw i64 %135, %131
-  %137 = lshr i64 %179, 32
-  %138 = and i64 %137, %133
-  %139 = shl nuw nsw i64 %138, 3
-  %140 = add i64 %136, %139
-  %141 = inttoptr i64 %140 to ptr
-  %142 = load i64, ptr %141, align 8
-  %143 = icmp eq i64 %142, 0
-  br i1 %143, label %190, label %181
-144:
-  %145 = icmp eq i64 %175, %127
-  br i1 %145, label %146, label %173
-146:
-  %147 = load i64, ptr %91, align 8
-  %148 = add i64 %147, %93
-  %149 = inttoptr i64 %148 to ptr
-  br label %150
-150:
-  %151 = phi ptr [ %149, %146 ], [ %95, %119 ]
-  %152 = atomicrmw add ptr %151, i64 1 acq_rel, align 8
-  %153 = add nsw i64 %96, 1
-  br label %192
-154:
-  %155 = add i64 %1, 88
-  %156 = inttoptr i64 %155 to ptr
-  store atomic i64 %207, ptr %156 release, align 8
-  %157 = icmp sgt i64 %202, %96
-  %158 = icmp sgt i64 %96, 12
-  %159 = and i1 %158, %157
-  br i1 %159, label %160, label %209
-160:
-  %161 = load i64, ptr %121, align 8
-  %162 = shl i64 2048, %106
-  %163 = add nsw i64 %161, %162
-  %164 = add i64 %1, 152
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i64, ptr %165, align 8
-  %167 = shl i64 8, %96
-  %168 = add i64 %1, 160
-  %169 = inttoptr i64 %168 to ptr
-  %170 = load i64, ptr %169, align 8
-  %171 = inttoptr i64 %166 to ptr
-  %172 = tail call i64 %171(i64 %163, i64 %167, i64 %170)
-  br label %209
-173:
-  %174 = phi i64 [ 0, %129 ], [ %175, %144 ]
-  %175 = add nuw nsw i64 %174, 1
-  %176 = shl i64 %174, 3
-  %177 = add i64 %125, %176
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load i64, ptr %178, align 8
-  %180 = icmp eq i64 %179, 0
-  br i1 %180, label %144, label %134
-181:
-  %182 = phi i64 [ %184, %181 ], [ %138, %134 ]
-  %183 = add nuw nsw i64 %182, 1
-  %184 = and i64 %183, %133
-  %185 = shl i64 %184, 3
-  %186 = add i64 %185, %136
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i64, ptr %187, align 8
-  %189 = icmp eq i64 %188, 0
-  br i1 %189, label %190, label %181
-190:
-  %191 = phi ptr [ %141, %134 ], [ %187, %181 ]
-  store atomic i64 %179, ptr %191 release, align 8
-  br label %144
-192:
-  %193 = phi i64 [ %153, %150 ], [ %207, %192 ]
-  %194 = phi i64 [ %153, %150 ], [ %202, %192 ]
-  %195 = phi i64 [ 0, %150 ], [ %196, %192 ]
-  %196 = add nuw nsw i64 %195, 1
-  %197 = shl i64 %195, 3
-  %198 = load i64, ptr %91, align 8
-  %199 = add i64 %198, %197
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load atomic i64, ptr %200 acquire, align 8
-  %202 = tail call i64 @llvm.smin.i64(i64 %201, i64 %194)
-  %203 = load i64, ptr %91, align 8
-  %204 = add i64 %203, %197
-  %205 = inttoptr i64 %204 to ptr
-  %206 = load atomic i64, ptr %205 acquire, align 8
-  %207 = tail call i64 @llvm.smax.i64(i64 %206, i64 %193)
-  %208 = icmp eq i64 %196, 256
-  br i1 %208, label %154, label %192
-209:
-  %210 = phi i64 [ %112, %109 ], [ %123, %154 ], [ %123, %160 ]
-  %211 = phi ptr [ %111, %109 ], [ %121, %154 ], [ %121, %160 ]
-  %212 = phi i64 [ %96, %109 ], [ %153, %154 ], [ %153, %160 ]
-  %213 = load i64, ptr %98, align 8
-  %214 = add nsw i64 %213, %100
-  %215 = inttoptr i64 %214 to ptr
-  store i64 %104, ptr %215, align 8
-  %216 = load i64, ptr %211, align 8
-  %217 = add nsw i64 %212, -8
-  %218 = shl i64 %210, %217
-  %219 = add nsw i64 %216, %218
-  %220 = shl nuw i64 %6, 32
-  %221 = or i64 %220, %88
-  %222 = shl nsw i64 -1, %217
-  %223 = xor i64 %222, -1
-  %224 = lshr i64 %221, 32
-  %225 = and i64 %224, %223
-  %226 = shl nuw nsw i64 %225, 3
-  %227 = add i64 %219, %226
-  %228 = inttoptr i64 %227 to ptr
-  %229 = load i64, ptr %228, align 8
-  %230 = icmp eq i64 %229, 0
-  br i1 %230, label %240, label %231
-231:
-  %232 = phi i64 [ %234, %231 ], [ %225, %209 ]
-  %233 = add nuw nsw i64 %232, 1
-  %234 = and i64 %233, %223
-  %235 = shl i64 %234, 3
-  %236 = add i64 %235, %219
-  %237 = inttoptr i64 %236 to ptr
-  %238 = load i64, ptr %237, align 8
-  %239 = icmp eq i64 %238, 0
-  br i1 %239, label %240, label %231
-240:
-  %241 = phi ptr [ %228, %209 ], [ %237, %231 ]
-  store atomic i64 %221, ptr %241 release, align 8
-  br label %242
-242:
-  %243 = phi i64 [ %88, %240 ], [ 0, %254 ], [ 0, %258 ]
-  store i64 %243, ptr %0, align 8
+  %97 = add nsw i64 %96, 1
+  %98 = shl nsw i64 %97, 1
+  %99 = add nsw i64 %89, -8
+  %100 = shl nuw i64 1, %99
+  %101 = icmp sgt i64 %98, %100
+  br i1 %101, label %125, label %102
+102:
+  %103 = add i64 %1, 80
+  %104 = inttoptr i64 %103 to ptr
+  %105 = or disjoint i64 %86, 2048
+  br label %221
+106:
+  %107 = phi i64 [ %81, %252 ], [ 0, %254 ], [ 0, %258 ]
+  store i64 %107, ptr %0, align 8
   ret void
-244:
-  %245 = phi i64 [ 0, %83 ], [ %246, %244 ]
-  %246 = add nuw nsw i64 %245, 1
-  %247 = shl i64 %245, 2
-  %248 = add i64 %247, %3
+108:
+  %109 = shl nsw i64 %5, 1
+  %110 = add nsw i64 %109, %1
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i32, ptr %111, align 4
+  %113 = and i32 %112, 1
+  %114 = zext nneg i32 %113 to i64
+  br label %65
+115:
+  %116 = phi i64 [ 0, %76 ], [ %117, %115 ]
+  %117 = add nuw nsw i64 %116, 1
+  %118 = shl i64 %116, 2
+  %119 = add i64 %118, %3
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i32, ptr %120, align 4
+  %122 = add i64 %77, %118
+  %123 = inttoptr i64 %122 to ptr
+  store i32 %121, ptr %123, align 4
+  %124 = icmp eq i64 %117, %4
+  br i1 %124, label %78, label %115
+125:
+  %126 = shl i64 16, %89
+  %127 = add i64 %1, 136
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = icmp sgt i64 %126, %129
+  br i1 %130, label %254, label %131
+131:
+  %132 = add i64 %1, 80
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i64, ptr %133, align 8
+  %135 = or disjoint i64 %86, 2048
+  %136 = shl i64 %135, %99
+  %137 = add nsw i64 %134, %136
+  %138 = icmp eq i64 %99, 63
+  %139 = select i1 %138, i64 0, i64 %100
+  %140 = icmp sgt i64 %139, 0
+  br i1 %140, label %141, label %162
+141:
+  %142 = add nsw i64 %89, -7
+  %143 = shl i64 %135, %142
+  %144 = shl nsw i64 -1, %142
+  %145 = xor i64 %144, -1
+  br label %185
+146:
+  %147 = load i64, ptr %133, align 8
+  %148 = add nsw i64 %147, %143
+  %149 = lshr i64 %191, 32
+  %150 = and i64 %149, %145
+  %151 = shl nuw nsw i64 %150, 3
+  %152 = add i64 %148, %151
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = icmp eq i64 %154, 0
+  br i1 %155, label %202, label %193
+156:
+  %157 = icmp eq i64 %187, %139
+  br i1 %157, label %158, label %185
+158:
+  %159 = load i64, ptr %84, align 8
+  %160 = add i64 %159, %86
+  %161 = inttoptr i64 %160 to ptr
+  br label %162
+162:
+  %163 = phi ptr [ %161, %158 ], [ %88, %131 ]
+  %164 = atomicrmw add ptr %163, i64 1 acq_rel, align 8
+  %165 = add nsw i64 %89, 1
+  br label %204
+166:
+  %167 = add i64 %1, 88
+  %168 = inttoptr i64 %167 to ptr
+  store atomic i64 %219, ptr %168 release, align 8
+  %169 = icmp sgt i64 %214, %89
+  %170 = icmp sgt i64 %89, 12
+  %171 = and i1 %170, %169
+  br i1 %171, label %172, label %221
+172:
+  %173 = load i64, ptr %133, align 8
+  %174 = shl i64 2048, %99
+  %175 = add nsw i64 %173, %174
+  %176 = add i64 %1, 152
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i64, ptr %177, align 8
+  %179 = shl i64 8, %89
+  %180 = add i64 %1, 160
+  %181 = inttoptr i64 %180 to ptr
+  %182 = load i64, ptr %181, align 8
+  %183 = inttoptr i64 %178 to ptr
+  %184 = tail call i64 %183(i64 %175, i64 %179, i64 %182)
+  br label %221
+185:
+  %186 = phi i64 [ 0, %141 ], [ %187, %156 ]
+  %187 = add nuw nsw i64 %186, 1
+  %188 = shl i64 %186, 3
+  %189 = add i64 %137, %188
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = icmp eq i64 %191, 0
+  br i1 %192, label %156, label %146
+193:
+  %194 = phi i64 [ %196, %193 ], [ %150, %146 ]
+  %195 = add nuw nsw i64 %194, 1
+  %196 = and i64 %195, %145
+  %197 = shl i64 %196, 3
+  %198 = add i64 %197, %148
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i64, ptr %199, align 8
+  %201 = icmp eq i64 %200, 0
+  br i1 %201, label %202, label %193
+202:
+  %203 = phi ptr [ %153, %146 ], [ %199, %193 ]
+  store atomic i64 %191, ptr %203 release, align 8
+  br label %156
+204:
+  %205 = phi i64 [ %165, %162 ], [ %219, %204 ]
+  %206 = phi i64 [ %165, %162 ], [ %214, %204 ]
+  %207 = phi i64 [ 0, %162 ], [ %208, %204 ]
+  %208 = add nuw nsw i64 %207, 1
+  %209 = shl i64 %207, 3
+  %210 = load i64, ptr %84, align 8
+  %211 = add i64 %210, %209
+  %212 = inttoptr i64 %211 to ptr
+  %213 = load atomic i64, ptr %212 acquire, align 8
+  %214 = tail call i64 @llvm.smin.i64(i64 %213, i64 %206)
+  %215 = load i64, ptr %84, align 8
+  %216 = add i64 %215, %209
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load atomic i64, ptr %217 acquire, align 8
+  %219 = tail call i64 @llvm.smax.i64(i64 %218, i64 %205)
+  %220 = icmp eq i64 %208, 256
+  br i1 %220, label %166, label %204
+221:
+  %222 = phi i64 [ %105, %102 ], [ %135, %166 ], [ %135, %172 ]
+  %223 = phi ptr [ %104, %102 ], [ %133, %166 ], [ %133, %172 ]
+  %224 = phi i64 [ %89, %102 ], [ %165, %166 ], [ %165, %172 ]
+  %225 = load i64, ptr %91, align 8
+  %226 = add nsw i64 %225, %93
+  %227 = inttoptr i64 %226 to ptr
+  store i64 %97, ptr %227, align 8
+  %228 = load i64, ptr %223, align 8
+  %229 = add nsw i64 %224, -8
+  %230 = shl i64 %222, %229
+  %231 = add nsw i64 %228, %230
+  %232 = shl nuw i64 %6, 32
+  %233 = or i64 %232, %81
+  %234 = shl nsw i64 -1, %229
+  %235 = xor i64 %234, -1
+  %236 = lshr i64 %233, 32
+  %237 = and i64 %236, %235
+  %238 = shl nuw nsw i64 %237, 3
+  %239 = add i64 %231, %238
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = icmp eq i64 %241, 0
+  br i1 %242, label %252, label %243
+243:
+  %244 = phi i64 [ %246, %243 ], [ %237, %221 ]
+  %245 = add nuw nsw i64 %244, 1
+  %246 = and i64 %245, %235
+  %247 = shl i64 %246, 3
+  %248 = add i64 %247, %231
   %249 = inttoptr i64 %248 to ptr
-  %250 = load i32, ptr %249, align 4
-  %251 = add i64 %84, %247
-  %252 = inttoptr i64 %251 to ptr
-  store i32 %250, ptr %252, align 4
-  %253 = icmp eq i64 %246, %4
-  br i1 %253, label %85, label %244
+  %250 = load i64, ptr %249, align 8
+  %251 = icmp eq i64 %250, 0
+  br i1 %251, label %252, label %243
+252:
+  %253 = phi ptr [ %240, %221 ], [ %249, %243 ]
+  store atomic i64 %233, ptr %253 release, align 8
+  br label %106
 254:
   %255 = icmp sgt i64 %4, -2
-  br i1 %255, label %256, label %242
+  br i1 %255, label %256, label %106
 256:
   %257 = add nsw i64 %4, 2
   br label %258
@@ -2329,7 +2329,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %265 = inttoptr i64 %264 to ptr
   store i32 0, ptr %265, align 4
   %266 = icmp samesign ugt i64 %259, 1
-  br i1 %266, label %258, label %242
+  br i1 %266, label %258, label %106
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
@@ -2380,7 +2380,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %49 = inttoptr i64 %48 to ptr
   %50 = load i64, ptr %49, align 8
   %51 = icmp slt i64 %50, 1
-  br i1 %51, label %1129, label %52
+  br i1 %51, label %1132, label %52
 52:
   %53 = add i64 %41, 384
   %54 = inttoptr i64 %53 to ptr
@@ -2389,9 +2389,9 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %57 = add nsw i64 %0, 35947008
   %58 = add i64 %0, 40
   %59 = inttoptr i64 %58 to ptr
-  br label %2142
+  br label %2145
 60:
-  %61 = shl i64 %2150, 2
+  %61 = shl i64 %2153, 2
   %62 = and i64 %61, 17179869180
   %63 = add i64 %62, %1
   %64 = inttoptr i64 %63 to ptr
@@ -2403,22 +2403,22 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br i1 %69, label %70, label %81
 70:
   %71 = shl nuw nsw i64 %66, 1
-  %72 = add nsw i64 %71, %2153
+  %72 = add nsw i64 %71, %2156
   %73 = inttoptr i64 %72 to ptr
   %74 = load i32, ptr %73, align 4
   %75 = icmp ult i32 %74, 10
   br i1 %75, label %81, label %76
 76:
   %77 = load i64, ptr %46, align 8
-  %78 = trunc i64 %2150 to i32
+  %78 = trunc i64 %2153 to i32
   %79 = inttoptr i64 %77 to ptr
   store i32 %78, ptr %79, align 4
   %80 = add nsw i64 %77, 4
   store i64 %80, ptr %46, align 8
-  br label %2139
+  br label %2142
 81:
-  %82 = shl nsw i64 %2143, 1
-  %83 = add nsw i64 %2153, %82
+  %82 = shl nsw i64 %2146, 1
+  %83 = add nsw i64 %2156, %82
   %84 = inttoptr i64 %83 to ptr
   %85 = load i32, ptr %84, align 4
   %86 = and i32 %85, -2
@@ -2430,13 +2430,13 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %91 = load i32, ptr %90, align 4
   %92 = zext i32 %91 to i64
   store i64 0, ptr %38, align 8
-  %93 = add i64 %2153, 376
+  %93 = add i64 %2156, 376
   %94 = inttoptr i64 %93 to ptr
   %95 = load i64, ptr %94, align 8
   %96 = icmp eq i64 %95, %92
-  br i1 %96, label %1108, label %1034
+  br i1 %96, label %1111, label %1037
 97:
-  %98 = or i64 %2143, 1
+  %98 = or i64 %2146, 1
   %99 = xor i64 %66, -7046029254386353131
   %100 = xor i64 %98, -2960836687051489901
   %101 = zext i64 %99 to i128
@@ -2457,11 +2457,11 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %115 = add i64 %108, 8
   %116 = inttoptr i64 %115 to ptr
   %117 = load i64, ptr %116, align 8
-  br label %2161
+  br label %2164
 118:
   br i1 %55, label %119, label %124
 119:
-  %120 = add i64 %2153, 424
+  %120 = add i64 %2156, 424
   %121 = inttoptr i64 %120 to ptr
   %122 = load i64, ptr %121, align 8
   %123 = icmp ne i64 %122, 0
@@ -2470,15 +2470,15 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %125 = phi i1 [ %123, %119 ], [ false, %118 ]
   %126 = and i64 %66, 7
   %127 = icmp eq i64 %126, 4
-  br i1 %127, label %128, label %629
+  br i1 %127, label %128, label %632
 128:
   %129 = shl nuw nsw i64 %66, 1
-  %130 = add nsw i64 %129, %2153
+  %130 = add nsw i64 %129, %2156
   %131 = inttoptr i64 %130 to ptr
   %132 = load i32, ptr %131, align 4
   %133 = lshr i32 %132, 1
   %134 = icmp eq i32 %133, 0
-  br i1 %134, label %629, label %135
+  br i1 %134, label %632, label %135
 135:
   %136 = zext nneg i32 %133 to i64
   %137 = add i64 %130, 4
@@ -2487,7 +2487,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %140 = zext i32 %139 to i64
   %141 = shl nuw nsw i64 %140, 1
   %142 = shl nuw nsw i64 %136, 2
-  %143 = add i64 %2153, 4
+  %143 = add i64 %2156, 4
   %144 = add i64 %143, %142
   %145 = add i64 %144, %141
   %146 = inttoptr i64 %145 to ptr
@@ -2495,16 +2495,16 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %148 = and i32 %147, 3
   %149 = icmp eq i32 %148, 0
   %150 = select i1 %149, i1 true, i1 %125
-  br i1 %150, label %629, label %151
+  br i1 %150, label %632, label %151
 151:
   store i64 0, ptr %37, align 8
   %152 = or disjoint i64 %129, 4
-  %153 = add i64 %152, %2153
+  %153 = add i64 %152, %2156
   %154 = inttoptr i64 %153 to ptr
   %155 = load i32, ptr %154, align 4
   %156 = zext i32 %155 to i64
   %157 = xor i64 %156, -7046029254386353131
-  %158 = xor i64 %2143, -2960836687051489901
+  %158 = xor i64 %2146, -2960836687051489901
   %159 = zext i64 %157 to i128
   %160 = zext i64 %158 to i128
   %161 = mul nuw i128 %159, %160
@@ -2515,16 +2515,16 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %166 = add nsw i64 %165, %56
   %167 = inttoptr i64 %166 to ptr
   %168 = load i64, ptr %167, align 8
-  %169 = shl i64 %2143, 32
+  %169 = shl i64 %2146, 32
   %170 = or disjoint i64 %169, %156
   %171 = icmp eq i64 %168, %170
-  br i1 %171, label %422, label %426
+  br i1 %171, label %425, label %429
 172:
   %173 = load i64, ptr %40, align 8
-  %174 = shl i64 %570, 1
+  %174 = shl i64 %573, 1
   %175 = and i64 %174, 8589934590
   %176 = load i64, ptr %46, align 8
-  %177 = lshr i64 %570, 31
+  %177 = lshr i64 %573, 31
   %178 = and i64 %177, 8589934590
   %179 = add nsw i64 %173, %178
   %180 = inttoptr i64 %179 to ptr
@@ -2535,35 +2535,35 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %185 = add nuw nsw i64 %183, 7
   %186 = lshr i64 %185, 3
   %187 = icmp eq i64 %186, 0
-  br i1 %187, label %573, label %587
+  br i1 %187, label %576, label %590
 188:
   %189 = phi i64 [ 0, %191 ], [ %338, %330 ]
-  %190 = icmp eq i64 %602, %583
-  br i1 %190, label %340, label %599
+  %190 = icmp eq i64 %605, %586
+  br i1 %190, label %340, label %602
 191:
-  %192 = icmp slt i64 %600, 1
+  %192 = icmp slt i64 %603, 1
   br i1 %192, label %188, label %193
 193:
-  %194 = add i64 %585, %603
+  %194 = add i64 %588, %606
   %195 = inttoptr i64 %194 to ptr
-  br label %605
+  br label %608
 196:
-  %197 = add i64 %618, 4
+  %197 = add i64 %621, 4
   %198 = inttoptr i64 %197 to ptr
   %199 = load i32, ptr %198, align 4
   %200 = zext i32 %199 to i64
   %201 = shl nuw nsw i64 %200, 1
   %202 = shl i64 %245, 2
-  %203 = add i64 %616, 8
+  %203 = add i64 %619, 8
   %204 = add i64 %203, %202
   %205 = add i64 %204, %201
   %206 = inttoptr i64 %205 to ptr
   %207 = load i32, ptr %206, align 4
   br label %208
 208:
-  %209 = phi i32 [ %207, %196 ], [ %615, %244 ]
+  %209 = phi i32 [ %207, %196 ], [ %618, %244 ]
   %210 = zext i32 %209 to i64
-  %211 = add i64 %616, %152
+  %211 = add i64 %619, %152
   %212 = inttoptr i64 %211 to ptr
   %213 = load i32, ptr %212, align 4
   %214 = zext i32 %213 to i64
@@ -2573,7 +2573,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %216 = tail call i64 @llvm.smax.i64(i64 %215, i64 0)
   %217 = load i64, ptr %40, align 8
   %218 = shl i64 %216, 2
-  %219 = add i64 %586, %217
+  %219 = add i64 %589, %217
   %220 = add i64 %219, %218
   %221 = inttoptr i64 %220 to ptr
   %222 = load i32, ptr %221, align 4
@@ -2582,15 +2582,15 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %224 = add i64 %217, 376
   %225 = inttoptr i64 %224 to ptr
   %226 = load i64, ptr %225, align 8
-  %227 = icmp eq i64 %226, %614
-  br i1 %227, label %626, label %247
+  %227 = icmp eq i64 %226, %617
+  br i1 %227, label %629, label %247
 228:
-  %229 = phi i64 [ 0, %605 ], [ %242, %241 ]
+  %229 = phi i64 [ 0, %608 ], [ %242, %241 ]
   %230 = shl nsw i64 %229, 2
-  %231 = add nsw i64 %619, %230
+  %231 = add nsw i64 %622, %230
   %232 = inttoptr i64 %231 to ptr
   %233 = load <8 x i32>, ptr %232, align 4
-  %234 = icmp eq <8 x i32> %233, %625
+  %234 = icmp eq <8 x i32> %233, %628
   %235 = bitcast <8 x i1> %234 to i8
   %236 = icmp eq i8 %235, 0
   br i1 %236, label %241, label %237
@@ -2601,25 +2601,25 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %244
 241:
   %242 = add nuw nsw i64 %229, 8
-  %243 = icmp samesign ult i64 %242, %623
+  %243 = icmp samesign ult i64 %242, %626
   br i1 %243, label %228, label %244
 244:
   %245 = phi i64 [ %240, %237 ], [ %242, %241 ]
-  %246 = icmp slt i64 %245, %623
+  %246 = icmp slt i64 %245, %626
   br i1 %246, label %196, label %208
 247:
   %248 = and i64 %223, 3
   %249 = icmp eq i64 %248, 0
   br i1 %249, label %278, label %250
 250:
-  %251 = and i64 %223, 1
-  %252 = icmp ne i64 %251, 0
+  %251 = and i32 %222, 1
+  %252 = icmp ne i32 %251, 0
   %253 = and i64 %223, 254
   %254 = icmp samesign ult i64 %253, 14
   %255 = select i1 %252, i1 true, i1 %254
-  br i1 %255, label %626, label %256
+  br i1 %255, label %629, label %256
 256:
-  %257 = add nsw i64 %217, %617
+  %257 = add nsw i64 %217, %620
   %258 = add i64 %257, 4
   %259 = inttoptr i64 %258 to ptr
   %260 = load i32, ptr %259, align 4
@@ -2644,7 +2644,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   br label %317
 278:
   %279 = xor i64 %223, -7046029254386353131
-  %280 = xor i64 %614, -2960836687051489901
+  %280 = xor i64 %617, -2960836687051489901
   %281 = zext i64 %279 to i128
   %282 = zext i64 %280 to i128
   %283 = mul nuw i128 %281, %282
@@ -2655,7 +2655,7 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %288 = add nsw i64 %287, %57
   %289 = inttoptr i64 %288 to ptr
   %290 = load i64, ptr %289, align 8
-  %291 = shl nuw i64 %614, 32
+  %291 = shl nuw i64 %617, 32
   %292 = or disjoint i64 %291, %223
   %293 = icmp eq i64 %290, %292
   br i1 %293, label %294, label %320
@@ -2690,20 +2690,20 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 317:
   %318 = phi i64 [ %223, %314 ], [ %297, %294 ], [ %277, %271 ]
   %319 = icmp eq i64 %318, 0
-  br i1 %319, label %320, label %626
+  br i1 %319, label %320, label %629
 320:
-  call fastcc void @5(ptr %32, i64 %0, i64 %223, i64 %614)
+  call fastcc void @5(ptr %32, i64 %0, i64 %223, i64 %617)
   %321 = load i64, ptr %32, align 8
-  br label %626
+  br label %629
 322:
   store i64 0, ptr %31, align 8
   br i1 %55, label %323, label %325
 323:
-  %324 = icmp slt i64 %627, %607
+  %324 = icmp slt i64 %630, %610
   br i1 %324, label %329, label %330
 325:
   %326 = load i64, ptr %59, align 8
-  call fastcc void @4(ptr %31, i64 %0, i64 %627, i64 %607)
+  call fastcc void @4(ptr %31, i64 %0, i64 %630, i64 %610)
   %327 = load i64, ptr %31, align 8
   store i64 %326, ptr %59, align 8
   %328 = icmp sgt i64 %327, -1
@@ -2711,24 +2711,24 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
 329:
   br label %330
 330:
-  %331 = phi i64 [ %627, %329 ], [ %607, %325 ], [ %607, %323 ]
-  %332 = phi i64 [ 0, %329 ], [ %606, %325 ], [ %606, %323 ]
+  %331 = phi i64 [ %630, %329 ], [ %610, %325 ], [ %610, %323 ]
+  %332 = phi i64 [ 0, %329 ], [ %609, %325 ], [ %609, %323 ]
   %333 = shl i64 %332, 2
   %334 = add i64 %333, %176
   %335 = inttoptr i64 %334 to ptr
-  store i32 %613, ptr %335, align 4
-  %336 = icmp eq i64 %627, %331
+  store i32 %616, ptr %335, align 4
+  %336 = icmp eq i64 %630, %331
   %337 = zext i1 %336 to i64
   %338 = add nsw i64 %332, %337
-  %339 = icmp eq i64 %609, %600
-  br i1 %339, label %188, label %605
+  %339 = icmp eq i64 %612, %603
+  br i1 %339, label %188, label %608
 340:
-  %341 = phi i64 [ 1, %599 ], [ %189, %188 ]
+  %341 = phi i64 [ 1, %602 ], [ %189, %188 ]
   %342 = load i64, ptr %40, align 8
   br label %343
 343:
-  %344 = phi i64 [ %576, %573 ], [ %342, %340 ]
-  %345 = phi i64 [ %183, %573 ], [ %341, %340 ]
+  %344 = phi i64 [ %579, %576 ], [ %342, %340 ]
+  %345 = phi i64 [ %183, %576 ], [ %341, %340 ]
   %346 = inttoptr i64 %176 to ptr
   %347 = load i32, ptr %346, align 4
   %348 = zext i32 %347 to i64
@@ -2737,2307 +2737,2310 @@ define noundef i64 @canonical(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %350 = inttoptr i64 %349 to ptr
   %351 = load i64, ptr %350, align 8
   %352 = icmp eq i64 %351, %348
-  br i1 %352, label %1112, label %353
+  br i1 %352, label %1115, label %353
 353:
-  br i1 %68, label %380, label %354
+  br i1 %68, label %383, label %354
 354:
-  %355 = and i64 %66, 252
-  %356 = icmp samesign ult i64 %355, 14
-  br i1 %356, label %1112, label %357
-357:
-  %358 = shl nuw nsw i64 %348, 1
-  %359 = add nsw i64 %358, %344
-  %360 = add i64 %359, 4
-  %361 = inttoptr i64 %360 to ptr
-  %362 = load i32, ptr %361, align 4
-  %363 = zext i32 %362 to i64
-  %364 = shl nuw nsw i64 %363, 1
-  %365 = add nsw i64 %364, %344
-  %366 = add nsw i64 %365, 8
-  %367 = inttoptr i64 %365 to ptr
-  %368 = load i32, ptr %367, align 4
-  %369 = lshr i32 %368, 1
-  %370 = zext nneg i32 %369 to i64
-  %371 = insertelement <8 x i32> poison, i32 %65, i64 0
-  %372 = shufflevector <8 x i32> %371, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %398
-373:
-  %374 = add nsw i64 %359, 8
-  %375 = shl i64 %415, 2
-  %376 = add i64 %374, %375
-  %377 = inttoptr i64 %376 to ptr
-  %378 = load i32, ptr %377, align 4
-  %379 = zext i32 %378 to i64
+  %355 = and i32 %65, 1
+  %356 = icmp ne i32 %355, 0
+  %357 = and i64 %66, 252
+  %358 = icmp samesign ult i64 %357, 14
+  %359 = select i1 %356, i1 true, i1 %358
+  br i1 %359, label %1115, label %360
+360:
+  %361 = shl nuw nsw i64 %348, 1
+  %362 = add nsw i64 %361, %344
+  %363 = add i64 %362, 4
+  %364 = inttoptr i64 %363 to ptr
+  %365 = load i32, ptr %364, align 4
+  %366 = zext i32 %365 to i64
+  %367 = shl nuw nsw i64 %366, 1
+  %368 = add nsw i64 %367, %344
+  %369 = add nsw i64 %368, 8
+  %370 = inttoptr i64 %368 to ptr
+  %371 = load i32, ptr %370, align 4
+  %372 = lshr i32 %371, 1
+  %373 = zext nneg i32 %372 to i64
+  %374 = insertelement <8 x i32> poison, i32 %65, i64 0
+  %375 = shufflevector <8 x i32> %374, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %401
+376:
+  %377 = add nsw i64 %362, 8
+  %378 = shl i64 %418, 2
+  %379 = add i64 %377, %378
+  %380 = inttoptr i64 %379 to ptr
+  %381 = load i32, ptr %380, align 4
+  %382 = zext i32 %381 to i64
+  br label %420
+383:
+  %384 = xor i64 %348, -2960836687051489901
+  %385 = zext i64 %384 to i128
+  %386 = mul nuw i128 %385, %101
+  %387 = lshr i128 %386, 64
+  %388 = xor i128 %387, %386
+  %389 = trunc i128 %388 to i64
+  %390 = and i64 %389, 524272
+  %391 = add nsw i64 %390, %57
+  %392 = inttoptr i64 %391 to ptr
+  %393 = load i64, ptr %392, align 8
+  %394 = shl nuw i64 %348, 32
+  %395 = or disjoint i64 %394, %66
+  %396 = icmp eq i64 %393, %395
+  br i1 %396, label %397, label %423
+397:
+  %398 = add i64 %391, 8
+  %399 = inttoptr i64 %398 to ptr
+  %400 = load i64, ptr %399, align 8
+  br label %420
+401:
+  %402 = phi i64 [ 0, %360 ], [ %415, %414 ]
+  %403 = shl nsw i64 %402, 2
+  %404 = add nsw i64 %369, %403
+  %405 = inttoptr i64 %404 to ptr
+  %406 = load <8 x i32>, ptr %405, align 4
+  %407 = icmp eq <8 x i32> %406, %375
+  %408 = bitcast <8 x i1> %407 to i8
+  %409 = icmp eq i8 %408, 0
+  br i1 %409, label %414, label %410
+410:
+  %411 = tail call i8 @llvm.cttz.i8(i8 %408, i1 true)
+  %412 = zext nneg i8 %411 to i64
+  %413 = or disjoint i64 %402, %412
   br label %417
-380:
-  %381 = xor i64 %348, -2960836687051489901
-  %382 = zext i64 %381 to i128
-  %383 = mul nuw i128 %382, %101
-  %384 = lshr i128 %383, 64
-  %385 = xor i128 %384, %383
-  %386 = trunc i128 %385 to i64
-  %387 = and i64 %386, 524272
-  %388 = add nsw i64 %387, %57
-  %389 = inttoptr i64 %388 to ptr
-  %390 = load i64, ptr %389, align 8
-  %391 = shl nuw i64 %348, 32
-  %392 = or disjoint i64 %391, %66
-  %393 = icmp eq i64 %390, %392
-  br i1 %393, label %394, label %420
-394:
-  %395 = add i64 %388, 8
-  %396 = inttoptr i64 %395 to ptr
-  %397 = load i64, ptr %396, align 8
-  br label %417
-398:
-  %399 = phi i64 [ 0, %357 ], [ %412, %411 ]
-  %400 = shl nsw i64 %399, 2
-  %401 = add nsw i64 %366, %400
-  %402 = inttoptr i64 %401 to ptr
-  %403 = load <8 x i32>, ptr %402, align 4
-  %404 = icmp eq <8 x i32> %403, %372
-  %405 = bitcast <8 x i1> %404 to i8
-  %406 = icmp eq i8 %405, 0
-  br i1 %406, label %411, label %407
-407:
-  %408 = tail call i8 @llvm.cttz.i8(i8 %405, i1 true)
-  %409 = zext nneg i8 %408 to i64
-  %410 = or disjoint i64 %399, %409
-  br label %414
-411:
-  %412 = add nuw nsw i64 %399, 8
-  %413 = icmp samesign ult i64 %412, %370
-  br i1 %413, label %398, label %414
 414:
-  %415 = phi i64 [ %410, %407 ], [ %412, %411 ]
-  %416 = icmp slt i64 %415, %370
-  br i1 %416, label %373, label %417
+  %415 = add nuw nsw i64 %402, 8
+  %416 = icmp samesign ult i64 %415, %373
+  br i1 %416, label %401, label %417
 417:
-  %418 = phi i64 [ %66, %414 ], [ %397, %394 ], [ %379, %373 ]
-  %419 = icmp eq i64 %418, 0
-  br i1 %419, label %420, label %1112
+  %418 = phi i64 [ %413, %410 ], [ %415, %414 ]
+  %419 = icmp slt i64 %418, %373
+  br i1 %419, label %376, label %420
 420:
+  %421 = phi i64 [ %66, %417 ], [ %400, %397 ], [ %382, %376 ]
+  %422 = icmp eq i64 %421, 0
+  br i1 %422, label %423, label %1115
+423:
   call fastcc void @5(ptr %30, i64 %0, i64 %66, i64 %348)
-  %421 = load i64, ptr %30, align 8
-  br label %1112
-422:
-  %423 = add i64 %166, 8
-  %424 = inttoptr i64 %423 to ptr
-  %425 = load i64, ptr %424, align 8
-  br label %569
-426:
+  %424 = load i64, ptr %30, align 8
+  br label %1115
+425:
+  %426 = add i64 %166, 8
+  %427 = inttoptr i64 %426 to ptr
+  %428 = load i64, ptr %427, align 8
+  br label %572
+429:
   store i64 0, ptr %36, align 8
-  %427 = load i64, ptr %46, align 8
-  %428 = lshr i32 %85, 1
-  %429 = icmp eq i32 %428, 0
-  br i1 %429, label %468, label %430
-430:
-  %431 = zext nneg i32 %428 to i64
-  %432 = add i64 %82, 8
-  %433 = and i64 %156, 3
-  %434 = icmp eq i64 %433, 0
-  %435 = and i64 %156, 1
-  %436 = icmp ne i64 %435, 0
-  %437 = and i64 %156, 254
-  %438 = icmp samesign ult i64 %437, 14
-  %439 = select i1 %436, i1 true, i1 %438
-  %440 = insertelement <8 x i32> poison, i32 %155, i64 0
-  %441 = shufflevector <8 x i32> %440, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %478
-442:
-  store i64 0, ptr %34, align 8
-  br i1 %55, label %443, label %445
-443:
-  %444 = icmp slt i64 %559, %479
-  br i1 %444, label %449, label %450
+  %430 = load i64, ptr %46, align 8
+  %431 = lshr i32 %85, 1
+  %432 = icmp eq i32 %431, 0
+  br i1 %432, label %471, label %433
+433:
+  %434 = zext nneg i32 %431 to i64
+  %435 = add i64 %82, 8
+  %436 = and i64 %156, 3
+  %437 = icmp eq i64 %436, 0
+  %438 = and i32 %155, 1
+  %439 = icmp ne i32 %438, 0
+  %440 = and i64 %156, 254
+  %441 = icmp samesign ult i64 %440, 14
+  %442 = select i1 %439, i1 true, i1 %441
+  %443 = insertelement <8 x i32> poison, i32 %155, i64 0
+  %444 = shufflevector <8 x i32> %443, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %481
 445:
-  %446 = load i64, ptr %59, align 8
-  call fastcc void @4(ptr %34, i64 %0, i64 %559, i64 %479)
-  %447 = load i64, ptr %34, align 8
-  store i64 %446, ptr %59, align 8
-  %448 = icmp sgt i64 %447, -1
-  br i1 %448, label %450, label %449
-449:
-  store i64 %427, ptr %46, align 8
-  br label %450
-450:
-  %451 = phi i64 [ %559, %449 ], [ %479, %445 ], [ %479, %443 ]
-  %452 = icmp eq i64 %559, %451
-  br i1 %452, label %453, label %457
+  store i64 0, ptr %34, align 8
+  br i1 %55, label %446, label %448
+446:
+  %447 = icmp slt i64 %562, %482
+  br i1 %447, label %452, label %453
+448:
+  %449 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %34, i64 %0, i64 %562, i64 %482)
+  %450 = load i64, ptr %34, align 8
+  store i64 %449, ptr %59, align 8
+  %451 = icmp sgt i64 %450, -1
+  br i1 %451, label %453, label %452
+452:
+  store i64 %430, ptr %46, align 8
+  br label %453
 453:
-  %454 = load i64, ptr %46, align 8
-  %455 = inttoptr i64 %454 to ptr
-  store i32 %487, ptr %455, align 4
-  %456 = add nsw i64 %454, 4
-  store i64 %456, ptr %46, align 8
-  br label %457
-457:
-  %458 = icmp eq i64 %481, %431
-  br i1 %458, label %459, label %478
-459:
-  %460 = load i64, ptr %46, align 8
-  %461 = load i64, ptr %40, align 8
-  %462 = add nsw i64 %461, %82
-  %463 = inttoptr i64 %462 to ptr
-  %464 = load i32, ptr %463, align 4
-  %465 = lshr i32 %464, 1
-  %466 = zext nneg i32 %465 to i64
-  %467 = shl nuw nsw i64 %466, 2
-  br label %468
-468:
-  %469 = phi i64 [ %467, %459 ], [ 0, %426 ]
-  %470 = phi i64 [ %460, %459 ], [ %427, %426 ]
-  %471 = phi i64 [ %451, %459 ], [ 0, %426 ]
-  %472 = sub nsw i64 %470, %427
-  %473 = icmp eq i64 %472, %469
-  br i1 %473, label %474, label %475
-474:
-  store i64 %427, ptr %46, align 8
-  br label %561
-475:
-  store i64 0, ptr %36, align 8
-  call fastcc void @6(ptr %36, i64 %0, i64 %427, i64 0)
-  %476 = load i64, ptr %36, align 8
-  %477 = shl i64 %476, 32
-  br label %561
+  %454 = phi i64 [ %562, %452 ], [ %482, %448 ], [ %482, %446 ]
+  %455 = icmp eq i64 %562, %454
+  br i1 %455, label %456, label %460
+456:
+  %457 = load i64, ptr %46, align 8
+  %458 = inttoptr i64 %457 to ptr
+  store i32 %490, ptr %458, align 4
+  %459 = add nsw i64 %457, 4
+  store i64 %459, ptr %46, align 8
+  br label %460
+460:
+  %461 = icmp eq i64 %484, %434
+  br i1 %461, label %462, label %481
+462:
+  %463 = load i64, ptr %46, align 8
+  %464 = load i64, ptr %40, align 8
+  %465 = add nsw i64 %464, %82
+  %466 = inttoptr i64 %465 to ptr
+  %467 = load i32, ptr %466, align 4
+  %468 = lshr i32 %467, 1
+  %469 = zext nneg i32 %468 to i64
+  %470 = shl nuw nsw i64 %469, 2
+  br label %471
+471:
+  %472 = phi i64 [ %470, %462 ], [ 0, %429 ]
+  %473 = phi i64 [ %463, %462 ], [ %430, %429 ]
+  %474 = phi i64 [ %454, %462 ], [ 0, %429 ]
+  %475 = sub nsw i64 %473, %430
+  %476 = icmp eq i64 %475, %472
+  br i1 %476, label %477, label %478
+477:
+  store i64 %430, ptr %46, align 8
+  br label %564
 478:
-  %479 = phi i64 [ 0, %430 ], [ %451, %457 ]
-  %480 = phi i64 [ 0, %430 ], [ %481, %457 ]
-  %481 = add nuw nsw i64 %480, 1
-  %482 = load i64, ptr %40, align 8
-  %483 = shl i64 %480, 2
-  %484 = add i64 %432, %483
-  %485 = add i64 %484, %482
-  %486 = inttoptr i64 %485 to ptr
-  %487 = load i32, ptr %486, align 4
-  %488 = zext i32 %487 to i64
+  store i64 0, ptr %36, align 8
+  call fastcc void @6(ptr %36, i64 %0, i64 %430, i64 0)
+  %479 = load i64, ptr %36, align 8
+  %480 = shl i64 %479, 32
+  br label %564
+481:
+  %482 = phi i64 [ 0, %433 ], [ %454, %460 ]
+  %483 = phi i64 [ 0, %433 ], [ %484, %460 ]
+  %484 = add nuw nsw i64 %483, 1
+  %485 = load i64, ptr %40, align 8
+  %486 = shl i64 %483, 2
+  %487 = add i64 %435, %486
+  %488 = add i64 %487, %485
+  %489 = inttoptr i64 %488 to ptr
+  %490 = load i32, ptr %489, align 4
+  %491 = zext i32 %490 to i64
   store i64 0, ptr %35, align 8
-  %489 = add i64 %482, 376
-  %490 = inttoptr i64 %489 to ptr
-  %491 = load i64, ptr %490, align 8
-  %492 = icmp eq i64 %491, %488
-  br i1 %492, label %558, label %493
-493:
-  br i1 %434, label %516, label %494
-494:
-  br i1 %439, label %558, label %495
-495:
-  %496 = shl nuw nsw i64 %488, 1
-  %497 = add nsw i64 %496, %482
-  %498 = add i64 %497, 4
-  %499 = inttoptr i64 %498 to ptr
-  %500 = load i32, ptr %499, align 4
-  %501 = zext i32 %500 to i64
-  %502 = shl nuw nsw i64 %501, 1
-  %503 = add nsw i64 %502, %482
-  %504 = add nsw i64 %503, 8
-  %505 = inttoptr i64 %503 to ptr
-  %506 = load i32, ptr %505, align 4
-  %507 = lshr i32 %506, 1
-  %508 = zext nneg i32 %507 to i64
-  br label %534
-509:
-  %510 = add nsw i64 %497, 8
-  %511 = shl i64 %551, 2
-  %512 = add i64 %510, %511
-  %513 = inttoptr i64 %512 to ptr
-  %514 = load i32, ptr %513, align 4
-  %515 = zext i32 %514 to i64
+  %492 = add i64 %485, 376
+  %493 = inttoptr i64 %492 to ptr
+  %494 = load i64, ptr %493, align 8
+  %495 = icmp eq i64 %494, %491
+  br i1 %495, label %561, label %496
+496:
+  br i1 %437, label %519, label %497
+497:
+  br i1 %442, label %561, label %498
+498:
+  %499 = shl nuw nsw i64 %491, 1
+  %500 = add nsw i64 %499, %485
+  %501 = add i64 %500, 4
+  %502 = inttoptr i64 %501 to ptr
+  %503 = load i32, ptr %502, align 4
+  %504 = zext i32 %503 to i64
+  %505 = shl nuw nsw i64 %504, 1
+  %506 = add nsw i64 %505, %485
+  %507 = add nsw i64 %506, 8
+  %508 = inttoptr i64 %506 to ptr
+  %509 = load i32, ptr %508, align 4
+  %510 = lshr i32 %509, 1
+  %511 = zext nneg i32 %510 to i64
+  br label %537
+512:
+  %513 = add nsw i64 %500, 8
+  %514 = shl i64 %554, 2
+  %515 = add i64 %513, %514
+  %516 = inttoptr i64 %515 to ptr
+  %517 = load i32, ptr %516, align 4
+  %518 = zext i32 %517 to i64
+  br label %556
+519:
+  %520 = xor i64 %491, -2960836687051489901
+  %521 = zext i64 %520 to i128
+  %522 = mul nuw i128 %521, %159
+  %523 = lshr i128 %522, 64
+  %524 = xor i128 %523, %522
+  %525 = trunc i128 %524 to i64
+  %526 = and i64 %525, 524272
+  %527 = add nsw i64 %526, %57
+  %528 = inttoptr i64 %527 to ptr
+  %529 = load i64, ptr %528, align 8
+  %530 = shl nuw i64 %491, 32
+  %531 = or disjoint i64 %530, %156
+  %532 = icmp eq i64 %529, %531
+  br i1 %532, label %533, label %559
+533:
+  %534 = add i64 %527, 8
+  %535 = inttoptr i64 %534 to ptr
+  %536 = load i64, ptr %535, align 8
+  br label %556
+537:
+  %538 = phi i64 [ 0, %498 ], [ %551, %550 ]
+  %539 = shl nsw i64 %538, 2
+  %540 = add nsw i64 %507, %539
+  %541 = inttoptr i64 %540 to ptr
+  %542 = load <8 x i32>, ptr %541, align 4
+  %543 = icmp eq <8 x i32> %542, %444
+  %544 = bitcast <8 x i1> %543 to i8
+  %545 = icmp eq i8 %544, 0
+  br i1 %545, label %550, label %546
+546:
+  %547 = tail call i8 @llvm.cttz.i8(i8 %544, i1 true)
+  %548 = zext nneg i8 %547 to i64
+  %549 = or disjoint i64 %538, %548
   br label %553
-516:
-  %517 = xor i64 %488, -2960836687051489901
-  %518 = zext i64 %517 to i128
-  %519 = mul nuw i128 %518, %159
-  %520 = lshr i128 %519, 64
-  %521 = xor i128 %520, %519
-  %522 = trunc i128 %521 to i64
-  %523 = and i64 %522, 524272
-  %524 = add nsw i64 %523, %57
-  %525 = inttoptr i64 %524 to ptr
-  %526 = load i64, ptr %525, align 8
-  %527 = shl nuw i64 %488, 32
-  %528 = or disjoint i64 %527, %156
-  %529 = icmp eq i64 %526, %528
-  br i1 %529, label %530, label %556
-530:
-  %531 = add i64 %524, 8
-  %532 = inttoptr i64 %531 to ptr
-  %533 = load i64, ptr %532, align 8
-  br label %553
-534:
-  %535 = phi i64 [ 0, %495 ], [ %548, %547 ]
-  %536 = shl nsw i64 %535, 2
-  %537 = add nsw i64 %504, %536
-  %538 = inttoptr i64 %537 to ptr
-  %539 = load <8 x i32>, ptr %538, align 4
-  %540 = icmp eq <8 x i32> %539, %441
-  %541 = bitcast <8 x i1> %540 to i8
-  %542 = icmp eq i8 %541, 0
-  br i1 %542, label %547, label %543
-543:
-  %544 = tail call i8 @llvm.cttz.i8(i8 %541, i1 true)
-  %545 = zext nneg i8 %544 to i64
-  %546 = or disjoint i64 %535, %545
-  br label %550
-547:
-  %548 = add nuw nsw i64 %535, 8
-  %549 = icmp samesign ult i64 %548, %508
-  br i1 %549, label %534, label %550
 550:
-  %551 = phi i64 [ %546, %543 ], [ %548, %547 ]
-  %552 = icmp slt i64 %551, %508
-  br i1 %552, label %509, label %553
+  %551 = add nuw nsw i64 %538, 8
+  %552 = icmp samesign ult i64 %551, %511
+  br i1 %552, label %537, label %553
 553:
-  %554 = phi i64 [ %156, %550 ], [ %533, %530 ], [ %515, %509 ]
-  %555 = icmp eq i64 %554, 0
-  br i1 %555, label %556, label %558
+  %554 = phi i64 [ %549, %546 ], [ %551, %550 ]
+  %555 = icmp slt i64 %554, %511
+  br i1 %555, label %512, label %556
 556:
-  call fastcc void @5(ptr %35, i64 %0, i64 %156, i64 %488)
-  %557 = load i64, ptr %35, align 8
-  br label %558
-558:
-  %559 = phi i64 [ %156, %478 ], [ %554, %553 ], [ %557, %556 ], [ %156, %494 ]
-  %560 = icmp eq i64 %480, 0
-  br i1 %560, label %449, label %442
+  %557 = phi i64 [ %156, %553 ], [ %536, %533 ], [ %518, %512 ]
+  %558 = icmp eq i64 %557, 0
+  br i1 %558, label %559, label %561
+559:
+  call fastcc void @5(ptr %35, i64 %0, i64 %156, i64 %491)
+  %560 = load i64, ptr %35, align 8
+  br label %561
 561:
-  %562 = phi i64 [ %477, %475 ], [ %169, %474 ]
-  %563 = load i64, ptr %59, align 8
-  %564 = icmp eq i64 %563, 0
-  br i1 %564, label %565, label %2161
-565:
-  %566 = or i64 %562, %471
+  %562 = phi i64 [ %156, %481 ], [ %557, %556 ], [ %560, %559 ], [ %156, %497 ]
+  %563 = icmp eq i64 %483, 0
+  br i1 %563, label %452, label %445
+564:
+  %565 = phi i64 [ %480, %478 ], [ %169, %477 ]
+  %566 = load i64, ptr %59, align 8
+  %567 = icmp eq i64 %566, 0
+  br i1 %567, label %568, label %2164
+568:
+  %569 = or i64 %565, %474
   store i64 %170, ptr %167, align 8
-  %567 = add i64 %166, 8
-  %568 = inttoptr i64 %567 to ptr
-  store i64 %566, ptr %568, align 8
-  br label %569
-569:
-  %570 = phi i64 [ %566, %565 ], [ %425, %422 ]
-  %571 = load i64, ptr %59, align 8
-  %572 = icmp eq i64 %571, 0
-  br i1 %572, label %172, label %2161
-573:
-  %574 = shl nuw nsw i64 %183, 2
-  %575 = add nsw i64 %574, %176
-  store i64 %575, ptr %46, align 8
-  %576 = load i64, ptr %40, align 8
-  %577 = add nsw i64 %576, %129
-  %578 = inttoptr i64 %577 to ptr
-  %579 = load i32, ptr %578, align 4
-  %580 = lshr i32 %579, 1
-  %581 = icmp eq i32 %580, 0
-  br i1 %581, label %343, label %582
-582:
-  %583 = zext nneg i32 %580 to i64
-  %584 = add nuw nsw i64 %175, 8
-  %585 = add i64 %584, %173
-  %586 = add nuw nsw i64 %129, 8
-  br label %599
-587:
-  %588 = phi i64 [ %590, %587 ], [ %186, %172 ]
-  %589 = phi i64 [ %591, %587 ], [ 0, %172 ]
-  %590 = add nsw i64 %588, -1
-  %591 = add nuw nsw i64 %589, 8
-  %592 = shl nsw i64 %589, 2
-  %593 = add nsw i64 %184, %592
-  %594 = add nsw i64 %592, %176
-  %595 = inttoptr i64 %593 to ptr
-  %596 = load <8 x i32>, ptr %595, align 4
-  %597 = inttoptr i64 %594 to ptr
-  store <8 x i32> %596, ptr %597, align 4
-  %598 = icmp samesign ugt i64 %588, 1
-  br i1 %598, label %587, label %573
-599:
-  %600 = phi i64 [ %183, %582 ], [ %189, %188 ]
-  %601 = phi i64 [ 0, %582 ], [ %602, %188 ]
-  %602 = add nuw nsw i64 %601, 1
-  %603 = shl i64 %601, 2
-  %604 = icmp eq i64 %600, 1
-  br i1 %604, label %340, label %191
-605:
-  %606 = phi i64 [ 0, %193 ], [ %338, %330 ]
-  %607 = phi i64 [ 0, %193 ], [ %331, %330 ]
-  %608 = phi i64 [ 0, %193 ], [ %609, %330 ]
-  %609 = add nuw nsw i64 %608, 1
-  %610 = shl i64 %608, 2
-  %611 = add i64 %610, %176
-  %612 = inttoptr i64 %611 to ptr
-  %613 = load i32, ptr %612, align 4
-  %614 = zext i32 %613 to i64
-  %615 = load i32, ptr %195, align 4
-  %616 = load i64, ptr %40, align 8
-  %617 = shl nuw nsw i64 %614, 1
-  %618 = add nsw i64 %616, %617
-  %619 = add nsw i64 %618, 8
-  %620 = inttoptr i64 %618 to ptr
-  %621 = load i32, ptr %620, align 4
-  %622 = lshr i32 %621, 1
-  %623 = zext nneg i32 %622 to i64
-  %624 = insertelement <8 x i32> poison, i32 %615, i64 0
-  %625 = shufflevector <8 x i32> %624, <8 x i32> poison, <8 x i32> zeroinitializer
+  %570 = add i64 %166, 8
+  %571 = inttoptr i64 %570 to ptr
+  store i64 %569, ptr %571, align 8
+  br label %572
+572:
+  %573 = phi i64 [ %569, %568 ], [ %428, %425 ]
+  %574 = load i64, ptr %59, align 8
+  %575 = icmp eq i64 %574, 0
+  br i1 %575, label %172, label %2164
+576:
+  %577 = shl nuw nsw i64 %183, 2
+  %578 = add nsw i64 %577, %176
+  store i64 %578, ptr %46, align 8
+  %579 = load i64, ptr %40, align 8
+  %580 = add nsw i64 %579, %129
+  %581 = inttoptr i64 %580 to ptr
+  %582 = load i32, ptr %581, align 4
+  %583 = lshr i32 %582, 1
+  %584 = icmp eq i32 %583, 0
+  br i1 %584, label %343, label %585
+585:
+  %586 = zext nneg i32 %583 to i64
+  %587 = add nuw nsw i64 %175, 8
+  %588 = add i64 %587, %173
+  %589 = add nuw nsw i64 %129, 8
+  br label %602
+590:
+  %591 = phi i64 [ %593, %590 ], [ %186, %172 ]
+  %592 = phi i64 [ %594, %590 ], [ 0, %172 ]
+  %593 = add nsw i64 %591, -1
+  %594 = add nuw nsw i64 %592, 8
+  %595 = shl nsw i64 %592, 2
+  %596 = add nsw i64 %184, %595
+  %597 = add nsw i64 %595, %176
+  %598 = inttoptr i64 %596 to ptr
+  %599 = load <8 x i32>, ptr %598, align 4
+  %600 = inttoptr i64 %597 to ptr
+  store <8 x i32> %599, ptr %600, align 4
+  %601 = icmp samesign ugt i64 %591, 1
+  br i1 %601, label %590, label %576
+602:
+  %603 = phi i64 [ %183, %585 ], [ %189, %188 ]
+  %604 = phi i64 [ 0, %585 ], [ %605, %188 ]
+  %605 = add nuw nsw i64 %604, 1
+  %606 = shl i64 %604, 2
+  %607 = icmp eq i64 %603, 1
+  br i1 %607, label %340, label %191
+608:
+  %609 = phi i64 [ 0, %193 ], [ %338, %330 ]
+  %610 = phi i64 [ 0, %193 ], [ %331, %330 ]
+  %611 = phi i64 [ 0, %193 ], [ %612, %330 ]
+  %612 = add nuw nsw i64 %611, 1
+  %613 = shl i64 %611, 2
+  %614 = add i64 %613, %176
+  %615 = inttoptr i64 %614 to ptr
+  %616 = load i32, ptr %615, align 4
+  %617 = zext i32 %616 to i64
+  %618 = load i32, ptr %195, align 4
+  %619 = load i64, ptr %40, align 8
+  %620 = shl nuw nsw i64 %617, 1
+  %621 = add nsw i64 %619, %620
+  %622 = add nsw i64 %621, 8
+  %623 = inttoptr i64 %621 to ptr
+  %624 = load i32, ptr %623, align 4
+  %625 = lshr i32 %624, 1
+  %626 = zext nneg i32 %625 to i64
+  %627 = insertelement <8 x i32> poison, i32 %618, i64 0
+  %628 = shufflevector <8 x i32> %627, <8 x i32> poison, <8 x i32> zeroinitializer
   br label %228
-626:
-  %627 = phi i64 [ %223, %208 ], [ %318, %317 ], [ %321, %320 ], [ %223, %250 ]
-  %628 = icmp eq i64 %608, 0
-  br i1 %628, label %329, label %322
 629:
-  br i1 %68, label %630, label %892
-630:
-  %631 = shl nuw nsw i64 %66, 1
-  %632 = add nsw i64 %631, %2153
-  %633 = inttoptr i64 %632 to ptr
-  %634 = load i32, ptr %633, align 4
-  %635 = icmp ult i32 %634, 10
-  br i1 %635, label %892, label %639
-636:
-  %637 = and i32 %634, 1
-  %638 = icmp eq i32 %637, 0
-  br i1 %638, label %642, label %892
+  %630 = phi i64 [ %223, %208 ], [ %318, %317 ], [ %321, %320 ], [ %223, %250 ]
+  %631 = icmp eq i64 %611, 0
+  br i1 %631, label %329, label %322
+632:
+  br i1 %68, label %633, label %895
+633:
+  %634 = shl nuw nsw i64 %66, 1
+  %635 = add nsw i64 %634, %2156
+  %636 = inttoptr i64 %635 to ptr
+  %637 = load i32, ptr %636, align 4
+  %638 = icmp ult i32 %637, 10
+  br i1 %638, label %895, label %642
 639:
-  br i1 %127, label %636, label %640
-640:
-  %641 = icmp eq i64 %126, 0
-  br i1 %641, label %651, label %642
+  %640 = and i32 %637, 1
+  %641 = icmp eq i32 %640, 0
+  br i1 %641, label %645, label %895
 642:
-  %643 = add i64 %632, 4
-  %644 = inttoptr i64 %643 to ptr
-  %645 = load i32, ptr %644, align 4
-  %646 = zext i32 %645 to i64
-  %647 = shl nuw nsw i64 %646, 1
-  %648 = add nsw i64 %647, %2153
-  %649 = inttoptr i64 %648 to ptr
-  %650 = load i32, ptr %649, align 4
-  br label %651
-651:
-  %652 = phi i32 [ %634, %640 ], [ %650, %642 ]
-  %653 = phi i64 [ %631, %640 ], [ %647, %642 ]
-  %654 = load i64, ptr %46, align 8
-  %655 = lshr i32 %652, 1
-  %656 = icmp eq i32 %655, 0
-  br i1 %656, label %717, label %657
-657:
-  %658 = zext nneg i32 %655 to i64
-  %659 = add nuw nsw i64 %653, 8
-  %660 = xor i64 %2143, -2960836687051489901
-  %661 = zext i64 %660 to i128
-  %662 = shl i64 %2143, 32
-  %663 = add i64 %82, 8
-  br label %664
-664:
-  %665 = phi i64 [ 0, %657 ], [ %715, %714 ]
-  %666 = phi i64 [ 0, %657 ], [ %667, %714 ]
-  %667 = add nuw nsw i64 %666, 1
-  %668 = load i64, ptr %40, align 8
-  %669 = shl i64 %666, 2
-  %670 = add nuw nsw i64 %659, %669
-  %671 = add i64 %670, %668
-  %672 = inttoptr i64 %671 to ptr
-  %673 = load i32, ptr %672, align 4
-  %674 = zext i32 %673 to i64
-  %675 = xor i64 %674, -7046029254386353131
-  %676 = zext i64 %675 to i128
-  %677 = mul nuw i128 %676, %661
-  %678 = lshr i128 %677, 64
-  %679 = xor i128 %678, %677
-  %680 = trunc i128 %679 to i64
-  %681 = and i64 %680, 262128
-  %682 = add nsw i64 %681, %56
-  %683 = inttoptr i64 %682 to ptr
-  %684 = load i64, ptr %683, align 8
-  %685 = or disjoint i64 %662, %674
-  %686 = icmp eq i64 %684, %685
-  br i1 %686, label %724, label %728
-687:
-  store i64 0, ptr %25, align 8
-  br i1 %55, label %688, label %690
-688:
-  %689 = icmp samesign ult i64 %875, %665
-  br i1 %689, label %694, label %695
+  br i1 %127, label %639, label %643
+643:
+  %644 = icmp eq i64 %126, 0
+  br i1 %644, label %654, label %645
+645:
+  %646 = add i64 %635, 4
+  %647 = inttoptr i64 %646 to ptr
+  %648 = load i32, ptr %647, align 4
+  %649 = zext i32 %648 to i64
+  %650 = shl nuw nsw i64 %649, 1
+  %651 = add nsw i64 %650, %2156
+  %652 = inttoptr i64 %651 to ptr
+  %653 = load i32, ptr %652, align 4
+  br label %654
+654:
+  %655 = phi i32 [ %637, %643 ], [ %653, %645 ]
+  %656 = phi i64 [ %634, %643 ], [ %650, %645 ]
+  %657 = load i64, ptr %46, align 8
+  %658 = lshr i32 %655, 1
+  %659 = icmp eq i32 %658, 0
+  br i1 %659, label %720, label %660
+660:
+  %661 = zext nneg i32 %658 to i64
+  %662 = add nuw nsw i64 %656, 8
+  %663 = xor i64 %2146, -2960836687051489901
+  %664 = zext i64 %663 to i128
+  %665 = shl i64 %2146, 32
+  %666 = add i64 %82, 8
+  br label %667
+667:
+  %668 = phi i64 [ 0, %660 ], [ %718, %717 ]
+  %669 = phi i64 [ 0, %660 ], [ %670, %717 ]
+  %670 = add nuw nsw i64 %669, 1
+  %671 = load i64, ptr %40, align 8
+  %672 = shl i64 %669, 2
+  %673 = add nuw nsw i64 %662, %672
+  %674 = add i64 %673, %671
+  %675 = inttoptr i64 %674 to ptr
+  %676 = load i32, ptr %675, align 4
+  %677 = zext i32 %676 to i64
+  %678 = xor i64 %677, -7046029254386353131
+  %679 = zext i64 %678 to i128
+  %680 = mul nuw i128 %679, %664
+  %681 = lshr i128 %680, 64
+  %682 = xor i128 %681, %680
+  %683 = trunc i128 %682 to i64
+  %684 = and i64 %683, 262128
+  %685 = add nsw i64 %684, %56
+  %686 = inttoptr i64 %685 to ptr
+  %687 = load i64, ptr %686, align 8
+  %688 = or disjoint i64 %665, %677
+  %689 = icmp eq i64 %687, %688
+  br i1 %689, label %727, label %731
 690:
-  %691 = load i64, ptr %59, align 8
-  call fastcc void @4(ptr %25, i64 %0, i64 %875, i64 %665)
-  %692 = load i64, ptr %25, align 8
-  store i64 %691, ptr %59, align 8
-  %693 = icmp sgt i64 %692, -1
-  br i1 %693, label %695, label %694
-694:
-  store i64 %654, ptr %46, align 8
-  br label %699
-695:
-  %696 = icmp eq i64 %875, %665
-  br i1 %696, label %697, label %714
+  store i64 0, ptr %25, align 8
+  br i1 %55, label %691, label %693
+691:
+  %692 = icmp samesign ult i64 %878, %668
+  br i1 %692, label %697, label %698
+693:
+  %694 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %25, i64 %0, i64 %878, i64 %668)
+  %695 = load i64, ptr %25, align 8
+  store i64 %694, ptr %59, align 8
+  %696 = icmp sgt i64 %695, -1
+  br i1 %696, label %698, label %697
 697:
-  %698 = load i64, ptr %46, align 8
-  br label %699
-699:
-  %700 = phi i64 [ %654, %694 ], [ %698, %697 ]
-  %701 = phi i64 [ %875, %694 ], [ %665, %697 ]
-  %702 = load i64, ptr %40, align 8
-  %703 = lshr i64 %874, 31
-  %704 = and i64 %703, 8589934590
-  %705 = add nsw i64 %702, %704
-  %706 = add nsw i64 %705, 8
-  %707 = inttoptr i64 %705 to ptr
-  %708 = load i32, ptr %707, align 4
-  %709 = lshr i32 %708, 1
-  %710 = zext nneg i32 %709 to i64
-  %711 = add nuw nsw i64 %710, 7
-  %712 = lshr i64 %711, 3
-  %713 = icmp eq i64 %712, 0
-  br i1 %713, label %877, label %880
-714:
-  %715 = phi i64 [ %701, %877 ], [ %665, %695 ]
-  %716 = icmp eq i64 %667, %658
-  br i1 %716, label %717, label %664
+  store i64 %657, ptr %46, align 8
+  br label %702
+698:
+  %699 = icmp eq i64 %878, %668
+  br i1 %699, label %700, label %717
+700:
+  %701 = load i64, ptr %46, align 8
+  br label %702
+702:
+  %703 = phi i64 [ %657, %697 ], [ %701, %700 ]
+  %704 = phi i64 [ %878, %697 ], [ %668, %700 ]
+  %705 = load i64, ptr %40, align 8
+  %706 = lshr i64 %877, 31
+  %707 = and i64 %706, 8589934590
+  %708 = add nsw i64 %705, %707
+  %709 = add nsw i64 %708, 8
+  %710 = inttoptr i64 %708 to ptr
+  %711 = load i32, ptr %710, align 4
+  %712 = lshr i32 %711, 1
+  %713 = zext nneg i32 %712 to i64
+  %714 = add nuw nsw i64 %713, 7
+  %715 = lshr i64 %714, 3
+  %716 = icmp eq i64 %715, 0
+  br i1 %716, label %880, label %883
 717:
+  %718 = phi i64 [ %704, %880 ], [ %668, %698 ]
+  %719 = icmp eq i64 %670, %661
+  br i1 %719, label %720, label %667
+720:
   store i64 0, ptr %29, align 8
-  call fastcc void @7(ptr %29, i64 %0, i64 %654, i64 1)
-  %718 = load i64, ptr %29, align 8
-  %719 = load i64, ptr %40, align 8
-  %720 = shl nsw i64 %718, 1
-  %721 = add nsw i64 %719, %720
-  %722 = inttoptr i64 %721 to ptr
-  %723 = load i32, ptr %722, align 4
-  br label %892
-724:
-  %725 = add i64 %682, 8
-  %726 = inttoptr i64 %725 to ptr
-  %727 = load i64, ptr %726, align 8
-  br label %873
-728:
+  call fastcc void @7(ptr %29, i64 %0, i64 %657, i64 1)
+  %721 = load i64, ptr %29, align 8
+  %722 = load i64, ptr %40, align 8
+  %723 = shl nsw i64 %721, 1
+  %724 = add nsw i64 %722, %723
+  %725 = inttoptr i64 %724 to ptr
+  %726 = load i32, ptr %725, align 4
+  br label %895
+727:
+  %728 = add i64 %685, 8
+  %729 = inttoptr i64 %728 to ptr
+  %730 = load i64, ptr %729, align 8
+  br label %876
+731:
   store i64 0, ptr %28, align 8
-  %729 = load i64, ptr %46, align 8
-  %730 = add nsw i64 %668, %82
-  %731 = inttoptr i64 %730 to ptr
-  %732 = load i32, ptr %731, align 4
-  %733 = lshr i32 %732, 1
-  %734 = icmp eq i32 %733, 0
-  br i1 %734, label %772, label %735
-735:
-  %736 = zext nneg i32 %733 to i64
-  %737 = and i64 %674, 3
-  %738 = icmp eq i64 %737, 0
-  %739 = and i64 %674, 1
-  %740 = icmp ne i64 %739, 0
-  %741 = and i64 %674, 254
-  %742 = icmp samesign ult i64 %741, 14
-  %743 = select i1 %740, i1 true, i1 %742
-  %744 = insertelement <8 x i32> poison, i32 %673, i64 0
-  %745 = shufflevector <8 x i32> %744, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %782
-746:
-  store i64 0, ptr %26, align 8
-  br i1 %55, label %747, label %749
-747:
-  %748 = icmp slt i64 %863, %783
-  br i1 %748, label %753, label %754
+  %732 = load i64, ptr %46, align 8
+  %733 = add nsw i64 %671, %82
+  %734 = inttoptr i64 %733 to ptr
+  %735 = load i32, ptr %734, align 4
+  %736 = lshr i32 %735, 1
+  %737 = icmp eq i32 %736, 0
+  br i1 %737, label %775, label %738
+738:
+  %739 = zext nneg i32 %736 to i64
+  %740 = and i64 %677, 3
+  %741 = icmp eq i64 %740, 0
+  %742 = and i32 %676, 1
+  %743 = icmp ne i32 %742, 0
+  %744 = and i64 %677, 254
+  %745 = icmp samesign ult i64 %744, 14
+  %746 = select i1 %743, i1 true, i1 %745
+  %747 = insertelement <8 x i32> poison, i32 %676, i64 0
+  %748 = shufflevector <8 x i32> %747, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %785
 749:
-  %750 = load i64, ptr %59, align 8
-  call fastcc void @4(ptr %26, i64 %0, i64 %863, i64 %783)
-  %751 = load i64, ptr %26, align 8
-  store i64 %750, ptr %59, align 8
-  %752 = icmp sgt i64 %751, -1
-  br i1 %752, label %754, label %753
-753:
-  store i64 %729, ptr %46, align 8
-  br label %754
-754:
-  %755 = phi i64 [ %863, %753 ], [ %783, %749 ], [ %783, %747 ]
-  %756 = icmp eq i64 %863, %755
-  br i1 %756, label %757, label %761
+  store i64 0, ptr %26, align 8
+  br i1 %55, label %750, label %752
+750:
+  %751 = icmp slt i64 %866, %786
+  br i1 %751, label %756, label %757
+752:
+  %753 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %26, i64 %0, i64 %866, i64 %786)
+  %754 = load i64, ptr %26, align 8
+  store i64 %753, ptr %59, align 8
+  %755 = icmp sgt i64 %754, -1
+  br i1 %755, label %757, label %756
+756:
+  store i64 %732, ptr %46, align 8
+  br label %757
 757:
-  %758 = load i64, ptr %46, align 8
-  %759 = inttoptr i64 %758 to ptr
-  store i32 %791, ptr %759, align 4
-  %760 = add nsw i64 %758, 4
-  store i64 %760, ptr %46, align 8
-  br label %761
-761:
-  %762 = icmp eq i64 %785, %736
-  br i1 %762, label %763, label %782
-763:
-  %764 = load i64, ptr %46, align 8
-  %765 = load i64, ptr %40, align 8
-  %766 = add nsw i64 %765, %82
-  %767 = inttoptr i64 %766 to ptr
-  %768 = load i32, ptr %767, align 4
-  %769 = lshr i32 %768, 1
-  %770 = zext nneg i32 %769 to i64
-  %771 = shl nuw nsw i64 %770, 2
-  br label %772
-772:
-  %773 = phi i64 [ %771, %763 ], [ 0, %728 ]
-  %774 = phi i64 [ %764, %763 ], [ %729, %728 ]
-  %775 = phi i64 [ %755, %763 ], [ 0, %728 ]
-  %776 = sub nsw i64 %774, %729
-  %777 = icmp eq i64 %776, %773
-  br i1 %777, label %778, label %779
-778:
-  store i64 %729, ptr %46, align 8
-  br label %865
-779:
-  store i64 0, ptr %28, align 8
-  call fastcc void @6(ptr %28, i64 %0, i64 %729, i64 0)
-  %780 = load i64, ptr %28, align 8
-  %781 = shl i64 %780, 32
-  br label %865
+  %758 = phi i64 [ %866, %756 ], [ %786, %752 ], [ %786, %750 ]
+  %759 = icmp eq i64 %866, %758
+  br i1 %759, label %760, label %764
+760:
+  %761 = load i64, ptr %46, align 8
+  %762 = inttoptr i64 %761 to ptr
+  store i32 %794, ptr %762, align 4
+  %763 = add nsw i64 %761, 4
+  store i64 %763, ptr %46, align 8
+  br label %764
+764:
+  %765 = icmp eq i64 %788, %739
+  br i1 %765, label %766, label %785
+766:
+  %767 = load i64, ptr %46, align 8
+  %768 = load i64, ptr %40, align 8
+  %769 = add nsw i64 %768, %82
+  %770 = inttoptr i64 %769 to ptr
+  %771 = load i32, ptr %770, align 4
+  %772 = lshr i32 %771, 1
+  %773 = zext nneg i32 %772 to i64
+  %774 = shl nuw nsw i64 %773, 2
+  br label %775
+775:
+  %776 = phi i64 [ %774, %766 ], [ 0, %731 ]
+  %777 = phi i64 [ %767, %766 ], [ %732, %731 ]
+  %778 = phi i64 [ %758, %766 ], [ 0, %731 ]
+  %779 = sub nsw i64 %777, %732
+  %780 = icmp eq i64 %779, %776
+  br i1 %780, label %781, label %782
+781:
+  store i64 %732, ptr %46, align 8
+  br label %868
 782:
-  %783 = phi i64 [ 0, %735 ], [ %755, %761 ]
-  %784 = phi i64 [ 0, %735 ], [ %785, %761 ]
-  %785 = add nuw nsw i64 %784, 1
-  %786 = load i64, ptr %40, align 8
-  %787 = shl i64 %784, 2
-  %788 = add i64 %663, %787
-  %789 = add i64 %788, %786
-  %790 = inttoptr i64 %789 to ptr
-  %791 = load i32, ptr %790, align 4
-  %792 = zext i32 %791 to i64
+  store i64 0, ptr %28, align 8
+  call fastcc void @6(ptr %28, i64 %0, i64 %732, i64 0)
+  %783 = load i64, ptr %28, align 8
+  %784 = shl i64 %783, 32
+  br label %868
+785:
+  %786 = phi i64 [ 0, %738 ], [ %758, %764 ]
+  %787 = phi i64 [ 0, %738 ], [ %788, %764 ]
+  %788 = add nuw nsw i64 %787, 1
+  %789 = load i64, ptr %40, align 8
+  %790 = shl i64 %787, 2
+  %791 = add i64 %666, %790
+  %792 = add i64 %791, %789
+  %793 = inttoptr i64 %792 to ptr
+  %794 = load i32, ptr %793, align 4
+  %795 = zext i32 %794 to i64
   store i64 0, ptr %27, align 8
-  %793 = add i64 %786, 376
-  %794 = inttoptr i64 %793 to ptr
-  %795 = load i64, ptr %794, align 8
-  %796 = icmp eq i64 %795, %792
-  br i1 %796, label %862, label %797
-797:
-  br i1 %738, label %820, label %798
-798:
-  br i1 %743, label %862, label %799
-799:
-  %800 = shl nuw nsw i64 %792, 1
-  %801 = add nsw i64 %800, %786
-  %802 = add i64 %801, 4
-  %803 = inttoptr i64 %802 to ptr
-  %804 = load i32, ptr %803, align 4
-  %805 = zext i32 %804 to i64
-  %806 = shl nuw nsw i64 %805, 1
-  %807 = add nsw i64 %806, %786
-  %808 = add nsw i64 %807, 8
-  %809 = inttoptr i64 %807 to ptr
-  %810 = load i32, ptr %809, align 4
-  %811 = lshr i32 %810, 1
-  %812 = zext nneg i32 %811 to i64
-  br label %838
-813:
-  %814 = add nsw i64 %801, 8
-  %815 = shl i64 %855, 2
-  %816 = add i64 %814, %815
-  %817 = inttoptr i64 %816 to ptr
-  %818 = load i32, ptr %817, align 4
-  %819 = zext i32 %818 to i64
+  %796 = add i64 %789, 376
+  %797 = inttoptr i64 %796 to ptr
+  %798 = load i64, ptr %797, align 8
+  %799 = icmp eq i64 %798, %795
+  br i1 %799, label %865, label %800
+800:
+  br i1 %741, label %823, label %801
+801:
+  br i1 %746, label %865, label %802
+802:
+  %803 = shl nuw nsw i64 %795, 1
+  %804 = add nsw i64 %803, %789
+  %805 = add i64 %804, 4
+  %806 = inttoptr i64 %805 to ptr
+  %807 = load i32, ptr %806, align 4
+  %808 = zext i32 %807 to i64
+  %809 = shl nuw nsw i64 %808, 1
+  %810 = add nsw i64 %809, %789
+  %811 = add nsw i64 %810, 8
+  %812 = inttoptr i64 %810 to ptr
+  %813 = load i32, ptr %812, align 4
+  %814 = lshr i32 %813, 1
+  %815 = zext nneg i32 %814 to i64
+  br label %841
+816:
+  %817 = add nsw i64 %804, 8
+  %818 = shl i64 %858, 2
+  %819 = add i64 %817, %818
+  %820 = inttoptr i64 %819 to ptr
+  %821 = load i32, ptr %820, align 4
+  %822 = zext i32 %821 to i64
+  br label %860
+823:
+  %824 = xor i64 %795, -2960836687051489901
+  %825 = zext i64 %824 to i128
+  %826 = mul nuw i128 %825, %679
+  %827 = lshr i128 %826, 64
+  %828 = xor i128 %827, %826
+  %829 = trunc i128 %828 to i64
+  %830 = and i64 %829, 524272
+  %831 = add nsw i64 %830, %57
+  %832 = inttoptr i64 %831 to ptr
+  %833 = load i64, ptr %832, align 8
+  %834 = shl nuw i64 %795, 32
+  %835 = or disjoint i64 %834, %677
+  %836 = icmp eq i64 %833, %835
+  br i1 %836, label %837, label %863
+837:
+  %838 = add i64 %831, 8
+  %839 = inttoptr i64 %838 to ptr
+  %840 = load i64, ptr %839, align 8
+  br label %860
+841:
+  %842 = phi i64 [ 0, %802 ], [ %855, %854 ]
+  %843 = shl nsw i64 %842, 2
+  %844 = add nsw i64 %811, %843
+  %845 = inttoptr i64 %844 to ptr
+  %846 = load <8 x i32>, ptr %845, align 4
+  %847 = icmp eq <8 x i32> %846, %748
+  %848 = bitcast <8 x i1> %847 to i8
+  %849 = icmp eq i8 %848, 0
+  br i1 %849, label %854, label %850
+850:
+  %851 = tail call i8 @llvm.cttz.i8(i8 %848, i1 true)
+  %852 = zext nneg i8 %851 to i64
+  %853 = or disjoint i64 %842, %852
   br label %857
-820:
-  %821 = xor i64 %792, -2960836687051489901
-  %822 = zext i64 %821 to i128
-  %823 = mul nuw i128 %822, %676
-  %824 = lshr i128 %823, 64
-  %825 = xor i128 %824, %823
-  %826 = trunc i128 %825 to i64
-  %827 = and i64 %826, 524272
-  %828 = add nsw i64 %827, %57
-  %829 = inttoptr i64 %828 to ptr
-  %830 = load i64, ptr %829, align 8
-  %831 = shl nuw i64 %792, 32
-  %832 = or disjoint i64 %831, %674
-  %833 = icmp eq i64 %830, %832
-  br i1 %833, label %834, label %860
-834:
-  %835 = add i64 %828, 8
-  %836 = inttoptr i64 %835 to ptr
-  %837 = load i64, ptr %836, align 8
-  br label %857
-838:
-  %839 = phi i64 [ 0, %799 ], [ %852, %851 ]
-  %840 = shl nsw i64 %839, 2
-  %841 = add nsw i64 %808, %840
-  %842 = inttoptr i64 %841 to ptr
-  %843 = load <8 x i32>, ptr %842, align 4
-  %844 = icmp eq <8 x i32> %843, %745
-  %845 = bitcast <8 x i1> %844 to i8
-  %846 = icmp eq i8 %845, 0
-  br i1 %846, label %851, label %847
-847:
-  %848 = tail call i8 @llvm.cttz.i8(i8 %845, i1 true)
-  %849 = zext nneg i8 %848 to i64
-  %850 = or disjoint i64 %839, %849
-  br label %854
-851:
-  %852 = add nuw nsw i64 %839, 8
-  %853 = icmp samesign ult i64 %852, %812
-  br i1 %853, label %838, label %854
 854:
-  %855 = phi i64 [ %850, %847 ], [ %852, %851 ]
-  %856 = icmp slt i64 %855, %812
-  br i1 %856, label %813, label %857
+  %855 = add nuw nsw i64 %842, 8
+  %856 = icmp samesign ult i64 %855, %815
+  br i1 %856, label %841, label %857
 857:
-  %858 = phi i64 [ %674, %854 ], [ %837, %834 ], [ %819, %813 ]
-  %859 = icmp eq i64 %858, 0
-  br i1 %859, label %860, label %862
+  %858 = phi i64 [ %853, %850 ], [ %855, %854 ]
+  %859 = icmp slt i64 %858, %815
+  br i1 %859, label %816, label %860
 860:
-  call fastcc void @5(ptr %27, i64 %0, i64 %674, i64 %792)
-  %861 = load i64, ptr %27, align 8
-  br label %862
-862:
-  %863 = phi i64 [ %674, %782 ], [ %858, %857 ], [ %861, %860 ], [ %674, %798 ]
-  %864 = icmp eq i64 %784, 0
-  br i1 %864, label %753, label %746
+  %861 = phi i64 [ %677, %857 ], [ %840, %837 ], [ %822, %816 ]
+  %862 = icmp eq i64 %861, 0
+  br i1 %862, label %863, label %865
+863:
+  call fastcc void @5(ptr %27, i64 %0, i64 %677, i64 %795)
+  %864 = load i64, ptr %27, align 8
+  br label %865
 865:
-  %866 = phi i64 [ %781, %779 ], [ %662, %778 ]
-  %867 = or i64 %866, %775
-  %868 = load i64, ptr %59, align 8
-  %869 = icmp eq i64 %868, 0
-  br i1 %869, label %870, label %873
-870:
-  store i64 %685, ptr %683, align 8
-  %871 = add i64 %682, 8
-  %872 = inttoptr i64 %871 to ptr
-  store i64 %867, ptr %872, align 8
-  br label %873
+  %866 = phi i64 [ %677, %785 ], [ %861, %860 ], [ %864, %863 ], [ %677, %801 ]
+  %867 = icmp eq i64 %787, 0
+  br i1 %867, label %756, label %749
+868:
+  %869 = phi i64 [ %784, %782 ], [ %665, %781 ]
+  %870 = or i64 %869, %778
+  %871 = load i64, ptr %59, align 8
+  %872 = icmp eq i64 %871, 0
+  br i1 %872, label %873, label %876
 873:
-  %874 = phi i64 [ %727, %724 ], [ %867, %870 ], [ %867, %865 ]
-  %875 = and i64 %874, 4294967295
-  %876 = icmp eq i64 %666, 0
-  br i1 %876, label %694, label %687
-877:
-  %878 = shl nuw nsw i64 %710, 2
-  %879 = add nsw i64 %878, %700
-  store i64 %879, ptr %46, align 8
-  br label %714
+  store i64 %688, ptr %686, align 8
+  %874 = add i64 %685, 8
+  %875 = inttoptr i64 %874 to ptr
+  store i64 %870, ptr %875, align 8
+  br label %876
+876:
+  %877 = phi i64 [ %730, %727 ], [ %870, %873 ], [ %870, %868 ]
+  %878 = and i64 %877, 4294967295
+  %879 = icmp eq i64 %669, 0
+  br i1 %879, label %697, label %690
 880:
-  %881 = phi i64 [ %883, %880 ], [ %712, %699 ]
-  %882 = phi i64 [ %884, %880 ], [ 0, %699 ]
-  %883 = add nsw i64 %881, -1
-  %884 = add nuw nsw i64 %882, 8
-  %885 = shl nsw i64 %882, 2
-  %886 = add nsw i64 %706, %885
-  %887 = add nsw i64 %885, %700
-  %888 = inttoptr i64 %886 to ptr
-  %889 = load <8 x i32>, ptr %888, align 4
-  %890 = inttoptr i64 %887 to ptr
-  store <8 x i32> %889, ptr %890, align 4
-  %891 = icmp samesign ugt i64 %881, 1
-  br i1 %891, label %880, label %877
-892:
-  %893 = phi i32 [ %85, %629 ], [ %723, %717 ], [ %85, %636 ], [ %85, %630 ]
-  %894 = phi ptr [ %84, %629 ], [ %722, %717 ], [ %84, %636 ], [ %84, %630 ]
-  %895 = phi i64 [ %82, %629 ], [ %720, %717 ], [ %82, %636 ], [ %82, %630 ]
-  %896 = phi i64 [ %2143, %629 ], [ %718, %717 ], [ %2143, %636 ], [ %2143, %630 ]
+  %881 = shl nuw nsw i64 %713, 2
+  %882 = add nsw i64 %881, %703
+  store i64 %882, ptr %46, align 8
+  br label %717
+883:
+  %884 = phi i64 [ %886, %883 ], [ %715, %702 ]
+  %885 = phi i64 [ %887, %883 ], [ 0, %702 ]
+  %886 = add nsw i64 %884, -1
+  %887 = add nuw nsw i64 %885, 8
+  %888 = shl nsw i64 %885, 2
+  %889 = add nsw i64 %709, %888
+  %890 = add nsw i64 %888, %703
+  %891 = inttoptr i64 %889 to ptr
+  %892 = load <8 x i32>, ptr %891, align 4
+  %893 = inttoptr i64 %890 to ptr
+  store <8 x i32> %892, ptr %893, align 4
+  %894 = icmp samesign ugt i64 %884, 1
+  br i1 %894, label %883, label %880
+895:
+  %896 = phi i32 [ %85, %632 ], [ %726, %720 ], [ %85, %639 ], [ %85, %633 ]
+  %897 = phi ptr [ %84, %632 ], [ %725, %720 ], [ %84, %639 ], [ %84, %633 ]
+  %898 = phi i64 [ %82, %632 ], [ %723, %720 ], [ %82, %639 ], [ %82, %633 ]
+  %899 = phi i64 [ %2146, %632 ], [ %721, %720 ], [ %2146, %639 ], [ %2146, %633 ]
   store i64 0, ptr %24, align 8
-  %897 = load i64, ptr %46, align 8
-  %898 = lshr i32 %893, 1
-  %899 = icmp eq i32 %898, 0
-  br i1 %899, label %932, label %900
-900:
-  %901 = zext nneg i32 %898 to i64
-  %902 = add i64 %895, 8
-  %903 = and i64 %66, 1
-  %904 = icmp ne i64 %903, 0
-  %905 = and i64 %66, 254
-  %906 = icmp samesign ult i64 %905, 14
-  %907 = select i1 %904, i1 true, i1 %906
-  %908 = insertelement <8 x i32> poison, i32 %65, i64 0
-  %909 = shufflevector <8 x i32> %908, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %945
-910:
-  store i64 0, ptr %22, align 8
-  br i1 %55, label %911, label %913
-911:
-  %912 = icmp slt i64 %1026, %946
-  br i1 %912, label %917, label %918
+  %900 = load i64, ptr %46, align 8
+  %901 = lshr i32 %896, 1
+  %902 = icmp eq i32 %901, 0
+  br i1 %902, label %935, label %903
+903:
+  %904 = zext nneg i32 %901 to i64
+  %905 = add i64 %898, 8
+  %906 = and i32 %65, 1
+  %907 = icmp ne i32 %906, 0
+  %908 = and i64 %66, 254
+  %909 = icmp samesign ult i64 %908, 14
+  %910 = select i1 %907, i1 true, i1 %909
+  %911 = insertelement <8 x i32> poison, i32 %65, i64 0
+  %912 = shufflevector <8 x i32> %911, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %948
 913:
-  %914 = load i64, ptr %59, align 8
-  call fastcc void @4(ptr %22, i64 %0, i64 %1026, i64 %946)
-  %915 = load i64, ptr %22, align 8
-  store i64 %914, ptr %59, align 8
-  %916 = icmp sgt i64 %915, -1
-  br i1 %916, label %918, label %917
-917:
-  store i64 %897, ptr %46, align 8
-  br label %918
-918:
-  %919 = phi i64 [ %1026, %917 ], [ %946, %913 ], [ %946, %911 ]
-  %920 = icmp eq i64 %1026, %919
-  br i1 %920, label %921, label %925
+  store i64 0, ptr %22, align 8
+  br i1 %55, label %914, label %916
+914:
+  %915 = icmp slt i64 %1029, %949
+  br i1 %915, label %920, label %921
+916:
+  %917 = load i64, ptr %59, align 8
+  call fastcc void @4(ptr %22, i64 %0, i64 %1029, i64 %949)
+  %918 = load i64, ptr %22, align 8
+  store i64 %917, ptr %59, align 8
+  %919 = icmp sgt i64 %918, -1
+  br i1 %919, label %921, label %920
+920:
+  store i64 %900, ptr %46, align 8
+  br label %921
 921:
-  %922 = load i64, ptr %46, align 8
-  %923 = inttoptr i64 %922 to ptr
-  store i32 %954, ptr %923, align 4
-  %924 = add nsw i64 %922, 4
-  store i64 %924, ptr %46, align 8
-  br label %925
-925:
-  %926 = icmp eq i64 %948, %901
-  br i1 %926, label %927, label %945
-927:
-  %928 = load i64, ptr %46, align 8
-  %929 = load i64, ptr %40, align 8
-  %930 = add nsw i64 %929, %895
-  %931 = inttoptr i64 %930 to ptr
-  br label %932
-932:
-  %933 = phi ptr [ %931, %927 ], [ %894, %892 ]
-  %934 = phi i64 [ %928, %927 ], [ %897, %892 ]
-  %935 = phi i64 [ %919, %927 ], [ 0, %892 ]
-  %936 = sub nsw i64 %934, %897
-  %937 = load i32, ptr %933, align 4
-  %938 = lshr i32 %937, 1
-  %939 = zext nneg i32 %938 to i64
-  %940 = shl nuw nsw i64 %939, 2
-  %941 = icmp eq i64 %936, %940
-  br i1 %941, label %942, label %943
-942:
-  store i64 %897, ptr %46, align 8
-  br label %1028
-943:
-  store i64 0, ptr %24, align 8
-  call fastcc void @6(ptr %24, i64 %0, i64 %897, i64 0)
-  %944 = load i64, ptr %24, align 8
-  br label %1028
+  %922 = phi i64 [ %1029, %920 ], [ %949, %916 ], [ %949, %914 ]
+  %923 = icmp eq i64 %1029, %922
+  br i1 %923, label %924, label %928
+924:
+  %925 = load i64, ptr %46, align 8
+  %926 = inttoptr i64 %925 to ptr
+  store i32 %957, ptr %926, align 4
+  %927 = add nsw i64 %925, 4
+  store i64 %927, ptr %46, align 8
+  br label %928
+928:
+  %929 = icmp eq i64 %951, %904
+  br i1 %929, label %930, label %948
+930:
+  %931 = load i64, ptr %46, align 8
+  %932 = load i64, ptr %40, align 8
+  %933 = add nsw i64 %932, %898
+  %934 = inttoptr i64 %933 to ptr
+  br label %935
+935:
+  %936 = phi ptr [ %934, %930 ], [ %897, %895 ]
+  %937 = phi i64 [ %931, %930 ], [ %900, %895 ]
+  %938 = phi i64 [ %922, %930 ], [ 0, %895 ]
+  %939 = sub nsw i64 %937, %900
+  %940 = load i32, ptr %936, align 4
+  %941 = lshr i32 %940, 1
+  %942 = zext nneg i32 %941 to i64
+  %943 = shl nuw nsw i64 %942, 2
+  %944 = icmp eq i64 %939, %943
+  br i1 %944, label %945, label %946
 945:
-  %946 = phi i64 [ 0, %900 ], [ %919, %925 ]
-  %947 = phi i64 [ 0, %900 ], [ %948, %925 ]
-  %948 = add nuw nsw i64 %947, 1
-  %949 = load i64, ptr %40, align 8
-  %950 = shl i64 %947, 2
-  %951 = add i64 %902, %950
-  %952 = add i64 %951, %949
-  %953 = inttoptr i64 %952 to ptr
-  %954 = load i32, ptr %953, align 4
-  %955 = zext i32 %954 to i64
+  store i64 %900, ptr %46, align 8
+  br label %1031
+946:
+  store i64 0, ptr %24, align 8
+  call fastcc void @6(ptr %24, i64 %0, i64 %900, i64 0)
+  %947 = load i64, ptr %24, align 8
+  br label %1031
+948:
+  %949 = phi i64 [ 0, %903 ], [ %922, %928 ]
+  %950 = phi i64 [ 0, %903 ], [ %951, %928 ]
+  %951 = add nuw nsw i64 %950, 1
+  %952 = load i64, ptr %40, align 8
+  %953 = shl i64 %950, 2
+  %954 = add i64 %905, %953
+  %955 = add i64 %954, %952
+  %956 = inttoptr i64 %955 to ptr
+  %957 = load i32, ptr %956, align 4
+  %958 = zext i32 %957 to i64
   store i64 0, ptr %23, align 8
-  %956 = add i64 %949, 376
-  %957 = inttoptr i64 %956 to ptr
-  %958 = load i64, ptr %957, align 8
-  %959 = icmp eq i64 %958, %955
-  br i1 %959, label %1025, label %960
-960:
-  br i1 %68, label %983, label %961
-961:
-  br i1 %907, label %1025, label %962
-962:
-  %963 = shl nuw nsw i64 %955, 1
-  %964 = add nsw i64 %963, %949
-  %965 = add i64 %964, 4
-  %966 = inttoptr i64 %965 to ptr
-  %967 = load i32, ptr %966, align 4
-  %968 = zext i32 %967 to i64
-  %969 = shl nuw nsw i64 %968, 1
-  %970 = add nsw i64 %969, %949
-  %971 = add nsw i64 %970, 8
-  %972 = inttoptr i64 %970 to ptr
-  %973 = load i32, ptr %972, align 4
-  %974 = lshr i32 %973, 1
-  %975 = zext nneg i32 %974 to i64
-  br label %1001
-976:
-  %977 = add nsw i64 %964, 8
-  %978 = shl i64 %1018, 2
-  %979 = add i64 %977, %978
-  %980 = inttoptr i64 %979 to ptr
-  %981 = load i32, ptr %980, align 4
-  %982 = zext i32 %981 to i64
+  %959 = add i64 %952, 376
+  %960 = inttoptr i64 %959 to ptr
+  %961 = load i64, ptr %960, align 8
+  %962 = icmp eq i64 %961, %958
+  br i1 %962, label %1028, label %1003
+963:
+  br i1 %910, label %1028, label %964
+964:
+  %965 = shl nuw nsw i64 %958, 1
+  %966 = add nsw i64 %965, %952
+  %967 = add i64 %966, 4
+  %968 = inttoptr i64 %967 to ptr
+  %969 = load i32, ptr %968, align 4
+  %970 = zext i32 %969 to i64
+  %971 = shl nuw nsw i64 %970, 1
+  %972 = add nsw i64 %971, %952
+  %973 = add nsw i64 %972, 8
+  %974 = inttoptr i64 %972 to ptr
+  %975 = load i32, ptr %974, align 4
+  %976 = lshr i32 %975, 1
+  %977 = zext nneg i32 %976 to i64
+  br label %1004
+978:
+  %979 = add nsw i64 %966, 8
+  %980 = shl i64 %1021, 2
+  %981 = add i64 %979, %980
+  %982 = inttoptr i64 %981 to ptr
+  %983 = load i32, ptr %982, align 4
+  %984 = zext i32 %983 to i64
+  br label %1023
+985:
+  %986 = xor i64 %958, -2960836687051489901
+  %987 = zext i64 %986 to i128
+  %988 = mul nuw i128 %987, %101
+  %989 = lshr i128 %988, 64
+  %990 = xor i128 %989, %988
+  %991 = trunc i128 %990 to i64
+  %992 = and i64 %991, 524272
+  %993 = add nsw i64 %992, %57
+  %994 = inttoptr i64 %993 to ptr
+  %995 = load i64, ptr %994, align 8
+  %996 = shl nuw i64 %958, 32
+  %997 = or disjoint i64 %996, %66
+  %998 = icmp eq i64 %995, %997
+  br i1 %998, label %999, label %1026
+999:
+  %1000 = add i64 %993, 8
+  %1001 = inttoptr i64 %1000 to ptr
+  %1002 = load i64, ptr %1001, align 8
+  br label %1023
+1003:
+  br i1 %68, label %985, label %963
+1004:
+  %1005 = phi i64 [ 0, %964 ], [ %1018, %1017 ]
+  %1006 = shl nsw i64 %1005, 2
+  %1007 = add nsw i64 %973, %1006
+  %1008 = inttoptr i64 %1007 to ptr
+  %1009 = load <8 x i32>, ptr %1008, align 4
+  %1010 = icmp eq <8 x i32> %1009, %912
+  %1011 = bitcast <8 x i1> %1010 to i8
+  %1012 = icmp eq i8 %1011, 0
+  br i1 %1012, label %1017, label %1013
+1013:
+  %1014 = tail call i8 @llvm.cttz.i8(i8 %1011, i1 true)
+  %1015 = zext nneg i8 %1014 to i64
+  %1016 = or disjoint i64 %1005, %1015
   br label %1020
-983:
-  %984 = xor i64 %955, -2960836687051489901
-  %985 = zext i64 %984 to i128
-  %986 = mul nuw i128 %985, %101
-  %987 = lshr i128 %986, 64
-  %988 = xor i128 %987, %986
-  %989 = trunc i128 %988 to i64
-  %990 = and i64 %989, 524272
-  %991 = add nsw i64 %990, %57
-  %992 = inttoptr i64 %991 to ptr
-  %993 = load i64, ptr %992, align 8
-  %994 = shl nuw i64 %955, 32
-  %995 = or disjoint i64 %994, %66
-  %996 = icmp eq i64 %993, %995
-  br i1 %996, label %997, label %1023
-997:
-  %998 = add i64 %991, 8
-  %999 = inttoptr i64 %998 to ptr
-  %1000 = load i64, ptr %999, align 8
-  br label %1020
-1001:
-  %1002 = phi i64 [ 0, %962 ], [ %1015, %1014 ]
-  %1003 = shl nsw i64 %1002, 2
-  %1004 = add nsw i64 %971, %1003
-  %1005 = inttoptr i64 %1004 to ptr
-  %1006 = load <8 x i32>, ptr %1005, align 4
-  %1007 = icmp eq <8 x i32> %1006, %909
-  %1008 = bitcast <8 x i1> %1007 to i8
-  %1009 = icmp eq i8 %1008, 0
-  br i1 %1009, label %1014, label %1010
-1010:
-  %1011 = tail call i8 @llvm.cttz.i8(i8 %1008, i1 true)
-  %1012 = zext nneg i8 %1011 to i64
-  %1013 = or disjoint i64 %1002, %1012
-  br label %1017
-1014:
-  %1015 = add nuw nsw i64 %1002, 8
-  %1016 = icmp samesign ult i64 %1015, %975
-  br i1 %1016, label %1001, label %1017
 1017:
-  %1018 = phi i64 [ %1013, %1010 ], [ %1015, %1014 ]
-  %1019 = icmp slt i64 %1018, %975
-  br i1 %1019, label %976, label %1020
+  %1018 = add nuw nsw i64 %1005, 8
+  %1019 = icmp samesign ult i64 %1018, %977
+  br i1 %1019, label %1004, label %1020
 1020:
-  %1021 = phi i64 [ %66, %1017 ], [ %1000, %997 ], [ %982, %976 ]
-  %1022 = icmp eq i64 %1021, 0
-  br i1 %1022, label %1023, label %1025
+  %1021 = phi i64 [ %1016, %1013 ], [ %1018, %1017 ]
+  %1022 = icmp slt i64 %1021, %977
+  br i1 %1022, label %978, label %1023
 1023:
-  call fastcc void @5(ptr %23, i64 %0, i64 %66, i64 %955)
-  %1024 = load i64, ptr %23, align 8
-  br label %1025
-1025:
-  %1026 = phi i64 [ %66, %945 ], [ %1021, %1020 ], [ %1024, %1023 ], [ %66, %961 ]
-  %1027 = icmp eq i64 %947, 0
-  br i1 %1027, label %917, label %910
+  %1024 = phi i64 [ %66, %1020 ], [ %1002, %999 ], [ %984, %978 ]
+  %1025 = icmp eq i64 %1024, 0
+  br i1 %1025, label %1026, label %1028
+1026:
+  call fastcc void @5(ptr %23, i64 %0, i64 %66, i64 %958)
+  %1027 = load i64, ptr %23, align 8
+  br label %1028
 1028:
-  %1029 = phi i64 [ %944, %943 ], [ %896, %942 ]
-  %1030 = shl i64 %1029, 32
-  %1031 = or i64 %1030, %935
-  %1032 = load i64, ptr %59, align 8
-  %1033 = icmp eq i64 %1032, 0
-  br i1 %1033, label %1124, label %2161
-1034:
-  br i1 %68, label %1064, label %1035
-1035:
-  %1036 = and i64 %66, 1
-  %1037 = icmp ne i64 %1036, 0
-  %1038 = and i64 %66, 254
-  %1039 = icmp samesign ult i64 %1038, 14
-  %1040 = select i1 %1037, i1 true, i1 %1039
-  br i1 %1040, label %1108, label %1041
-1041:
-  %1042 = shl nuw nsw i64 %92, 1
-  %1043 = add nsw i64 %1042, %2153
-  %1044 = add i64 %1043, 4
-  %1045 = inttoptr i64 %1044 to ptr
-  %1046 = load i32, ptr %1045, align 4
-  %1047 = zext i32 %1046 to i64
-  %1048 = shl nuw nsw i64 %1047, 1
-  %1049 = add nsw i64 %1048, %2153
-  %1050 = add nsw i64 %1049, 8
-  %1051 = inttoptr i64 %1049 to ptr
-  %1052 = load i32, ptr %1051, align 4
-  %1053 = lshr i32 %1052, 1
-  %1054 = zext nneg i32 %1053 to i64
-  %1055 = insertelement <8 x i32> poison, i32 %65, i64 0
-  %1056 = shufflevector <8 x i32> %1055, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1084
-1057:
-  %1058 = add nsw i64 %1043, 8
-  %1059 = shl i64 %1101, 2
-  %1060 = add i64 %1058, %1059
-  %1061 = inttoptr i64 %1060 to ptr
-  %1062 = load i32, ptr %1061, align 4
-  %1063 = zext i32 %1062 to i64
+  %1029 = phi i64 [ %66, %948 ], [ %1024, %1023 ], [ %1027, %1026 ], [ %66, %963 ]
+  %1030 = icmp eq i64 %950, 0
+  br i1 %1030, label %920, label %913
+1031:
+  %1032 = phi i64 [ %947, %946 ], [ %899, %945 ]
+  %1033 = shl i64 %1032, 32
+  %1034 = or i64 %1033, %938
+  %1035 = load i64, ptr %59, align 8
+  %1036 = icmp eq i64 %1035, 0
+  br i1 %1036, label %1127, label %2164
+1037:
+  br i1 %68, label %1067, label %1038
+1038:
+  %1039 = and i32 %65, 1
+  %1040 = icmp ne i32 %1039, 0
+  %1041 = and i64 %66, 254
+  %1042 = icmp samesign ult i64 %1041, 14
+  %1043 = select i1 %1040, i1 true, i1 %1042
+  br i1 %1043, label %1111, label %1044
+1044:
+  %1045 = shl nuw nsw i64 %92, 1
+  %1046 = add nsw i64 %1045, %2156
+  %1047 = add i64 %1046, 4
+  %1048 = inttoptr i64 %1047 to ptr
+  %1049 = load i32, ptr %1048, align 4
+  %1050 = zext i32 %1049 to i64
+  %1051 = shl nuw nsw i64 %1050, 1
+  %1052 = add nsw i64 %1051, %2156
+  %1053 = add nsw i64 %1052, 8
+  %1054 = inttoptr i64 %1052 to ptr
+  %1055 = load i32, ptr %1054, align 4
+  %1056 = lshr i32 %1055, 1
+  %1057 = zext nneg i32 %1056 to i64
+  %1058 = insertelement <8 x i32> poison, i32 %65, i64 0
+  %1059 = shufflevector <8 x i32> %1058, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1087
+1060:
+  %1061 = add nsw i64 %1046, 8
+  %1062 = shl i64 %1104, 2
+  %1063 = add i64 %1061, %1062
+  %1064 = inttoptr i64 %1063 to ptr
+  %1065 = load i32, ptr %1064, align 4
+  %1066 = zext i32 %1065 to i64
+  br label %1106
+1067:
+  %1068 = xor i64 %66, -7046029254386353131
+  %1069 = xor i64 %92, -2960836687051489901
+  %1070 = zext i64 %1068 to i128
+  %1071 = zext i64 %1069 to i128
+  %1072 = mul nuw i128 %1071, %1070
+  %1073 = lshr i128 %1072, 64
+  %1074 = xor i128 %1073, %1072
+  %1075 = trunc i128 %1074 to i64
+  %1076 = and i64 %1075, 524272
+  %1077 = add nsw i64 %1076, %57
+  %1078 = inttoptr i64 %1077 to ptr
+  %1079 = load i64, ptr %1078, align 8
+  %1080 = shl nuw i64 %92, 32
+  %1081 = or disjoint i64 %1080, %66
+  %1082 = icmp eq i64 %1079, %1081
+  br i1 %1082, label %1083, label %1109
+1083:
+  %1084 = add i64 %1077, 8
+  %1085 = inttoptr i64 %1084 to ptr
+  %1086 = load i64, ptr %1085, align 8
+  br label %1106
+1087:
+  %1088 = phi i64 [ 0, %1044 ], [ %1101, %1100 ]
+  %1089 = shl nsw i64 %1088, 2
+  %1090 = add nsw i64 %1053, %1089
+  %1091 = inttoptr i64 %1090 to ptr
+  %1092 = load <8 x i32>, ptr %1091, align 4
+  %1093 = icmp eq <8 x i32> %1092, %1059
+  %1094 = bitcast <8 x i1> %1093 to i8
+  %1095 = icmp eq i8 %1094, 0
+  br i1 %1095, label %1100, label %1096
+1096:
+  %1097 = tail call i8 @llvm.cttz.i8(i8 %1094, i1 true)
+  %1098 = zext nneg i8 %1097 to i64
+  %1099 = or disjoint i64 %1088, %1098
   br label %1103
-1064:
-  %1065 = xor i64 %66, -7046029254386353131
-  %1066 = xor i64 %92, -2960836687051489901
-  %1067 = zext i64 %1065 to i128
-  %1068 = zext i64 %1066 to i128
-  %1069 = mul nuw i128 %1068, %1067
-  %1070 = lshr i128 %1069, 64
-  %1071 = xor i128 %1070, %1069
-  %1072 = trunc i128 %1071 to i64
-  %1073 = and i64 %1072, 524272
-  %1074 = add nsw i64 %1073, %57
-  %1075 = inttoptr i64 %1074 to ptr
-  %1076 = load i64, ptr %1075, align 8
-  %1077 = shl nuw i64 %92, 32
-  %1078 = or disjoint i64 %1077, %66
-  %1079 = icmp eq i64 %1076, %1078
-  br i1 %1079, label %1080, label %1106
-1080:
-  %1081 = add i64 %1074, 8
-  %1082 = inttoptr i64 %1081 to ptr
-  %1083 = load i64, ptr %1082, align 8
-  br label %1103
-1084:
-  %1085 = phi i64 [ 0, %1041 ], [ %1098, %1097 ]
-  %1086 = shl nsw i64 %1085, 2
-  %1087 = add nsw i64 %1050, %1086
-  %1088 = inttoptr i64 %1087 to ptr
-  %1089 = load <8 x i32>, ptr %1088, align 4
-  %1090 = icmp eq <8 x i32> %1089, %1056
-  %1091 = bitcast <8 x i1> %1090 to i8
-  %1092 = icmp eq i8 %1091, 0
-  br i1 %1092, label %1097, label %1093
-1093:
-  %1094 = tail call i8 @llvm.cttz.i8(i8 %1091, i1 true)
-  %1095 = zext nneg i8 %1094 to i64
-  %1096 = or disjoint i64 %1085, %1095
-  br label %1100
-1097:
-  %1098 = add nuw nsw i64 %1085, 8
-  %1099 = icmp samesign ult i64 %1098, %1054
-  br i1 %1099, label %1084, label %1100
 1100:
-  %1101 = phi i64 [ %1096, %1093 ], [ %1098, %1097 ]
-  %1102 = icmp slt i64 %1101, %1054
-  br i1 %1102, label %1057, label %1103
+  %1101 = add nuw nsw i64 %1088, 8
+  %1102 = icmp samesign ult i64 %1101, %1057
+  br i1 %1102, label %1087, label %1103
 1103:
-  %1104 = phi i64 [ %66, %1100 ], [ %1083, %1080 ], [ %1063, %1057 ]
-  %1105 = icmp eq i64 %1104, 0
-  br i1 %1105, label %1106, label %1108
+  %1104 = phi i64 [ %1099, %1096 ], [ %1101, %1100 ]
+  %1105 = icmp slt i64 %1104, %1057
+  br i1 %1105, label %1060, label %1106
 1106:
+  %1107 = phi i64 [ %66, %1103 ], [ %1086, %1083 ], [ %1066, %1060 ]
+  %1108 = icmp eq i64 %1107, 0
+  br i1 %1108, label %1109, label %1111
+1109:
   call fastcc void @5(ptr %38, i64 %0, i64 %66, i64 %92)
-  %1107 = load i64, ptr %38, align 8
-  br label %1108
-1108:
-  %1109 = phi i64 [ %66, %88 ], [ %1104, %1103 ], [ %1107, %1106 ], [ %66, %1035 ]
-  %1110 = shl i64 %2143, 32
-  %1111 = or i64 %1109, %1110
-  br label %2161
-1112:
-  %1113 = phi i64 [ %66, %343 ], [ %418, %417 ], [ %421, %420 ], [ %66, %354 ]
-  %1114 = shl nsw i64 %345, 2
-  %1115 = add nsw i64 %1114, %176
-  store i64 %1115, ptr %46, align 8
+  %1110 = load i64, ptr %38, align 8
+  br label %1111
+1111:
+  %1112 = phi i64 [ %66, %88 ], [ %1107, %1106 ], [ %1110, %1109 ], [ %66, %1038 ]
+  %1113 = shl i64 %2146, 32
+  %1114 = or i64 %1112, %1113
+  br label %2164
+1115:
+  %1116 = phi i64 [ %66, %343 ], [ %421, %420 ], [ %424, %423 ], [ %66, %354 ]
+  %1117 = shl nsw i64 %345, 2
+  %1118 = add nsw i64 %1117, %176
+  store i64 %1118, ptr %46, align 8
   store i64 0, ptr %37, align 8
   call fastcc void @6(ptr %37, i64 %0, i64 %176, i64 0)
-  %1116 = load i64, ptr %37, align 8
-  %1117 = shl i64 %1116, 32
-  %1118 = or i64 %1117, %1113
-  %1119 = load i64, ptr %59, align 8
-  %1120 = icmp eq i64 %1119, 0
-  br i1 %1120, label %1121, label %2161
-1121:
-  store i64 %112, ptr %109, align 8
-  %1122 = add i64 %108, 8
-  %1123 = inttoptr i64 %1122 to ptr
-  store i64 %1118, ptr %1123, align 8
-  br label %2161
+  %1119 = load i64, ptr %37, align 8
+  %1120 = shl i64 %1119, 32
+  %1121 = or i64 %1120, %1116
+  %1122 = load i64, ptr %59, align 8
+  %1123 = icmp eq i64 %1122, 0
+  br i1 %1123, label %1124, label %2164
 1124:
   store i64 %112, ptr %109, align 8
   %1125 = add i64 %108, 8
   %1126 = inttoptr i64 %1125 to ptr
-  store i64 %1031, ptr %1126, align 8
-  br label %2161
+  store i64 %1121, ptr %1126, align 8
+  br label %2164
 1127:
-  %1128 = load i64, ptr %46, align 8
-  br label %1129
-1129:
-  %1130 = phi i64 [ %47, %4 ], [ %1128, %1127 ]
-  %1131 = phi i64 [ %44, %4 ], [ %2140, %1127 ]
-  %1132 = sub i64 %1130, %47
-  %1133 = add nuw i64 %1132, 3
-  %1134 = lshr i64 %1133, 2
-  %1135 = icmp slt i64 %1132, 1
-  %1136 = icmp eq i64 %1134, 0
-  %1137 = select i1 %1135, i1 true, i1 %1136
-  br i1 %1137, label %2195, label %1138
-1138:
-  %1139 = add nsw i64 %0, 36471296
-  %1140 = icmp eq i64 %3, 0
-  %1141 = add nsw i64 %0, 35947008
-  %1142 = add i64 %0, 40
-  %1143 = inttoptr i64 %1142 to ptr
-  br label %2167
-1144:
-  %1145 = add nsw i64 %2183, 8
+  store i64 %112, ptr %109, align 8
+  %1128 = add i64 %108, 8
+  %1129 = inttoptr i64 %1128 to ptr
+  store i64 %1034, ptr %1129, align 8
+  br label %2164
+1130:
+  %1131 = load i64, ptr %46, align 8
+  br label %1132
+1132:
+  %1133 = phi i64 [ %47, %4 ], [ %1131, %1130 ]
+  %1134 = phi i64 [ %44, %4 ], [ %2143, %1130 ]
+  %1135 = sub i64 %1133, %47
+  %1136 = add nuw i64 %1135, 3
+  %1137 = lshr i64 %1136, 2
+  %1138 = icmp slt i64 %1135, 1
+  %1139 = icmp eq i64 %1137, 0
+  %1140 = select i1 %1138, i1 true, i1 %1139
+  br i1 %1140, label %2198, label %1141
+1141:
+  %1142 = add nsw i64 %0, 36471296
+  %1143 = icmp eq i64 %3, 0
+  %1144 = add nsw i64 %0, 35947008
+  %1145 = add i64 %0, 40
   %1146 = inttoptr i64 %1145 to ptr
-  %1147 = load i32, ptr %1146, align 4
-  %1148 = zext i32 %1147 to i64
+  br label %2170
+1147:
+  %1148 = add nsw i64 %2186, 8
+  %1149 = inttoptr i64 %1148 to ptr
+  %1150 = load i32, ptr %1149, align 4
+  %1151 = zext i32 %1150 to i64
   store i64 0, ptr %21, align 8
-  %1149 = add i64 %2181, 376
-  %1150 = inttoptr i64 %1149 to ptr
-  %1151 = load i64, ptr %1150, align 8
-  %1152 = icmp eq i64 %1151, %1148
-  br i1 %1152, label %2120, label %2044
-1153:
-  %1154 = or i64 %2168, 1
-  %1155 = xor i64 %2180, -7046029254386353131
-  %1156 = xor i64 %1154, -2960836687051489901
-  %1157 = zext i64 %1155 to i128
-  %1158 = zext i64 %1156 to i128
-  %1159 = mul nuw i128 %1157, %1158
-  %1160 = lshr i128 %1159, 64
-  %1161 = xor i128 %1160, %1159
-  %1162 = trunc i128 %1161 to i64
-  %1163 = and i64 %1162, 262128
-  %1164 = add nsw i64 %1163, %1139
-  %1165 = inttoptr i64 %1164 to ptr
-  %1166 = load i64, ptr %1165, align 8
-  %1167 = shl i64 %1154, 32
-  %1168 = or disjoint i64 %1167, %2180
-  %1169 = icmp eq i64 %1166, %1168
-  br i1 %1169, label %1170, label %1174
-1170:
-  %1171 = add i64 %1164, 8
-  %1172 = inttoptr i64 %1171 to ptr
-  %1173 = load i64, ptr %1172, align 8
-  br label %2188
-1174:
-  br i1 %1140, label %1175, label %1180
-1175:
-  %1176 = add i64 %2181, 424
-  %1177 = inttoptr i64 %1176 to ptr
-  %1178 = load i64, ptr %1177, align 8
-  %1179 = icmp ne i64 %1178, 0
-  br label %1180
-1180:
-  %1181 = phi i1 [ %1179, %1175 ], [ false, %1174 ]
-  %1182 = and i64 %2180, 7
-  %1183 = icmp eq i64 %1182, 4
-  br i1 %1183, label %1184, label %1637
-1184:
-  %1185 = shl nuw nsw i64 %2180, 1
-  %1186 = add nsw i64 %1185, %2181
-  %1187 = inttoptr i64 %1186 to ptr
-  %1188 = load i32, ptr %1187, align 4
-  %1189 = lshr i32 %1188, 1
-  %1190 = icmp eq i32 %1189, 0
-  br i1 %1190, label %1637, label %1191
-1191:
-  %1192 = zext nneg i32 %1189 to i64
-  %1193 = add i64 %1186, 4
-  %1194 = inttoptr i64 %1193 to ptr
-  %1195 = load i32, ptr %1194, align 4
-  %1196 = zext i32 %1195 to i64
-  %1197 = shl nuw nsw i64 %1196, 1
-  %1198 = shl nuw nsw i64 %1192, 2
-  %1199 = add i64 %2181, 4
-  %1200 = add i64 %1198, %1199
-  %1201 = add i64 %1200, %1197
-  %1202 = inttoptr i64 %1201 to ptr
-  %1203 = load i32, ptr %1202, align 4
-  %1204 = and i32 %1203, 3
-  %1205 = icmp eq i32 %1204, 0
-  %1206 = select i1 %1205, i1 true, i1 %1181
-  br i1 %1206, label %1637, label %1207
-1207:
+  %1152 = add i64 %2184, 376
+  %1153 = inttoptr i64 %1152 to ptr
+  %1154 = load i64, ptr %1153, align 8
+  %1155 = icmp eq i64 %1154, %1151
+  br i1 %1155, label %2123, label %2047
+1156:
+  %1157 = or i64 %2171, 1
+  %1158 = xor i64 %2183, -7046029254386353131
+  %1159 = xor i64 %1157, -2960836687051489901
+  %1160 = zext i64 %1158 to i128
+  %1161 = zext i64 %1159 to i128
+  %1162 = mul nuw i128 %1160, %1161
+  %1163 = lshr i128 %1162, 64
+  %1164 = xor i128 %1163, %1162
+  %1165 = trunc i128 %1164 to i64
+  %1166 = and i64 %1165, 262128
+  %1167 = add nsw i64 %1166, %1142
+  %1168 = inttoptr i64 %1167 to ptr
+  %1169 = load i64, ptr %1168, align 8
+  %1170 = shl i64 %1157, 32
+  %1171 = or disjoint i64 %1170, %2183
+  %1172 = icmp eq i64 %1169, %1171
+  br i1 %1172, label %1173, label %1177
+1173:
+  %1174 = add i64 %1167, 8
+  %1175 = inttoptr i64 %1174 to ptr
+  %1176 = load i64, ptr %1175, align 8
+  br label %2191
+1177:
+  br i1 %1143, label %1178, label %1183
+1178:
+  %1179 = add i64 %2184, 424
+  %1180 = inttoptr i64 %1179 to ptr
+  %1181 = load i64, ptr %1180, align 8
+  %1182 = icmp ne i64 %1181, 0
+  br label %1183
+1183:
+  %1184 = phi i1 [ %1182, %1178 ], [ false, %1177 ]
+  %1185 = and i64 %2183, 7
+  %1186 = icmp eq i64 %1185, 4
+  br i1 %1186, label %1187, label %1640
+1187:
+  %1188 = shl nuw nsw i64 %2183, 1
+  %1189 = add nsw i64 %1188, %2184
+  %1190 = inttoptr i64 %1189 to ptr
+  %1191 = load i32, ptr %1190, align 4
+  %1192 = lshr i32 %1191, 1
+  %1193 = icmp eq i32 %1192, 0
+  br i1 %1193, label %1640, label %1194
+1194:
+  %1195 = zext nneg i32 %1192 to i64
+  %1196 = add i64 %1189, 4
+  %1197 = inttoptr i64 %1196 to ptr
+  %1198 = load i32, ptr %1197, align 4
+  %1199 = zext i32 %1198 to i64
+  %1200 = shl nuw nsw i64 %1199, 1
+  %1201 = shl nuw nsw i64 %1195, 2
+  %1202 = add i64 %2184, 4
+  %1203 = add i64 %1201, %1202
+  %1204 = add i64 %1203, %1200
+  %1205 = inttoptr i64 %1204 to ptr
+  %1206 = load i32, ptr %1205, align 4
+  %1207 = and i32 %1206, 3
+  %1208 = icmp eq i32 %1207, 0
+  %1209 = select i1 %1208, i1 true, i1 %1184
+  br i1 %1209, label %1640, label %1210
+1210:
   store i64 0, ptr %20, align 8
-  %1208 = add i64 %1199, %1185
-  %1209 = inttoptr i64 %1208 to ptr
-  %1210 = load i32, ptr %1209, align 4
-  %1211 = zext i32 %1210 to i64
-  %1212 = xor i64 %1211, -7046029254386353131
-  %1213 = xor i64 %2168, -2960836687051489901
-  %1214 = zext i64 %1212 to i128
-  %1215 = zext i64 %1213 to i128
-  %1216 = mul nuw i128 %1214, %1215
-  %1217 = lshr i128 %1216, 64
-  %1218 = xor i128 %1217, %1216
-  %1219 = trunc i128 %1218 to i64
-  %1220 = and i64 %1219, 262128
-  %1221 = add nsw i64 %1220, %1139
-  %1222 = inttoptr i64 %1221 to ptr
-  %1223 = load i64, ptr %1222, align 8
-  %1224 = shl i64 %2168, 32
-  %1225 = or disjoint i64 %1224, %1211
-  %1226 = icmp eq i64 %1223, %1225
-  br i1 %1226, label %1429, label %1433
-1227:
-  %1228 = load i64, ptr %40, align 8
-  %1229 = shl i64 %1577, 1
-  %1230 = and i64 %1229, 8589934590
-  %1231 = load i64, ptr %46, align 8
-  %1232 = lshr i64 %1577, 31
+  %1211 = add i64 %1202, %1188
+  %1212 = inttoptr i64 %1211 to ptr
+  %1213 = load i32, ptr %1212, align 4
+  %1214 = zext i32 %1213 to i64
+  %1215 = xor i64 %1214, -7046029254386353131
+  %1216 = xor i64 %2171, -2960836687051489901
+  %1217 = zext i64 %1215 to i128
+  %1218 = zext i64 %1216 to i128
+  %1219 = mul nuw i128 %1217, %1218
+  %1220 = lshr i128 %1219, 64
+  %1221 = xor i128 %1220, %1219
+  %1222 = trunc i128 %1221 to i64
+  %1223 = and i64 %1222, 262128
+  %1224 = add nsw i64 %1223, %1142
+  %1225 = inttoptr i64 %1224 to ptr
+  %1226 = load i64, ptr %1225, align 8
+  %1227 = shl i64 %2171, 32
+  %1228 = or disjoint i64 %1227, %1214
+  %1229 = icmp eq i64 %1226, %1228
+  br i1 %1229, label %1432, label %1436
+1230:
+  %1231 = load i64, ptr %40, align 8
+  %1232 = shl i64 %1580, 1
   %1233 = and i64 %1232, 8589934590
-  %1234 = add nsw i64 %1228, %1233
-  %1235 = inttoptr i64 %1234 to ptr
-  %1236 = load i32, ptr %1235, align 4
-  %1237 = lshr i32 %1236, 1
-  %1238 = zext nneg i32 %1237 to i64
-  %1239 = add nsw i64 %1234, 8
-  %1240 = add nuw nsw i64 %1238, 7
-  %1241 = lshr i64 %1240, 3
-  %1242 = icmp eq i64 %1241, 0
-  br i1 %1242, label %1580, label %1595
-1243:
-  %1244 = phi i64 [ 0, %1246 ], [ %1393, %1385 ]
-  %1245 = icmp eq i64 %1610, %1590
-  br i1 %1245, label %1395, label %1607
+  %1234 = load i64, ptr %46, align 8
+  %1235 = lshr i64 %1580, 31
+  %1236 = and i64 %1235, 8589934590
+  %1237 = add nsw i64 %1231, %1236
+  %1238 = inttoptr i64 %1237 to ptr
+  %1239 = load i32, ptr %1238, align 4
+  %1240 = lshr i32 %1239, 1
+  %1241 = zext nneg i32 %1240 to i64
+  %1242 = add nsw i64 %1237, 8
+  %1243 = add nuw nsw i64 %1241, 7
+  %1244 = lshr i64 %1243, 3
+  %1245 = icmp eq i64 %1244, 0
+  br i1 %1245, label %1583, label %1598
 1246:
-  %1247 = icmp slt i64 %1608, 1
-  br i1 %1247, label %1243, label %1248
-1248:
-  %1249 = add i64 %1592, %1611
-  %1250 = inttoptr i64 %1249 to ptr
-  br label %1613
+  %1247 = phi i64 [ 0, %1249 ], [ %1396, %1388 ]
+  %1248 = icmp eq i64 %1613, %1593
+  br i1 %1248, label %1398, label %1610
+1249:
+  %1250 = icmp slt i64 %1611, 1
+  br i1 %1250, label %1246, label %1251
 1251:
-  %1252 = add i64 %1626, 4
+  %1252 = add i64 %1595, %1614
   %1253 = inttoptr i64 %1252 to ptr
-  %1254 = load i32, ptr %1253, align 4
-  %1255 = zext i32 %1254 to i64
-  %1256 = shl nuw nsw i64 %1255, 1
-  %1257 = shl i64 %1300, 2
-  %1258 = add i64 %1624, 8
-  %1259 = add i64 %1258, %1257
-  %1260 = add i64 %1259, %1256
-  %1261 = inttoptr i64 %1260 to ptr
-  %1262 = load i32, ptr %1261, align 4
-  br label %1263
-1263:
-  %1264 = phi i32 [ %1262, %1251 ], [ %1623, %1299 ]
-  %1265 = zext i32 %1264 to i64
-  %1266 = add i64 %1593, %1624
-  %1267 = inttoptr i64 %1266 to ptr
-  %1268 = load i32, ptr %1267, align 4
-  %1269 = zext i32 %1268 to i64
+  br label %1616
+1254:
+  %1255 = add i64 %1629, 4
+  %1256 = inttoptr i64 %1255 to ptr
+  %1257 = load i32, ptr %1256, align 4
+  %1258 = zext i32 %1257 to i64
+  %1259 = shl nuw nsw i64 %1258, 1
+  %1260 = shl i64 %1303, 2
+  %1261 = add i64 %1627, 8
+  %1262 = add i64 %1261, %1260
+  %1263 = add i64 %1262, %1259
+  %1264 = inttoptr i64 %1263 to ptr
+  %1265 = load i32, ptr %1264, align 4
+  br label %1266
+1266:
+  %1267 = phi i32 [ %1265, %1254 ], [ %1626, %1302 ]
+  %1268 = zext i32 %1267 to i64
+  %1269 = add i64 %1596, %1627
+  %1270 = inttoptr i64 %1269 to ptr
+  %1271 = load i32, ptr %1270, align 4
+  %1272 = zext i32 %1271 to i64
   store i64 0, ptr %16, align 8
-  call fastcc void @2(ptr %16, i64 %0, i64 %1269, i64 %1265)
-  %1270 = load i64, ptr %16, align 8
-  %1271 = tail call i64 @llvm.smax.i64(i64 %1270, i64 0)
-  %1272 = load i64, ptr %40, align 8
-  %1273 = shl i64 %1271, 2
-  %1274 = add i64 %1594, %1272
-  %1275 = add i64 %1274, %1273
-  %1276 = inttoptr i64 %1275 to ptr
-  %1277 = load i32, ptr %1276, align 4
-  %1278 = zext i32 %1277 to i64
+  call fastcc void @2(ptr %16, i64 %0, i64 %1272, i64 %1268)
+  %1273 = load i64, ptr %16, align 8
+  %1274 = tail call i64 @llvm.smax.i64(i64 %1273, i64 0)
+  %1275 = load i64, ptr %40, align 8
+  %1276 = shl i64 %1274, 2
+  %1277 = add i64 %1597, %1275
+  %1278 = add i64 %1277, %1276
+  %1279 = inttoptr i64 %1278 to ptr
+  %1280 = load i32, ptr %1279, align 4
+  %1281 = zext i32 %1280 to i64
   store i64 0, ptr %15, align 8
-  %1279 = add i64 %1272, 376
-  %1280 = inttoptr i64 %1279 to ptr
-  %1281 = load i64, ptr %1280, align 8
-  %1282 = icmp eq i64 %1281, %1622
-  br i1 %1282, label %1634, label %1302
-1283:
-  %1284 = phi i64 [ 0, %1613 ], [ %1297, %1296 ]
-  %1285 = shl nsw i64 %1284, 2
-  %1286 = add nsw i64 %1627, %1285
-  %1287 = inttoptr i64 %1286 to ptr
-  %1288 = load <8 x i32>, ptr %1287, align 4
-  %1289 = icmp eq <8 x i32> %1288, %1633
-  %1290 = bitcast <8 x i1> %1289 to i8
-  %1291 = icmp eq i8 %1290, 0
-  br i1 %1291, label %1296, label %1292
-1292:
-  %1293 = tail call i8 @llvm.cttz.i8(i8 %1290, i1 true)
-  %1294 = zext nneg i8 %1293 to i64
-  %1295 = or disjoint i64 %1284, %1294
-  br label %1299
-1296:
-  %1297 = add nuw nsw i64 %1284, 8
-  %1298 = icmp samesign ult i64 %1297, %1631
-  br i1 %1298, label %1283, label %1299
+  %1282 = add i64 %1275, 376
+  %1283 = inttoptr i64 %1282 to ptr
+  %1284 = load i64, ptr %1283, align 8
+  %1285 = icmp eq i64 %1284, %1625
+  br i1 %1285, label %1637, label %1305
+1286:
+  %1287 = phi i64 [ 0, %1616 ], [ %1300, %1299 ]
+  %1288 = shl nsw i64 %1287, 2
+  %1289 = add nsw i64 %1630, %1288
+  %1290 = inttoptr i64 %1289 to ptr
+  %1291 = load <8 x i32>, ptr %1290, align 4
+  %1292 = icmp eq <8 x i32> %1291, %1636
+  %1293 = bitcast <8 x i1> %1292 to i8
+  %1294 = icmp eq i8 %1293, 0
+  br i1 %1294, label %1299, label %1295
+1295:
+  %1296 = tail call i8 @llvm.cttz.i8(i8 %1293, i1 true)
+  %1297 = zext nneg i8 %1296 to i64
+  %1298 = or disjoint i64 %1287, %1297
+  br label %1302
 1299:
-  %1300 = phi i64 [ %1295, %1292 ], [ %1297, %1296 ]
-  %1301 = icmp slt i64 %1300, %1631
-  br i1 %1301, label %1251, label %1263
+  %1300 = add nuw nsw i64 %1287, 8
+  %1301 = icmp samesign ult i64 %1300, %1634
+  br i1 %1301, label %1286, label %1302
 1302:
-  %1303 = and i64 %1278, 3
-  %1304 = icmp eq i64 %1303, 0
-  br i1 %1304, label %1333, label %1305
+  %1303 = phi i64 [ %1298, %1295 ], [ %1300, %1299 ]
+  %1304 = icmp slt i64 %1303, %1634
+  br i1 %1304, label %1254, label %1266
 1305:
-  %1306 = and i64 %1278, 1
-  %1307 = icmp ne i64 %1306, 0
-  %1308 = and i64 %1278, 254
-  %1309 = icmp samesign ult i64 %1308, 14
-  %1310 = select i1 %1307, i1 true, i1 %1309
-  br i1 %1310, label %1634, label %1311
-1311:
-  %1312 = add nsw i64 %1272, %1625
-  %1313 = add i64 %1312, 4
-  %1314 = inttoptr i64 %1313 to ptr
-  %1315 = load i32, ptr %1314, align 4
-  %1316 = zext i32 %1315 to i64
-  %1317 = shl nuw nsw i64 %1316, 1
-  %1318 = add nsw i64 %1317, %1272
-  %1319 = add nsw i64 %1318, 8
-  %1320 = inttoptr i64 %1318 to ptr
-  %1321 = load i32, ptr %1320, align 4
-  %1322 = lshr i32 %1321, 1
-  %1323 = zext nneg i32 %1322 to i64
-  %1324 = insertelement <8 x i32> poison, i32 %1277, i64 0
-  %1325 = shufflevector <8 x i32> %1324, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1353
-1326:
-  %1327 = add nsw i64 %1312, 8
-  %1328 = shl i64 %1370, 2
-  %1329 = add i64 %1327, %1328
-  %1330 = inttoptr i64 %1329 to ptr
-  %1331 = load i32, ptr %1330, align 4
-  %1332 = zext i32 %1331 to i64
+  %1306 = and i64 %1281, 3
+  %1307 = icmp eq i64 %1306, 0
+  br i1 %1307, label %1336, label %1308
+1308:
+  %1309 = and i32 %1280, 1
+  %1310 = icmp ne i32 %1309, 0
+  %1311 = and i64 %1281, 254
+  %1312 = icmp samesign ult i64 %1311, 14
+  %1313 = select i1 %1310, i1 true, i1 %1312
+  br i1 %1313, label %1637, label %1314
+1314:
+  %1315 = add nsw i64 %1275, %1628
+  %1316 = add i64 %1315, 4
+  %1317 = inttoptr i64 %1316 to ptr
+  %1318 = load i32, ptr %1317, align 4
+  %1319 = zext i32 %1318 to i64
+  %1320 = shl nuw nsw i64 %1319, 1
+  %1321 = add nsw i64 %1320, %1275
+  %1322 = add nsw i64 %1321, 8
+  %1323 = inttoptr i64 %1321 to ptr
+  %1324 = load i32, ptr %1323, align 4
+  %1325 = lshr i32 %1324, 1
+  %1326 = zext nneg i32 %1325 to i64
+  %1327 = insertelement <8 x i32> poison, i32 %1280, i64 0
+  %1328 = shufflevector <8 x i32> %1327, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1356
+1329:
+  %1330 = add nsw i64 %1315, 8
+  %1331 = shl i64 %1373, 2
+  %1332 = add i64 %1330, %1331
+  %1333 = inttoptr i64 %1332 to ptr
+  %1334 = load i32, ptr %1333, align 4
+  %1335 = zext i32 %1334 to i64
+  br label %1375
+1336:
+  %1337 = xor i64 %1281, -7046029254386353131
+  %1338 = xor i64 %1625, -2960836687051489901
+  %1339 = zext i64 %1337 to i128
+  %1340 = zext i64 %1338 to i128
+  %1341 = mul nuw i128 %1339, %1340
+  %1342 = lshr i128 %1341, 64
+  %1343 = xor i128 %1342, %1341
+  %1344 = trunc i128 %1343 to i64
+  %1345 = and i64 %1344, 524272
+  %1346 = add nsw i64 %1345, %1144
+  %1347 = inttoptr i64 %1346 to ptr
+  %1348 = load i64, ptr %1347, align 8
+  %1349 = shl nuw i64 %1625, 32
+  %1350 = or disjoint i64 %1349, %1281
+  %1351 = icmp eq i64 %1348, %1350
+  br i1 %1351, label %1352, label %1378
+1352:
+  %1353 = add i64 %1346, 8
+  %1354 = inttoptr i64 %1353 to ptr
+  %1355 = load i64, ptr %1354, align 8
+  br label %1375
+1356:
+  %1357 = phi i64 [ 0, %1314 ], [ %1370, %1369 ]
+  %1358 = shl nsw i64 %1357, 2
+  %1359 = add nsw i64 %1322, %1358
+  %1360 = inttoptr i64 %1359 to ptr
+  %1361 = load <8 x i32>, ptr %1360, align 4
+  %1362 = icmp eq <8 x i32> %1361, %1328
+  %1363 = bitcast <8 x i1> %1362 to i8
+  %1364 = icmp eq i8 %1363, 0
+  br i1 %1364, label %1369, label %1365
+1365:
+  %1366 = tail call i8 @llvm.cttz.i8(i8 %1363, i1 true)
+  %1367 = zext nneg i8 %1366 to i64
+  %1368 = or disjoint i64 %1357, %1367
   br label %1372
-1333:
-  %1334 = xor i64 %1278, -7046029254386353131
-  %1335 = xor i64 %1622, -2960836687051489901
-  %1336 = zext i64 %1334 to i128
-  %1337 = zext i64 %1335 to i128
-  %1338 = mul nuw i128 %1336, %1337
-  %1339 = lshr i128 %1338, 64
-  %1340 = xor i128 %1339, %1338
-  %1341 = trunc i128 %1340 to i64
-  %1342 = and i64 %1341, 524272
-  %1343 = add nsw i64 %1342, %1141
-  %1344 = inttoptr i64 %1343 to ptr
-  %1345 = load i64, ptr %1344, align 8
-  %1346 = shl nuw i64 %1622, 32
-  %1347 = or disjoint i64 %1346, %1278
-  %1348 = icmp eq i64 %1345, %1347
-  br i1 %1348, label %1349, label %1375
-1349:
-  %1350 = add i64 %1343, 8
-  %1351 = inttoptr i64 %1350 to ptr
-  %1352 = load i64, ptr %1351, align 8
-  br label %1372
-1353:
-  %1354 = phi i64 [ 0, %1311 ], [ %1367, %1366 ]
-  %1355 = shl nsw i64 %1354, 2
-  %1356 = add nsw i64 %1319, %1355
-  %1357 = inttoptr i64 %1356 to ptr
-  %1358 = load <8 x i32>, ptr %1357, align 4
-  %1359 = icmp eq <8 x i32> %1358, %1325
-  %1360 = bitcast <8 x i1> %1359 to i8
-  %1361 = icmp eq i8 %1360, 0
-  br i1 %1361, label %1366, label %1362
-1362:
-  %1363 = tail call i8 @llvm.cttz.i8(i8 %1360, i1 true)
-  %1364 = zext nneg i8 %1363 to i64
-  %1365 = or disjoint i64 %1354, %1364
-  br label %1369
-1366:
-  %1367 = add nuw nsw i64 %1354, 8
-  %1368 = icmp samesign ult i64 %1367, %1323
-  br i1 %1368, label %1353, label %1369
 1369:
-  %1370 = phi i64 [ %1365, %1362 ], [ %1367, %1366 ]
-  %1371 = icmp slt i64 %1370, %1323
-  br i1 %1371, label %1326, label %1372
+  %1370 = add nuw nsw i64 %1357, 8
+  %1371 = icmp samesign ult i64 %1370, %1326
+  br i1 %1371, label %1356, label %1372
 1372:
-  %1373 = phi i64 [ %1278, %1369 ], [ %1352, %1349 ], [ %1332, %1326 ]
-  %1374 = icmp eq i64 %1373, 0
-  br i1 %1374, label %1375, label %1634
+  %1373 = phi i64 [ %1368, %1365 ], [ %1370, %1369 ]
+  %1374 = icmp slt i64 %1373, %1326
+  br i1 %1374, label %1329, label %1375
 1375:
-  call fastcc void @5(ptr %15, i64 %0, i64 %1278, i64 %1622)
-  %1376 = load i64, ptr %15, align 8
-  br label %1634
-1377:
-  store i64 0, ptr %14, align 8
-  br i1 %1140, label %1378, label %1380
+  %1376 = phi i64 [ %1281, %1372 ], [ %1355, %1352 ], [ %1335, %1329 ]
+  %1377 = icmp eq i64 %1376, 0
+  br i1 %1377, label %1378, label %1637
 1378:
-  %1379 = icmp slt i64 %1635, %1614
-  br i1 %1379, label %1384, label %1385
+  call fastcc void @5(ptr %15, i64 %0, i64 %1281, i64 %1625)
+  %1379 = load i64, ptr %15, align 8
+  br label %1637
 1380:
-  %1381 = load i64, ptr %1143, align 8
-  call fastcc void @4(ptr %14, i64 %0, i64 %1635, i64 %1614)
-  %1382 = load i64, ptr %14, align 8
-  store i64 %1381, ptr %1143, align 8
-  %1383 = icmp sgt i64 %1382, -1
-  br i1 %1383, label %1385, label %1384
-1384:
-  br label %1385
-1385:
-  %1386 = phi i64 [ 0, %1384 ], [ %1615, %1380 ], [ %1615, %1378 ]
-  %1387 = phi i64 [ %1635, %1384 ], [ %1614, %1380 ], [ %1614, %1378 ]
-  %1388 = shl i64 %1386, 2
-  %1389 = add i64 %1388, %1231
-  %1390 = inttoptr i64 %1389 to ptr
-  store i32 %1621, ptr %1390, align 4
-  %1391 = icmp eq i64 %1635, %1387
-  %1392 = zext i1 %1391 to i64
-  %1393 = add nsw i64 %1386, %1392
-  %1394 = icmp eq i64 %1617, %1608
-  br i1 %1394, label %1243, label %1613
-1395:
-  %1396 = phi i64 [ 1, %1607 ], [ %1244, %1243 ]
-  %1397 = load i64, ptr %40, align 8
-  br label %1398
+  store i64 0, ptr %14, align 8
+  br i1 %1143, label %1381, label %1383
+1381:
+  %1382 = icmp slt i64 %1638, %1617
+  br i1 %1382, label %1387, label %1388
+1383:
+  %1384 = load i64, ptr %1146, align 8
+  call fastcc void @4(ptr %14, i64 %0, i64 %1638, i64 %1617)
+  %1385 = load i64, ptr %14, align 8
+  store i64 %1384, ptr %1146, align 8
+  %1386 = icmp sgt i64 %1385, -1
+  br i1 %1386, label %1388, label %1387
+1387:
+  br label %1388
+1388:
+  %1389 = phi i64 [ 0, %1387 ], [ %1618, %1383 ], [ %1618, %1381 ]
+  %1390 = phi i64 [ %1638, %1387 ], [ %1617, %1383 ], [ %1617, %1381 ]
+  %1391 = shl i64 %1389, 2
+  %1392 = add i64 %1391, %1234
+  %1393 = inttoptr i64 %1392 to ptr
+  store i32 %1624, ptr %1393, align 4
+  %1394 = icmp eq i64 %1638, %1390
+  %1395 = zext i1 %1394 to i64
+  %1396 = add nsw i64 %1389, %1395
+  %1397 = icmp eq i64 %1620, %1611
+  br i1 %1397, label %1246, label %1616
 1398:
-  %1399 = phi i64 [ %1583, %1580 ], [ %1397, %1395 ]
-  %1400 = phi i64 [ %1238, %1580 ], [ %1396, %1395 ]
-  %1401 = inttoptr i64 %1231 to ptr
-  %1402 = load i32, ptr %1401, align 4
-  %1403 = zext i32 %1402 to i64
+  %1399 = phi i64 [ 1, %1610 ], [ %1247, %1246 ]
+  %1400 = load i64, ptr %40, align 8
+  br label %1401
+1401:
+  %1402 = phi i64 [ %1586, %1583 ], [ %1400, %1398 ]
+  %1403 = phi i64 [ %1241, %1583 ], [ %1399, %1398 ]
+  %1404 = inttoptr i64 %1234 to ptr
+  %1405 = load i32, ptr %1404, align 4
+  %1406 = zext i32 %1405 to i64
   store i64 0, ptr %13, align 8
-  %1404 = add i64 %1399, 376
-  %1405 = inttoptr i64 %1404 to ptr
-  %1406 = load i64, ptr %1405, align 8
-  %1407 = icmp eq i64 %1406, %1403
-  br i1 %1407, label %2124, label %1408
-1408:
-  %1409 = xor i64 %1403, -2960836687051489901
-  %1410 = zext i64 %1409 to i128
-  %1411 = mul nuw i128 %1410, %1157
-  %1412 = lshr i128 %1411, 64
-  %1413 = xor i128 %1412, %1411
-  %1414 = trunc i128 %1413 to i64
-  %1415 = and i64 %1414, 524272
-  %1416 = add nsw i64 %1415, %1141
-  %1417 = inttoptr i64 %1416 to ptr
-  %1418 = load i64, ptr %1417, align 8
-  %1419 = shl nuw i64 %1403, 32
-  %1420 = or disjoint i64 %1419, %2180
-  %1421 = icmp eq i64 %1418, %1420
-  br i1 %1421, label %1422, label %1427
-1422:
-  %1423 = add i64 %1416, 8
-  %1424 = inttoptr i64 %1423 to ptr
-  %1425 = load i64, ptr %1424, align 8
-  %1426 = icmp eq i64 %1425, 0
-  br i1 %1426, label %1427, label %2124
-1427:
-  call fastcc void @5(ptr %13, i64 %0, i64 %2180, i64 %1403)
-  %1428 = load i64, ptr %13, align 8
-  br label %2124
-1429:
-  %1430 = add i64 %1221, 8
-  %1431 = inttoptr i64 %1430 to ptr
-  %1432 = load i64, ptr %1431, align 8
-  br label %1576
-1433:
+  %1407 = add i64 %1402, 376
+  %1408 = inttoptr i64 %1407 to ptr
+  %1409 = load i64, ptr %1408, align 8
+  %1410 = icmp eq i64 %1409, %1406
+  br i1 %1410, label %2127, label %1411
+1411:
+  %1412 = xor i64 %1406, -2960836687051489901
+  %1413 = zext i64 %1412 to i128
+  %1414 = mul nuw i128 %1413, %1160
+  %1415 = lshr i128 %1414, 64
+  %1416 = xor i128 %1415, %1414
+  %1417 = trunc i128 %1416 to i64
+  %1418 = and i64 %1417, 524272
+  %1419 = add nsw i64 %1418, %1144
+  %1420 = inttoptr i64 %1419 to ptr
+  %1421 = load i64, ptr %1420, align 8
+  %1422 = shl nuw i64 %1406, 32
+  %1423 = or disjoint i64 %1422, %2183
+  %1424 = icmp eq i64 %1421, %1423
+  br i1 %1424, label %1425, label %1430
+1425:
+  %1426 = add i64 %1419, 8
+  %1427 = inttoptr i64 %1426 to ptr
+  %1428 = load i64, ptr %1427, align 8
+  %1429 = icmp eq i64 %1428, 0
+  br i1 %1429, label %1430, label %2127
+1430:
+  call fastcc void @5(ptr %13, i64 %0, i64 %2183, i64 %1406)
+  %1431 = load i64, ptr %13, align 8
+  br label %2127
+1432:
+  %1433 = add i64 %1224, 8
+  %1434 = inttoptr i64 %1433 to ptr
+  %1435 = load i64, ptr %1434, align 8
+  br label %1579
+1436:
   store i64 0, ptr %19, align 8
-  %1434 = load i64, ptr %46, align 8
-  %1435 = lshr i32 %2185, 1
-  %1436 = icmp eq i32 %1435, 0
-  br i1 %1436, label %1475, label %1437
-1437:
-  %1438 = zext nneg i32 %1435 to i64
-  %1439 = add i64 %2182, 8
-  %1440 = and i64 %1211, 3
-  %1441 = icmp eq i64 %1440, 0
-  %1442 = and i64 %1211, 1
-  %1443 = icmp ne i64 %1442, 0
-  %1444 = and i64 %1211, 254
-  %1445 = icmp samesign ult i64 %1444, 14
-  %1446 = select i1 %1443, i1 true, i1 %1445
-  %1447 = insertelement <8 x i32> poison, i32 %1210, i64 0
-  %1448 = shufflevector <8 x i32> %1447, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1485
-1449:
-  store i64 0, ptr %17, align 8
-  br i1 %1140, label %1450, label %1452
-1450:
-  %1451 = icmp slt i64 %1566, %1486
-  br i1 %1451, label %1456, label %1457
+  %1437 = load i64, ptr %46, align 8
+  %1438 = lshr i32 %2188, 1
+  %1439 = icmp eq i32 %1438, 0
+  br i1 %1439, label %1478, label %1440
+1440:
+  %1441 = zext nneg i32 %1438 to i64
+  %1442 = add i64 %2185, 8
+  %1443 = and i64 %1214, 3
+  %1444 = icmp eq i64 %1443, 0
+  %1445 = and i32 %1213, 1
+  %1446 = icmp ne i32 %1445, 0
+  %1447 = and i64 %1214, 254
+  %1448 = icmp samesign ult i64 %1447, 14
+  %1449 = select i1 %1446, i1 true, i1 %1448
+  %1450 = insertelement <8 x i32> poison, i32 %1213, i64 0
+  %1451 = shufflevector <8 x i32> %1450, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1488
 1452:
-  %1453 = load i64, ptr %1143, align 8
-  call fastcc void @4(ptr %17, i64 %0, i64 %1566, i64 %1486)
-  %1454 = load i64, ptr %17, align 8
-  store i64 %1453, ptr %1143, align 8
-  %1455 = icmp sgt i64 %1454, -1
-  br i1 %1455, label %1457, label %1456
-1456:
-  store i64 %1434, ptr %46, align 8
-  br label %1457
-1457:
-  %1458 = phi i64 [ %1566, %1456 ], [ %1486, %1452 ], [ %1486, %1450 ]
-  %1459 = icmp eq i64 %1566, %1458
-  br i1 %1459, label %1460, label %1464
+  store i64 0, ptr %17, align 8
+  br i1 %1143, label %1453, label %1455
+1453:
+  %1454 = icmp slt i64 %1569, %1489
+  br i1 %1454, label %1459, label %1460
+1455:
+  %1456 = load i64, ptr %1146, align 8
+  call fastcc void @4(ptr %17, i64 %0, i64 %1569, i64 %1489)
+  %1457 = load i64, ptr %17, align 8
+  store i64 %1456, ptr %1146, align 8
+  %1458 = icmp sgt i64 %1457, -1
+  br i1 %1458, label %1460, label %1459
+1459:
+  store i64 %1437, ptr %46, align 8
+  br label %1460
 1460:
-  %1461 = load i64, ptr %46, align 8
-  %1462 = inttoptr i64 %1461 to ptr
-  store i32 %1494, ptr %1462, align 4
-  %1463 = add nsw i64 %1461, 4
-  store i64 %1463, ptr %46, align 8
-  br label %1464
-1464:
-  %1465 = icmp eq i64 %1488, %1438
-  br i1 %1465, label %1466, label %1485
-1466:
-  %1467 = load i64, ptr %46, align 8
-  %1468 = load i64, ptr %40, align 8
-  %1469 = add nsw i64 %1468, %2182
-  %1470 = inttoptr i64 %1469 to ptr
-  %1471 = load i32, ptr %1470, align 4
-  %1472 = lshr i32 %1471, 1
-  %1473 = zext nneg i32 %1472 to i64
-  %1474 = shl nuw nsw i64 %1473, 2
-  br label %1475
-1475:
-  %1476 = phi i64 [ %1474, %1466 ], [ 0, %1433 ]
-  %1477 = phi i64 [ %1467, %1466 ], [ %1434, %1433 ]
-  %1478 = phi i64 [ %1458, %1466 ], [ 0, %1433 ]
-  %1479 = sub nsw i64 %1477, %1434
-  %1480 = icmp eq i64 %1479, %1476
-  br i1 %1480, label %1481, label %1482
-1481:
-  store i64 %1434, ptr %46, align 8
-  br label %1568
-1482:
-  store i64 0, ptr %19, align 8
-  call fastcc void @6(ptr %19, i64 %0, i64 %1434, i64 0)
-  %1483 = load i64, ptr %19, align 8
-  %1484 = shl i64 %1483, 32
-  br label %1568
+  %1461 = phi i64 [ %1569, %1459 ], [ %1489, %1455 ], [ %1489, %1453 ]
+  %1462 = icmp eq i64 %1569, %1461
+  br i1 %1462, label %1463, label %1467
+1463:
+  %1464 = load i64, ptr %46, align 8
+  %1465 = inttoptr i64 %1464 to ptr
+  store i32 %1497, ptr %1465, align 4
+  %1466 = add nsw i64 %1464, 4
+  store i64 %1466, ptr %46, align 8
+  br label %1467
+1467:
+  %1468 = icmp eq i64 %1491, %1441
+  br i1 %1468, label %1469, label %1488
+1469:
+  %1470 = load i64, ptr %46, align 8
+  %1471 = load i64, ptr %40, align 8
+  %1472 = add nsw i64 %1471, %2185
+  %1473 = inttoptr i64 %1472 to ptr
+  %1474 = load i32, ptr %1473, align 4
+  %1475 = lshr i32 %1474, 1
+  %1476 = zext nneg i32 %1475 to i64
+  %1477 = shl nuw nsw i64 %1476, 2
+  br label %1478
+1478:
+  %1479 = phi i64 [ %1477, %1469 ], [ 0, %1436 ]
+  %1480 = phi i64 [ %1470, %1469 ], [ %1437, %1436 ]
+  %1481 = phi i64 [ %1461, %1469 ], [ 0, %1436 ]
+  %1482 = sub nsw i64 %1480, %1437
+  %1483 = icmp eq i64 %1482, %1479
+  br i1 %1483, label %1484, label %1485
+1484:
+  store i64 %1437, ptr %46, align 8
+  br label %1571
 1485:
-  %1486 = phi i64 [ 0, %1437 ], [ %1458, %1464 ]
-  %1487 = phi i64 [ 0, %1437 ], [ %1488, %1464 ]
-  %1488 = add nuw nsw i64 %1487, 1
-  %1489 = load i64, ptr %40, align 8
-  %1490 = shl i64 %1487, 2
-  %1491 = add i64 %1439, %1490
-  %1492 = add i64 %1491, %1489
-  %1493 = inttoptr i64 %1492 to ptr
-  %1494 = load i32, ptr %1493, align 4
-  %1495 = zext i32 %1494 to i64
+  store i64 0, ptr %19, align 8
+  call fastcc void @6(ptr %19, i64 %0, i64 %1437, i64 0)
+  %1486 = load i64, ptr %19, align 8
+  %1487 = shl i64 %1486, 32
+  br label %1571
+1488:
+  %1489 = phi i64 [ 0, %1440 ], [ %1461, %1467 ]
+  %1490 = phi i64 [ 0, %1440 ], [ %1491, %1467 ]
+  %1491 = add nuw nsw i64 %1490, 1
+  %1492 = load i64, ptr %40, align 8
+  %1493 = shl i64 %1490, 2
+  %1494 = add i64 %1442, %1493
+  %1495 = add i64 %1494, %1492
+  %1496 = inttoptr i64 %1495 to ptr
+  %1497 = load i32, ptr %1496, align 4
+  %1498 = zext i32 %1497 to i64
   store i64 0, ptr %18, align 8
-  %1496 = add i64 %1489, 376
-  %1497 = inttoptr i64 %1496 to ptr
-  %1498 = load i64, ptr %1497, align 8
-  %1499 = icmp eq i64 %1498, %1495
-  br i1 %1499, label %1565, label %1500
-1500:
-  br i1 %1441, label %1523, label %1501
-1501:
-  br i1 %1446, label %1565, label %1502
-1502:
-  %1503 = shl nuw nsw i64 %1495, 1
-  %1504 = add nsw i64 %1503, %1489
-  %1505 = add i64 %1504, 4
-  %1506 = inttoptr i64 %1505 to ptr
-  %1507 = load i32, ptr %1506, align 4
-  %1508 = zext i32 %1507 to i64
-  %1509 = shl nuw nsw i64 %1508, 1
-  %1510 = add nsw i64 %1509, %1489
-  %1511 = add nsw i64 %1510, 8
-  %1512 = inttoptr i64 %1510 to ptr
-  %1513 = load i32, ptr %1512, align 4
-  %1514 = lshr i32 %1513, 1
-  %1515 = zext nneg i32 %1514 to i64
-  br label %1541
-1516:
-  %1517 = add nsw i64 %1504, 8
-  %1518 = shl i64 %1558, 2
-  %1519 = add i64 %1517, %1518
-  %1520 = inttoptr i64 %1519 to ptr
-  %1521 = load i32, ptr %1520, align 4
-  %1522 = zext i32 %1521 to i64
+  %1499 = add i64 %1492, 376
+  %1500 = inttoptr i64 %1499 to ptr
+  %1501 = load i64, ptr %1500, align 8
+  %1502 = icmp eq i64 %1501, %1498
+  br i1 %1502, label %1568, label %1503
+1503:
+  br i1 %1444, label %1526, label %1504
+1504:
+  br i1 %1449, label %1568, label %1505
+1505:
+  %1506 = shl nuw nsw i64 %1498, 1
+  %1507 = add nsw i64 %1506, %1492
+  %1508 = add i64 %1507, 4
+  %1509 = inttoptr i64 %1508 to ptr
+  %1510 = load i32, ptr %1509, align 4
+  %1511 = zext i32 %1510 to i64
+  %1512 = shl nuw nsw i64 %1511, 1
+  %1513 = add nsw i64 %1512, %1492
+  %1514 = add nsw i64 %1513, 8
+  %1515 = inttoptr i64 %1513 to ptr
+  %1516 = load i32, ptr %1515, align 4
+  %1517 = lshr i32 %1516, 1
+  %1518 = zext nneg i32 %1517 to i64
+  br label %1544
+1519:
+  %1520 = add nsw i64 %1507, 8
+  %1521 = shl i64 %1561, 2
+  %1522 = add i64 %1520, %1521
+  %1523 = inttoptr i64 %1522 to ptr
+  %1524 = load i32, ptr %1523, align 4
+  %1525 = zext i32 %1524 to i64
+  br label %1563
+1526:
+  %1527 = xor i64 %1498, -2960836687051489901
+  %1528 = zext i64 %1527 to i128
+  %1529 = mul nuw i128 %1528, %1217
+  %1530 = lshr i128 %1529, 64
+  %1531 = xor i128 %1530, %1529
+  %1532 = trunc i128 %1531 to i64
+  %1533 = and i64 %1532, 524272
+  %1534 = add nsw i64 %1533, %1144
+  %1535 = inttoptr i64 %1534 to ptr
+  %1536 = load i64, ptr %1535, align 8
+  %1537 = shl nuw i64 %1498, 32
+  %1538 = or disjoint i64 %1537, %1214
+  %1539 = icmp eq i64 %1536, %1538
+  br i1 %1539, label %1540, label %1566
+1540:
+  %1541 = add i64 %1534, 8
+  %1542 = inttoptr i64 %1541 to ptr
+  %1543 = load i64, ptr %1542, align 8
+  br label %1563
+1544:
+  %1545 = phi i64 [ 0, %1505 ], [ %1558, %1557 ]
+  %1546 = shl nsw i64 %1545, 2
+  %1547 = add nsw i64 %1514, %1546
+  %1548 = inttoptr i64 %1547 to ptr
+  %1549 = load <8 x i32>, ptr %1548, align 4
+  %1550 = icmp eq <8 x i32> %1549, %1451
+  %1551 = bitcast <8 x i1> %1550 to i8
+  %1552 = icmp eq i8 %1551, 0
+  br i1 %1552, label %1557, label %1553
+1553:
+  %1554 = tail call i8 @llvm.cttz.i8(i8 %1551, i1 true)
+  %1555 = zext nneg i8 %1554 to i64
+  %1556 = or disjoint i64 %1545, %1555
   br label %1560
-1523:
-  %1524 = xor i64 %1495, -2960836687051489901
-  %1525 = zext i64 %1524 to i128
-  %1526 = mul nuw i128 %1525, %1214
-  %1527 = lshr i128 %1526, 64
-  %1528 = xor i128 %1527, %1526
-  %1529 = trunc i128 %1528 to i64
-  %1530 = and i64 %1529, 524272
-  %1531 = add nsw i64 %1530, %1141
-  %1532 = inttoptr i64 %1531 to ptr
-  %1533 = load i64, ptr %1532, align 8
-  %1534 = shl nuw i64 %1495, 32
-  %1535 = or disjoint i64 %1534, %1211
-  %1536 = icmp eq i64 %1533, %1535
-  br i1 %1536, label %1537, label %1563
-1537:
-  %1538 = add i64 %1531, 8
-  %1539 = inttoptr i64 %1538 to ptr
-  %1540 = load i64, ptr %1539, align 8
-  br label %1560
-1541:
-  %1542 = phi i64 [ 0, %1502 ], [ %1555, %1554 ]
-  %1543 = shl nsw i64 %1542, 2
-  %1544 = add nsw i64 %1511, %1543
-  %1545 = inttoptr i64 %1544 to ptr
-  %1546 = load <8 x i32>, ptr %1545, align 4
-  %1547 = icmp eq <8 x i32> %1546, %1448
-  %1548 = bitcast <8 x i1> %1547 to i8
-  %1549 = icmp eq i8 %1548, 0
-  br i1 %1549, label %1554, label %1550
-1550:
-  %1551 = tail call i8 @llvm.cttz.i8(i8 %1548, i1 true)
-  %1552 = zext nneg i8 %1551 to i64
-  %1553 = or disjoint i64 %1542, %1552
-  br label %1557
-1554:
-  %1555 = add nuw nsw i64 %1542, 8
-  %1556 = icmp samesign ult i64 %1555, %1515
-  br i1 %1556, label %1541, label %1557
 1557:
-  %1558 = phi i64 [ %1553, %1550 ], [ %1555, %1554 ]
-  %1559 = icmp slt i64 %1558, %1515
-  br i1 %1559, label %1516, label %1560
+  %1558 = add nuw nsw i64 %1545, 8
+  %1559 = icmp samesign ult i64 %1558, %1518
+  br i1 %1559, label %1544, label %1560
 1560:
-  %1561 = phi i64 [ %1211, %1557 ], [ %1540, %1537 ], [ %1522, %1516 ]
-  %1562 = icmp eq i64 %1561, 0
-  br i1 %1562, label %1563, label %1565
+  %1561 = phi i64 [ %1556, %1553 ], [ %1558, %1557 ]
+  %1562 = icmp slt i64 %1561, %1518
+  br i1 %1562, label %1519, label %1563
 1563:
-  call fastcc void @5(ptr %18, i64 %0, i64 %1211, i64 %1495)
-  %1564 = load i64, ptr %18, align 8
-  br label %1565
-1565:
-  %1566 = phi i64 [ %1211, %1485 ], [ %1561, %1560 ], [ %1564, %1563 ], [ %1211, %1501 ]
-  %1567 = icmp eq i64 %1487, 0
-  br i1 %1567, label %1456, label %1449
+  %1564 = phi i64 [ %1214, %1560 ], [ %1543, %1540 ], [ %1525, %1519 ]
+  %1565 = icmp eq i64 %1564, 0
+  br i1 %1565, label %1566, label %1568
+1566:
+  call fastcc void @5(ptr %18, i64 %0, i64 %1214, i64 %1498)
+  %1567 = load i64, ptr %18, align 8
+  br label %1568
 1568:
-  %1569 = phi i64 [ %1484, %1482 ], [ %1224, %1481 ]
-  %1570 = load i64, ptr %1143, align 8
-  %1571 = icmp eq i64 %1570, 0
-  br i1 %1571, label %1572, label %2188
-1572:
-  %1573 = or i64 %1569, %1478
-  store i64 %1225, ptr %1222, align 8
-  %1574 = add i64 %1221, 8
-  %1575 = inttoptr i64 %1574 to ptr
-  store i64 %1573, ptr %1575, align 8
-  br label %1576
-1576:
-  %1577 = phi i64 [ %1573, %1572 ], [ %1432, %1429 ]
-  %1578 = load i64, ptr %1143, align 8
-  %1579 = icmp eq i64 %1578, 0
-  br i1 %1579, label %1227, label %2188
-1580:
-  %1581 = shl nuw nsw i64 %1238, 2
-  %1582 = add nsw i64 %1581, %1231
-  store i64 %1582, ptr %46, align 8
-  %1583 = load i64, ptr %40, align 8
-  %1584 = add nsw i64 %1583, %1185
-  %1585 = inttoptr i64 %1584 to ptr
-  %1586 = load i32, ptr %1585, align 4
-  %1587 = lshr i32 %1586, 1
-  %1588 = icmp eq i32 %1587, 0
-  br i1 %1588, label %1398, label %1589
-1589:
-  %1590 = zext nneg i32 %1587 to i64
-  %1591 = add nuw nsw i64 %1230, 8
-  %1592 = add i64 %1591, %1228
-  %1593 = or disjoint i64 %1185, 4
-  %1594 = add nuw nsw i64 %1185, 8
-  br label %1607
-1595:
-  %1596 = phi i64 [ %1598, %1595 ], [ %1241, %1227 ]
-  %1597 = phi i64 [ %1599, %1595 ], [ 0, %1227 ]
-  %1598 = add nsw i64 %1596, -1
-  %1599 = add nuw nsw i64 %1597, 8
-  %1600 = shl nsw i64 %1597, 2
-  %1601 = add nsw i64 %1239, %1600
-  %1602 = add nsw i64 %1600, %1231
-  %1603 = inttoptr i64 %1601 to ptr
-  %1604 = load <8 x i32>, ptr %1603, align 4
-  %1605 = inttoptr i64 %1602 to ptr
-  store <8 x i32> %1604, ptr %1605, align 4
-  %1606 = icmp samesign ugt i64 %1596, 1
-  br i1 %1606, label %1595, label %1580
-1607:
-  %1608 = phi i64 [ %1238, %1589 ], [ %1244, %1243 ]
-  %1609 = phi i64 [ 0, %1589 ], [ %1610, %1243 ]
-  %1610 = add nuw nsw i64 %1609, 1
-  %1611 = shl i64 %1609, 2
-  %1612 = icmp eq i64 %1608, 1
-  br i1 %1612, label %1395, label %1246
-1613:
-  %1614 = phi i64 [ 0, %1248 ], [ %1387, %1385 ]
-  %1615 = phi i64 [ 0, %1248 ], [ %1393, %1385 ]
-  %1616 = phi i64 [ 0, %1248 ], [ %1617, %1385 ]
-  %1617 = add nuw nsw i64 %1616, 1
-  %1618 = shl i64 %1616, 2
-  %1619 = add i64 %1618, %1231
-  %1620 = inttoptr i64 %1619 to ptr
-  %1621 = load i32, ptr %1620, align 4
-  %1622 = zext i32 %1621 to i64
-  %1623 = load i32, ptr %1250, align 4
-  %1624 = load i64, ptr %40, align 8
-  %1625 = shl nuw nsw i64 %1622, 1
-  %1626 = add nsw i64 %1624, %1625
-  %1627 = add nsw i64 %1626, 8
-  %1628 = inttoptr i64 %1626 to ptr
-  %1629 = load i32, ptr %1628, align 4
-  %1630 = lshr i32 %1629, 1
-  %1631 = zext nneg i32 %1630 to i64
-  %1632 = insertelement <8 x i32> poison, i32 %1623, i64 0
-  %1633 = shufflevector <8 x i32> %1632, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1283
-1634:
-  %1635 = phi i64 [ %1278, %1263 ], [ %1373, %1372 ], [ %1376, %1375 ], [ %1278, %1305 ]
-  %1636 = icmp eq i64 %1616, 0
-  br i1 %1636, label %1384, label %1377
+  %1569 = phi i64 [ %1214, %1488 ], [ %1564, %1563 ], [ %1567, %1566 ], [ %1214, %1504 ]
+  %1570 = icmp eq i64 %1490, 0
+  br i1 %1570, label %1459, label %1452
+1571:
+  %1572 = phi i64 [ %1487, %1485 ], [ %1227, %1484 ]
+  %1573 = load i64, ptr %1146, align 8
+  %1574 = icmp eq i64 %1573, 0
+  br i1 %1574, label %1575, label %2191
+1575:
+  %1576 = or i64 %1572, %1481
+  store i64 %1228, ptr %1225, align 8
+  %1577 = add i64 %1224, 8
+  %1578 = inttoptr i64 %1577 to ptr
+  store i64 %1576, ptr %1578, align 8
+  br label %1579
+1579:
+  %1580 = phi i64 [ %1576, %1575 ], [ %1435, %1432 ]
+  %1581 = load i64, ptr %1146, align 8
+  %1582 = icmp eq i64 %1581, 0
+  br i1 %1582, label %1230, label %2191
+1583:
+  %1584 = shl nuw nsw i64 %1241, 2
+  %1585 = add nsw i64 %1584, %1234
+  store i64 %1585, ptr %46, align 8
+  %1586 = load i64, ptr %40, align 8
+  %1587 = add nsw i64 %1586, %1188
+  %1588 = inttoptr i64 %1587 to ptr
+  %1589 = load i32, ptr %1588, align 4
+  %1590 = lshr i32 %1589, 1
+  %1591 = icmp eq i32 %1590, 0
+  br i1 %1591, label %1401, label %1592
+1592:
+  %1593 = zext nneg i32 %1590 to i64
+  %1594 = add nuw nsw i64 %1233, 8
+  %1595 = add i64 %1594, %1231
+  %1596 = or disjoint i64 %1188, 4
+  %1597 = add nuw nsw i64 %1188, 8
+  br label %1610
+1598:
+  %1599 = phi i64 [ %1601, %1598 ], [ %1244, %1230 ]
+  %1600 = phi i64 [ %1602, %1598 ], [ 0, %1230 ]
+  %1601 = add nsw i64 %1599, -1
+  %1602 = add nuw nsw i64 %1600, 8
+  %1603 = shl nsw i64 %1600, 2
+  %1604 = add nsw i64 %1242, %1603
+  %1605 = add nsw i64 %1603, %1234
+  %1606 = inttoptr i64 %1604 to ptr
+  %1607 = load <8 x i32>, ptr %1606, align 4
+  %1608 = inttoptr i64 %1605 to ptr
+  store <8 x i32> %1607, ptr %1608, align 4
+  %1609 = icmp samesign ugt i64 %1599, 1
+  br i1 %1609, label %1598, label %1583
+1610:
+  %1611 = phi i64 [ %1241, %1592 ], [ %1247, %1246 ]
+  %1612 = phi i64 [ 0, %1592 ], [ %1613, %1246 ]
+  %1613 = add nuw nsw i64 %1612, 1
+  %1614 = shl i64 %1612, 2
+  %1615 = icmp eq i64 %1611, 1
+  br i1 %1615, label %1398, label %1249
+1616:
+  %1617 = phi i64 [ 0, %1251 ], [ %1390, %1388 ]
+  %1618 = phi i64 [ 0, %1251 ], [ %1396, %1388 ]
+  %1619 = phi i64 [ 0, %1251 ], [ %1620, %1388 ]
+  %1620 = add nuw nsw i64 %1619, 1
+  %1621 = shl i64 %1619, 2
+  %1622 = add i64 %1621, %1234
+  %1623 = inttoptr i64 %1622 to ptr
+  %1624 = load i32, ptr %1623, align 4
+  %1625 = zext i32 %1624 to i64
+  %1626 = load i32, ptr %1253, align 4
+  %1627 = load i64, ptr %40, align 8
+  %1628 = shl nuw nsw i64 %1625, 1
+  %1629 = add nsw i64 %1627, %1628
+  %1630 = add nsw i64 %1629, 8
+  %1631 = inttoptr i64 %1629 to ptr
+  %1632 = load i32, ptr %1631, align 4
+  %1633 = lshr i32 %1632, 1
+  %1634 = zext nneg i32 %1633 to i64
+  %1635 = insertelement <8 x i32> poison, i32 %1626, i64 0
+  %1636 = shufflevector <8 x i32> %1635, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1286
 1637:
-  %1638 = and i64 %2180, 3
-  %1639 = icmp eq i64 %1638, 0
-  br i1 %1639, label %1640, label %1902
+  %1638 = phi i64 [ %1281, %1266 ], [ %1376, %1375 ], [ %1379, %1378 ], [ %1281, %1308 ]
+  %1639 = icmp eq i64 %1619, 0
+  br i1 %1639, label %1387, label %1380
 1640:
-  %1641 = shl nuw nsw i64 %2180, 1
-  %1642 = add nsw i64 %1641, %2181
-  %1643 = inttoptr i64 %1642 to ptr
-  %1644 = load i32, ptr %1643, align 4
-  %1645 = icmp ult i32 %1644, 10
-  br i1 %1645, label %1902, label %1649
-1646:
-  %1647 = and i32 %1644, 1
-  %1648 = icmp eq i32 %1647, 0
-  br i1 %1648, label %1652, label %1902
+  %1641 = and i64 %2183, 3
+  %1642 = icmp eq i64 %1641, 0
+  br i1 %1642, label %1643, label %1905
+1643:
+  %1644 = shl nuw nsw i64 %2183, 1
+  %1645 = add nsw i64 %1644, %2184
+  %1646 = inttoptr i64 %1645 to ptr
+  %1647 = load i32, ptr %1646, align 4
+  %1648 = icmp ult i32 %1647, 10
+  br i1 %1648, label %1905, label %1652
 1649:
-  br i1 %1183, label %1646, label %1650
-1650:
-  %1651 = icmp eq i64 %1182, 0
-  br i1 %1651, label %1661, label %1652
+  %1650 = and i32 %1647, 1
+  %1651 = icmp eq i32 %1650, 0
+  br i1 %1651, label %1655, label %1905
 1652:
-  %1653 = add i64 %1642, 4
-  %1654 = inttoptr i64 %1653 to ptr
-  %1655 = load i32, ptr %1654, align 4
-  %1656 = zext i32 %1655 to i64
-  %1657 = shl nuw nsw i64 %1656, 1
-  %1658 = add nsw i64 %1657, %2181
-  %1659 = inttoptr i64 %1658 to ptr
-  %1660 = load i32, ptr %1659, align 4
-  br label %1661
-1661:
-  %1662 = phi i32 [ %1644, %1650 ], [ %1660, %1652 ]
-  %1663 = phi i64 [ %1641, %1650 ], [ %1657, %1652 ]
-  %1664 = load i64, ptr %46, align 8
-  %1665 = lshr i32 %1662, 1
-  %1666 = icmp eq i32 %1665, 0
-  br i1 %1666, label %1727, label %1667
-1667:
-  %1668 = zext nneg i32 %1665 to i64
-  %1669 = add nuw nsw i64 %1663, 8
-  %1670 = xor i64 %2168, -2960836687051489901
-  %1671 = zext i64 %1670 to i128
-  %1672 = shl i64 %2168, 32
-  %1673 = add i64 %2182, 8
-  br label %1674
-1674:
-  %1675 = phi i64 [ 0, %1667 ], [ %1725, %1724 ]
-  %1676 = phi i64 [ 0, %1667 ], [ %1677, %1724 ]
-  %1677 = add nuw nsw i64 %1676, 1
-  %1678 = load i64, ptr %40, align 8
-  %1679 = shl i64 %1676, 2
-  %1680 = add nuw nsw i64 %1669, %1679
-  %1681 = add i64 %1680, %1678
-  %1682 = inttoptr i64 %1681 to ptr
-  %1683 = load i32, ptr %1682, align 4
-  %1684 = zext i32 %1683 to i64
-  %1685 = xor i64 %1684, -7046029254386353131
-  %1686 = zext i64 %1685 to i128
-  %1687 = mul nuw i128 %1686, %1671
-  %1688 = lshr i128 %1687, 64
-  %1689 = xor i128 %1688, %1687
-  %1690 = trunc i128 %1689 to i64
-  %1691 = and i64 %1690, 262128
-  %1692 = add nsw i64 %1691, %1139
-  %1693 = inttoptr i64 %1692 to ptr
-  %1694 = load i64, ptr %1693, align 8
-  %1695 = or disjoint i64 %1672, %1684
-  %1696 = icmp eq i64 %1694, %1695
-  br i1 %1696, label %1734, label %1738
-1697:
-  store i64 0, ptr %8, align 8
-  br i1 %1140, label %1698, label %1700
-1698:
-  %1699 = icmp samesign ult i64 %1885, %1675
-  br i1 %1699, label %1704, label %1705
+  br i1 %1186, label %1649, label %1653
+1653:
+  %1654 = icmp eq i64 %1185, 0
+  br i1 %1654, label %1664, label %1655
+1655:
+  %1656 = add i64 %1645, 4
+  %1657 = inttoptr i64 %1656 to ptr
+  %1658 = load i32, ptr %1657, align 4
+  %1659 = zext i32 %1658 to i64
+  %1660 = shl nuw nsw i64 %1659, 1
+  %1661 = add nsw i64 %1660, %2184
+  %1662 = inttoptr i64 %1661 to ptr
+  %1663 = load i32, ptr %1662, align 4
+  br label %1664
+1664:
+  %1665 = phi i32 [ %1647, %1653 ], [ %1663, %1655 ]
+  %1666 = phi i64 [ %1644, %1653 ], [ %1660, %1655 ]
+  %1667 = load i64, ptr %46, align 8
+  %1668 = lshr i32 %1665, 1
+  %1669 = icmp eq i32 %1668, 0
+  br i1 %1669, label %1730, label %1670
+1670:
+  %1671 = zext nneg i32 %1668 to i64
+  %1672 = add nuw nsw i64 %1666, 8
+  %1673 = xor i64 %2171, -2960836687051489901
+  %1674 = zext i64 %1673 to i128
+  %1675 = shl i64 %2171, 32
+  %1676 = add i64 %2185, 8
+  br label %1677
+1677:
+  %1678 = phi i64 [ 0, %1670 ], [ %1728, %1727 ]
+  %1679 = phi i64 [ 0, %1670 ], [ %1680, %1727 ]
+  %1680 = add nuw nsw i64 %1679, 1
+  %1681 = load i64, ptr %40, align 8
+  %1682 = shl i64 %1679, 2
+  %1683 = add nuw nsw i64 %1672, %1682
+  %1684 = add i64 %1683, %1681
+  %1685 = inttoptr i64 %1684 to ptr
+  %1686 = load i32, ptr %1685, align 4
+  %1687 = zext i32 %1686 to i64
+  %1688 = xor i64 %1687, -7046029254386353131
+  %1689 = zext i64 %1688 to i128
+  %1690 = mul nuw i128 %1689, %1674
+  %1691 = lshr i128 %1690, 64
+  %1692 = xor i128 %1691, %1690
+  %1693 = trunc i128 %1692 to i64
+  %1694 = and i64 %1693, 262128
+  %1695 = add nsw i64 %1694, %1142
+  %1696 = inttoptr i64 %1695 to ptr
+  %1697 = load i64, ptr %1696, align 8
+  %1698 = or disjoint i64 %1675, %1687
+  %1699 = icmp eq i64 %1697, %1698
+  br i1 %1699, label %1737, label %1741
 1700:
-  %1701 = load i64, ptr %1143, align 8
-  call fastcc void @4(ptr %8, i64 %0, i64 %1885, i64 %1675)
-  %1702 = load i64, ptr %8, align 8
-  store i64 %1701, ptr %1143, align 8
-  %1703 = icmp sgt i64 %1702, -1
-  br i1 %1703, label %1705, label %1704
-1704:
-  store i64 %1664, ptr %46, align 8
-  br label %1709
-1705:
-  %1706 = icmp eq i64 %1885, %1675
-  br i1 %1706, label %1707, label %1724
+  store i64 0, ptr %8, align 8
+  br i1 %1143, label %1701, label %1703
+1701:
+  %1702 = icmp samesign ult i64 %1888, %1678
+  br i1 %1702, label %1707, label %1708
+1703:
+  %1704 = load i64, ptr %1146, align 8
+  call fastcc void @4(ptr %8, i64 %0, i64 %1888, i64 %1678)
+  %1705 = load i64, ptr %8, align 8
+  store i64 %1704, ptr %1146, align 8
+  %1706 = icmp sgt i64 %1705, -1
+  br i1 %1706, label %1708, label %1707
 1707:
-  %1708 = load i64, ptr %46, align 8
-  br label %1709
-1709:
-  %1710 = phi i64 [ %1664, %1704 ], [ %1708, %1707 ]
-  %1711 = phi i64 [ %1885, %1704 ], [ %1675, %1707 ]
-  %1712 = load i64, ptr %40, align 8
-  %1713 = lshr i64 %1884, 31
-  %1714 = and i64 %1713, 8589934590
-  %1715 = add nsw i64 %1712, %1714
-  %1716 = add nsw i64 %1715, 8
-  %1717 = inttoptr i64 %1715 to ptr
-  %1718 = load i32, ptr %1717, align 4
-  %1719 = lshr i32 %1718, 1
-  %1720 = zext nneg i32 %1719 to i64
-  %1721 = add nuw nsw i64 %1720, 7
-  %1722 = lshr i64 %1721, 3
-  %1723 = icmp eq i64 %1722, 0
-  br i1 %1723, label %1887, label %1890
-1724:
-  %1725 = phi i64 [ %1711, %1887 ], [ %1675, %1705 ]
-  %1726 = icmp eq i64 %1677, %1668
-  br i1 %1726, label %1727, label %1674
+  store i64 %1667, ptr %46, align 8
+  br label %1712
+1708:
+  %1709 = icmp eq i64 %1888, %1678
+  br i1 %1709, label %1710, label %1727
+1710:
+  %1711 = load i64, ptr %46, align 8
+  br label %1712
+1712:
+  %1713 = phi i64 [ %1667, %1707 ], [ %1711, %1710 ]
+  %1714 = phi i64 [ %1888, %1707 ], [ %1678, %1710 ]
+  %1715 = load i64, ptr %40, align 8
+  %1716 = lshr i64 %1887, 31
+  %1717 = and i64 %1716, 8589934590
+  %1718 = add nsw i64 %1715, %1717
+  %1719 = add nsw i64 %1718, 8
+  %1720 = inttoptr i64 %1718 to ptr
+  %1721 = load i32, ptr %1720, align 4
+  %1722 = lshr i32 %1721, 1
+  %1723 = zext nneg i32 %1722 to i64
+  %1724 = add nuw nsw i64 %1723, 7
+  %1725 = lshr i64 %1724, 3
+  %1726 = icmp eq i64 %1725, 0
+  br i1 %1726, label %1890, label %1893
 1727:
+  %1728 = phi i64 [ %1714, %1890 ], [ %1678, %1708 ]
+  %1729 = icmp eq i64 %1680, %1671
+  br i1 %1729, label %1730, label %1677
+1730:
   store i64 0, ptr %12, align 8
-  call fastcc void @7(ptr %12, i64 %0, i64 %1664, i64 1)
-  %1728 = load i64, ptr %12, align 8
-  %1729 = load i64, ptr %40, align 8
-  %1730 = shl nsw i64 %1728, 1
-  %1731 = add nsw i64 %1729, %1730
-  %1732 = inttoptr i64 %1731 to ptr
-  %1733 = load i32, ptr %1732, align 4
-  br label %1902
-1734:
-  %1735 = add i64 %1692, 8
-  %1736 = inttoptr i64 %1735 to ptr
-  %1737 = load i64, ptr %1736, align 8
-  br label %1883
-1738:
+  call fastcc void @7(ptr %12, i64 %0, i64 %1667, i64 1)
+  %1731 = load i64, ptr %12, align 8
+  %1732 = load i64, ptr %40, align 8
+  %1733 = shl nsw i64 %1731, 1
+  %1734 = add nsw i64 %1732, %1733
+  %1735 = inttoptr i64 %1734 to ptr
+  %1736 = load i32, ptr %1735, align 4
+  br label %1905
+1737:
+  %1738 = add i64 %1695, 8
+  %1739 = inttoptr i64 %1738 to ptr
+  %1740 = load i64, ptr %1739, align 8
+  br label %1886
+1741:
   store i64 0, ptr %11, align 8
-  %1739 = load i64, ptr %46, align 8
-  %1740 = add nsw i64 %1678, %2182
-  %1741 = inttoptr i64 %1740 to ptr
-  %1742 = load i32, ptr %1741, align 4
-  %1743 = lshr i32 %1742, 1
-  %1744 = icmp eq i32 %1743, 0
-  br i1 %1744, label %1782, label %1745
-1745:
-  %1746 = zext nneg i32 %1743 to i64
-  %1747 = and i64 %1684, 3
-  %1748 = icmp eq i64 %1747, 0
-  %1749 = and i64 %1684, 1
-  %1750 = icmp ne i64 %1749, 0
-  %1751 = and i64 %1684, 254
-  %1752 = icmp samesign ult i64 %1751, 14
-  %1753 = select i1 %1750, i1 true, i1 %1752
-  %1754 = insertelement <8 x i32> poison, i32 %1683, i64 0
-  %1755 = shufflevector <8 x i32> %1754, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1792
-1756:
-  store i64 0, ptr %9, align 8
-  br i1 %1140, label %1757, label %1759
-1757:
-  %1758 = icmp slt i64 %1873, %1793
-  br i1 %1758, label %1763, label %1764
+  %1742 = load i64, ptr %46, align 8
+  %1743 = add nsw i64 %1681, %2185
+  %1744 = inttoptr i64 %1743 to ptr
+  %1745 = load i32, ptr %1744, align 4
+  %1746 = lshr i32 %1745, 1
+  %1747 = icmp eq i32 %1746, 0
+  br i1 %1747, label %1785, label %1748
+1748:
+  %1749 = zext nneg i32 %1746 to i64
+  %1750 = and i64 %1687, 3
+  %1751 = icmp eq i64 %1750, 0
+  %1752 = and i32 %1686, 1
+  %1753 = icmp ne i32 %1752, 0
+  %1754 = and i64 %1687, 254
+  %1755 = icmp samesign ult i64 %1754, 14
+  %1756 = select i1 %1753, i1 true, i1 %1755
+  %1757 = insertelement <8 x i32> poison, i32 %1686, i64 0
+  %1758 = shufflevector <8 x i32> %1757, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1795
 1759:
-  %1760 = load i64, ptr %1143, align 8
-  call fastcc void @4(ptr %9, i64 %0, i64 %1873, i64 %1793)
-  %1761 = load i64, ptr %9, align 8
-  store i64 %1760, ptr %1143, align 8
-  %1762 = icmp sgt i64 %1761, -1
-  br i1 %1762, label %1764, label %1763
-1763:
-  store i64 %1739, ptr %46, align 8
-  br label %1764
-1764:
-  %1765 = phi i64 [ %1873, %1763 ], [ %1793, %1759 ], [ %1793, %1757 ]
-  %1766 = icmp eq i64 %1873, %1765
-  br i1 %1766, label %1767, label %1771
+  store i64 0, ptr %9, align 8
+  br i1 %1143, label %1760, label %1762
+1760:
+  %1761 = icmp slt i64 %1876, %1796
+  br i1 %1761, label %1766, label %1767
+1762:
+  %1763 = load i64, ptr %1146, align 8
+  call fastcc void @4(ptr %9, i64 %0, i64 %1876, i64 %1796)
+  %1764 = load i64, ptr %9, align 8
+  store i64 %1763, ptr %1146, align 8
+  %1765 = icmp sgt i64 %1764, -1
+  br i1 %1765, label %1767, label %1766
+1766:
+  store i64 %1742, ptr %46, align 8
+  br label %1767
 1767:
-  %1768 = load i64, ptr %46, align 8
-  %1769 = inttoptr i64 %1768 to ptr
-  store i32 %1801, ptr %1769, align 4
-  %1770 = add nsw i64 %1768, 4
-  store i64 %1770, ptr %46, align 8
-  br label %1771
-1771:
-  %1772 = icmp eq i64 %1795, %1746
-  br i1 %1772, label %1773, label %1792
-1773:
-  %1774 = load i64, ptr %46, align 8
-  %1775 = load i64, ptr %40, align 8
-  %1776 = add nsw i64 %1775, %2182
-  %1777 = inttoptr i64 %1776 to ptr
-  %1778 = load i32, ptr %1777, align 4
-  %1779 = lshr i32 %1778, 1
-  %1780 = zext nneg i32 %1779 to i64
-  %1781 = shl nuw nsw i64 %1780, 2
-  br label %1782
-1782:
-  %1783 = phi i64 [ %1781, %1773 ], [ 0, %1738 ]
-  %1784 = phi i64 [ %1774, %1773 ], [ %1739, %1738 ]
-  %1785 = phi i64 [ %1765, %1773 ], [ 0, %1738 ]
-  %1786 = sub nsw i64 %1784, %1739
-  %1787 = icmp eq i64 %1786, %1783
-  br i1 %1787, label %1788, label %1789
-1788:
-  store i64 %1739, ptr %46, align 8
-  br label %1875
-1789:
-  store i64 0, ptr %11, align 8
-  call fastcc void @6(ptr %11, i64 %0, i64 %1739, i64 0)
-  %1790 = load i64, ptr %11, align 8
-  %1791 = shl i64 %1790, 32
-  br label %1875
+  %1768 = phi i64 [ %1876, %1766 ], [ %1796, %1762 ], [ %1796, %1760 ]
+  %1769 = icmp eq i64 %1876, %1768
+  br i1 %1769, label %1770, label %1774
+1770:
+  %1771 = load i64, ptr %46, align 8
+  %1772 = inttoptr i64 %1771 to ptr
+  store i32 %1804, ptr %1772, align 4
+  %1773 = add nsw i64 %1771, 4
+  store i64 %1773, ptr %46, align 8
+  br label %1774
+1774:
+  %1775 = icmp eq i64 %1798, %1749
+  br i1 %1775, label %1776, label %1795
+1776:
+  %1777 = load i64, ptr %46, align 8
+  %1778 = load i64, ptr %40, align 8
+  %1779 = add nsw i64 %1778, %2185
+  %1780 = inttoptr i64 %1779 to ptr
+  %1781 = load i32, ptr %1780, align 4
+  %1782 = lshr i32 %1781, 1
+  %1783 = zext nneg i32 %1782 to i64
+  %1784 = shl nuw nsw i64 %1783, 2
+  br label %1785
+1785:
+  %1786 = phi i64 [ %1784, %1776 ], [ 0, %1741 ]
+  %1787 = phi i64 [ %1777, %1776 ], [ %1742, %1741 ]
+  %1788 = phi i64 [ %1768, %1776 ], [ 0, %1741 ]
+  %1789 = sub nsw i64 %1787, %1742
+  %1790 = icmp eq i64 %1789, %1786
+  br i1 %1790, label %1791, label %1792
+1791:
+  store i64 %1742, ptr %46, align 8
+  br label %1878
 1792:
-  %1793 = phi i64 [ 0, %1745 ], [ %1765, %1771 ]
-  %1794 = phi i64 [ 0, %1745 ], [ %1795, %1771 ]
-  %1795 = add nuw nsw i64 %1794, 1
-  %1796 = load i64, ptr %40, align 8
-  %1797 = shl i64 %1794, 2
-  %1798 = add i64 %1673, %1797
-  %1799 = add i64 %1798, %1796
-  %1800 = inttoptr i64 %1799 to ptr
-  %1801 = load i32, ptr %1800, align 4
-  %1802 = zext i32 %1801 to i64
+  store i64 0, ptr %11, align 8
+  call fastcc void @6(ptr %11, i64 %0, i64 %1742, i64 0)
+  %1793 = load i64, ptr %11, align 8
+  %1794 = shl i64 %1793, 32
+  br label %1878
+1795:
+  %1796 = phi i64 [ 0, %1748 ], [ %1768, %1774 ]
+  %1797 = phi i64 [ 0, %1748 ], [ %1798, %1774 ]
+  %1798 = add nuw nsw i64 %1797, 1
+  %1799 = load i64, ptr %40, align 8
+  %1800 = shl i64 %1797, 2
+  %1801 = add i64 %1676, %1800
+  %1802 = add i64 %1801, %1799
+  %1803 = inttoptr i64 %1802 to ptr
+  %1804 = load i32, ptr %1803, align 4
+  %1805 = zext i32 %1804 to i64
   store i64 0, ptr %10, align 8
-  %1803 = add i64 %1796, 376
-  %1804 = inttoptr i64 %1803 to ptr
-  %1805 = load i64, ptr %1804, align 8
-  %1806 = icmp eq i64 %1805, %1802
-  br i1 %1806, label %1872, label %1807
-1807:
-  br i1 %1748, label %1830, label %1808
-1808:
-  br i1 %1753, label %1872, label %1809
-1809:
-  %1810 = shl nuw nsw i64 %1802, 1
-  %1811 = add nsw i64 %1810, %1796
-  %1812 = add i64 %1811, 4
-  %1813 = inttoptr i64 %1812 to ptr
-  %1814 = load i32, ptr %1813, align 4
-  %1815 = zext i32 %1814 to i64
-  %1816 = shl nuw nsw i64 %1815, 1
-  %1817 = add nsw i64 %1816, %1796
-  %1818 = add nsw i64 %1817, 8
-  %1819 = inttoptr i64 %1817 to ptr
-  %1820 = load i32, ptr %1819, align 4
-  %1821 = lshr i32 %1820, 1
-  %1822 = zext nneg i32 %1821 to i64
-  br label %1848
-1823:
-  %1824 = add nsw i64 %1811, 8
-  %1825 = shl i64 %1865, 2
-  %1826 = add i64 %1824, %1825
-  %1827 = inttoptr i64 %1826 to ptr
-  %1828 = load i32, ptr %1827, align 4
-  %1829 = zext i32 %1828 to i64
+  %1806 = add i64 %1799, 376
+  %1807 = inttoptr i64 %1806 to ptr
+  %1808 = load i64, ptr %1807, align 8
+  %1809 = icmp eq i64 %1808, %1805
+  br i1 %1809, label %1875, label %1810
+1810:
+  br i1 %1751, label %1833, label %1811
+1811:
+  br i1 %1756, label %1875, label %1812
+1812:
+  %1813 = shl nuw nsw i64 %1805, 1
+  %1814 = add nsw i64 %1813, %1799
+  %1815 = add i64 %1814, 4
+  %1816 = inttoptr i64 %1815 to ptr
+  %1817 = load i32, ptr %1816, align 4
+  %1818 = zext i32 %1817 to i64
+  %1819 = shl nuw nsw i64 %1818, 1
+  %1820 = add nsw i64 %1819, %1799
+  %1821 = add nsw i64 %1820, 8
+  %1822 = inttoptr i64 %1820 to ptr
+  %1823 = load i32, ptr %1822, align 4
+  %1824 = lshr i32 %1823, 1
+  %1825 = zext nneg i32 %1824 to i64
+  br label %1851
+1826:
+  %1827 = add nsw i64 %1814, 8
+  %1828 = shl i64 %1868, 2
+  %1829 = add i64 %1827, %1828
+  %1830 = inttoptr i64 %1829 to ptr
+  %1831 = load i32, ptr %1830, align 4
+  %1832 = zext i32 %1831 to i64
+  br label %1870
+1833:
+  %1834 = xor i64 %1805, -2960836687051489901
+  %1835 = zext i64 %1834 to i128
+  %1836 = mul nuw i128 %1835, %1689
+  %1837 = lshr i128 %1836, 64
+  %1838 = xor i128 %1837, %1836
+  %1839 = trunc i128 %1838 to i64
+  %1840 = and i64 %1839, 524272
+  %1841 = add nsw i64 %1840, %1144
+  %1842 = inttoptr i64 %1841 to ptr
+  %1843 = load i64, ptr %1842, align 8
+  %1844 = shl nuw i64 %1805, 32
+  %1845 = or disjoint i64 %1844, %1687
+  %1846 = icmp eq i64 %1843, %1845
+  br i1 %1846, label %1847, label %1873
+1847:
+  %1848 = add i64 %1841, 8
+  %1849 = inttoptr i64 %1848 to ptr
+  %1850 = load i64, ptr %1849, align 8
+  br label %1870
+1851:
+  %1852 = phi i64 [ 0, %1812 ], [ %1865, %1864 ]
+  %1853 = shl nsw i64 %1852, 2
+  %1854 = add nsw i64 %1821, %1853
+  %1855 = inttoptr i64 %1854 to ptr
+  %1856 = load <8 x i32>, ptr %1855, align 4
+  %1857 = icmp eq <8 x i32> %1856, %1758
+  %1858 = bitcast <8 x i1> %1857 to i8
+  %1859 = icmp eq i8 %1858, 0
+  br i1 %1859, label %1864, label %1860
+1860:
+  %1861 = tail call i8 @llvm.cttz.i8(i8 %1858, i1 true)
+  %1862 = zext nneg i8 %1861 to i64
+  %1863 = or disjoint i64 %1852, %1862
   br label %1867
-1830:
-  %1831 = xor i64 %1802, -2960836687051489901
-  %1832 = zext i64 %1831 to i128
-  %1833 = mul nuw i128 %1832, %1686
-  %1834 = lshr i128 %1833, 64
-  %1835 = xor i128 %1834, %1833
-  %1836 = trunc i128 %1835 to i64
-  %1837 = and i64 %1836, 524272
-  %1838 = add nsw i64 %1837, %1141
-  %1839 = inttoptr i64 %1838 to ptr
-  %1840 = load i64, ptr %1839, align 8
-  %1841 = shl nuw i64 %1802, 32
-  %1842 = or disjoint i64 %1841, %1684
-  %1843 = icmp eq i64 %1840, %1842
-  br i1 %1843, label %1844, label %1870
-1844:
-  %1845 = add i64 %1838, 8
-  %1846 = inttoptr i64 %1845 to ptr
-  %1847 = load i64, ptr %1846, align 8
-  br label %1867
-1848:
-  %1849 = phi i64 [ 0, %1809 ], [ %1862, %1861 ]
-  %1850 = shl nsw i64 %1849, 2
-  %1851 = add nsw i64 %1818, %1850
-  %1852 = inttoptr i64 %1851 to ptr
-  %1853 = load <8 x i32>, ptr %1852, align 4
-  %1854 = icmp eq <8 x i32> %1853, %1755
-  %1855 = bitcast <8 x i1> %1854 to i8
-  %1856 = icmp eq i8 %1855, 0
-  br i1 %1856, label %1861, label %1857
-1857:
-  %1858 = tail call i8 @llvm.cttz.i8(i8 %1855, i1 true)
-  %1859 = zext nneg i8 %1858 to i64
-  %1860 = or disjoint i64 %1849, %1859
-  br label %1864
-1861:
-  %1862 = add nuw nsw i64 %1849, 8
-  %1863 = icmp samesign ult i64 %1862, %1822
-  br i1 %1863, label %1848, label %1864
 1864:
-  %1865 = phi i64 [ %1860, %1857 ], [ %1862, %1861 ]
-  %1866 = icmp slt i64 %1865, %1822
-  br i1 %1866, label %1823, label %1867
+  %1865 = add nuw nsw i64 %1852, 8
+  %1866 = icmp samesign ult i64 %1865, %1825
+  br i1 %1866, label %1851, label %1867
 1867:
-  %1868 = phi i64 [ %1684, %1864 ], [ %1847, %1844 ], [ %1829, %1823 ]
-  %1869 = icmp eq i64 %1868, 0
-  br i1 %1869, label %1870, label %1872
+  %1868 = phi i64 [ %1863, %1860 ], [ %1865, %1864 ]
+  %1869 = icmp slt i64 %1868, %1825
+  br i1 %1869, label %1826, label %1870
 1870:
-  call fastcc void @5(ptr %10, i64 %0, i64 %1684, i64 %1802)
-  %1871 = load i64, ptr %10, align 8
-  br label %1872
-1872:
-  %1873 = phi i64 [ %1684, %1792 ], [ %1868, %1867 ], [ %1871, %1870 ], [ %1684, %1808 ]
-  %1874 = icmp eq i64 %1794, 0
-  br i1 %1874, label %1763, label %1756
+  %1871 = phi i64 [ %1687, %1867 ], [ %1850, %1847 ], [ %1832, %1826 ]
+  %1872 = icmp eq i64 %1871, 0
+  br i1 %1872, label %1873, label %1875
+1873:
+  call fastcc void @5(ptr %10, i64 %0, i64 %1687, i64 %1805)
+  %1874 = load i64, ptr %10, align 8
+  br label %1875
 1875:
-  %1876 = phi i64 [ %1791, %1789 ], [ %1672, %1788 ]
-  %1877 = or i64 %1876, %1785
-  %1878 = load i64, ptr %1143, align 8
-  %1879 = icmp eq i64 %1878, 0
-  br i1 %1879, label %1880, label %1883
-1880:
-  store i64 %1695, ptr %1693, align 8
-  %1881 = add i64 %1692, 8
-  %1882 = inttoptr i64 %1881 to ptr
-  store i64 %1877, ptr %1882, align 8
-  br label %1883
+  %1876 = phi i64 [ %1687, %1795 ], [ %1871, %1870 ], [ %1874, %1873 ], [ %1687, %1811 ]
+  %1877 = icmp eq i64 %1797, 0
+  br i1 %1877, label %1766, label %1759
+1878:
+  %1879 = phi i64 [ %1794, %1792 ], [ %1675, %1791 ]
+  %1880 = or i64 %1879, %1788
+  %1881 = load i64, ptr %1146, align 8
+  %1882 = icmp eq i64 %1881, 0
+  br i1 %1882, label %1883, label %1886
 1883:
-  %1884 = phi i64 [ %1737, %1734 ], [ %1877, %1880 ], [ %1877, %1875 ]
-  %1885 = and i64 %1884, 4294967295
-  %1886 = icmp eq i64 %1676, 0
-  br i1 %1886, label %1704, label %1697
-1887:
-  %1888 = shl nuw nsw i64 %1720, 2
-  %1889 = add nsw i64 %1888, %1710
-  store i64 %1889, ptr %46, align 8
-  br label %1724
+  store i64 %1698, ptr %1696, align 8
+  %1884 = add i64 %1695, 8
+  %1885 = inttoptr i64 %1884 to ptr
+  store i64 %1880, ptr %1885, align 8
+  br label %1886
+1886:
+  %1887 = phi i64 [ %1740, %1737 ], [ %1880, %1883 ], [ %1880, %1878 ]
+  %1888 = and i64 %1887, 4294967295
+  %1889 = icmp eq i64 %1679, 0
+  br i1 %1889, label %1707, label %1700
 1890:
-  %1891 = phi i64 [ %1893, %1890 ], [ %1722, %1709 ]
-  %1892 = phi i64 [ %1894, %1890 ], [ 0, %1709 ]
-  %1893 = add nsw i64 %1891, -1
-  %1894 = add nuw nsw i64 %1892, 8
-  %1895 = shl nsw i64 %1892, 2
-  %1896 = add nsw i64 %1716, %1895
-  %1897 = add nsw i64 %1895, %1710
-  %1898 = inttoptr i64 %1896 to ptr
-  %1899 = load <8 x i32>, ptr %1898, align 4
-  %1900 = inttoptr i64 %1897 to ptr
-  store <8 x i32> %1899, ptr %1900, align 4
-  %1901 = icmp samesign ugt i64 %1891, 1
-  br i1 %1901, label %1890, label %1887
-1902:
-  %1903 = phi i32 [ %2185, %1637 ], [ %1733, %1727 ], [ %2185, %1646 ], [ %2185, %1640 ]
-  %1904 = phi ptr [ %2184, %1637 ], [ %1732, %1727 ], [ %2184, %1646 ], [ %2184, %1640 ]
-  %1905 = phi i64 [ %2182, %1637 ], [ %1730, %1727 ], [ %2182, %1646 ], [ %2182, %1640 ]
-  %1906 = phi i64 [ %2168, %1637 ], [ %1728, %1727 ], [ %2168, %1646 ], [ %2168, %1640 ]
+  %1891 = shl nuw nsw i64 %1723, 2
+  %1892 = add nsw i64 %1891, %1713
+  store i64 %1892, ptr %46, align 8
+  br label %1727
+1893:
+  %1894 = phi i64 [ %1896, %1893 ], [ %1725, %1712 ]
+  %1895 = phi i64 [ %1897, %1893 ], [ 0, %1712 ]
+  %1896 = add nsw i64 %1894, -1
+  %1897 = add nuw nsw i64 %1895, 8
+  %1898 = shl nsw i64 %1895, 2
+  %1899 = add nsw i64 %1719, %1898
+  %1900 = add nsw i64 %1898, %1713
+  %1901 = inttoptr i64 %1899 to ptr
+  %1902 = load <8 x i32>, ptr %1901, align 4
+  %1903 = inttoptr i64 %1900 to ptr
+  store <8 x i32> %1902, ptr %1903, align 4
+  %1904 = icmp samesign ugt i64 %1894, 1
+  br i1 %1904, label %1893, label %1890
+1905:
+  %1906 = phi i32 [ %2188, %1640 ], [ %1736, %1730 ], [ %2188, %1649 ], [ %2188, %1643 ]
+  %1907 = phi ptr [ %2187, %1640 ], [ %1735, %1730 ], [ %2187, %1649 ], [ %2187, %1643 ]
+  %1908 = phi i64 [ %2185, %1640 ], [ %1733, %1730 ], [ %2185, %1649 ], [ %2185, %1643 ]
+  %1909 = phi i64 [ %2171, %1640 ], [ %1731, %1730 ], [ %2171, %1649 ], [ %2171, %1643 ]
   store i64 0, ptr %7, align 8
-  %1907 = load i64, ptr %46, align 8
-  %1908 = lshr i32 %1903, 1
-  %1909 = icmp eq i32 %1908, 0
-  br i1 %1909, label %1942, label %1910
-1910:
-  %1911 = zext nneg i32 %1908 to i64
-  %1912 = add i64 %1905, 8
-  %1913 = and i64 %2180, 1
-  %1914 = icmp ne i64 %1913, 0
-  %1915 = and i64 %2180, 254
-  %1916 = icmp samesign ult i64 %1915, 14
-  %1917 = select i1 %1914, i1 true, i1 %1916
-  %1918 = insertelement <8 x i32> poison, i32 %2179, i64 0
-  %1919 = shufflevector <8 x i32> %1918, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %1955
-1920:
-  store i64 0, ptr %5, align 8
-  br i1 %1140, label %1921, label %1923
-1921:
-  %1922 = icmp slt i64 %2036, %1956
-  br i1 %1922, label %1927, label %1928
+  %1910 = load i64, ptr %46, align 8
+  %1911 = lshr i32 %1906, 1
+  %1912 = icmp eq i32 %1911, 0
+  br i1 %1912, label %1945, label %1913
+1913:
+  %1914 = zext nneg i32 %1911 to i64
+  %1915 = add i64 %1908, 8
+  %1916 = and i32 %2182, 1
+  %1917 = icmp ne i32 %1916, 0
+  %1918 = and i64 %2183, 254
+  %1919 = icmp samesign ult i64 %1918, 14
+  %1920 = select i1 %1917, i1 true, i1 %1919
+  %1921 = insertelement <8 x i32> poison, i32 %2182, i64 0
+  %1922 = shufflevector <8 x i32> %1921, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %1958
 1923:
-  %1924 = load i64, ptr %1143, align 8
-  call fastcc void @4(ptr %5, i64 %0, i64 %2036, i64 %1956)
-  %1925 = load i64, ptr %5, align 8
-  store i64 %1924, ptr %1143, align 8
-  %1926 = icmp sgt i64 %1925, -1
-  br i1 %1926, label %1928, label %1927
-1927:
-  store i64 %1907, ptr %46, align 8
-  br label %1928
-1928:
-  %1929 = phi i64 [ %2036, %1927 ], [ %1956, %1923 ], [ %1956, %1921 ]
-  %1930 = icmp eq i64 %2036, %1929
-  br i1 %1930, label %1931, label %1935
+  store i64 0, ptr %5, align 8
+  br i1 %1143, label %1924, label %1926
+1924:
+  %1925 = icmp slt i64 %2039, %1959
+  br i1 %1925, label %1930, label %1931
+1926:
+  %1927 = load i64, ptr %1146, align 8
+  call fastcc void @4(ptr %5, i64 %0, i64 %2039, i64 %1959)
+  %1928 = load i64, ptr %5, align 8
+  store i64 %1927, ptr %1146, align 8
+  %1929 = icmp sgt i64 %1928, -1
+  br i1 %1929, label %1931, label %1930
+1930:
+  store i64 %1910, ptr %46, align 8
+  br label %1931
 1931:
-  %1932 = load i64, ptr %46, align 8
-  %1933 = inttoptr i64 %1932 to ptr
-  store i32 %1964, ptr %1933, align 4
-  %1934 = add nsw i64 %1932, 4
-  store i64 %1934, ptr %46, align 8
-  br label %1935
-1935:
-  %1936 = icmp eq i64 %1958, %1911
-  br i1 %1936, label %1937, label %1955
-1937:
-  %1938 = load i64, ptr %46, align 8
-  %1939 = load i64, ptr %40, align 8
-  %1940 = add nsw i64 %1939, %1905
-  %1941 = inttoptr i64 %1940 to ptr
-  br label %1942
-1942:
-  %1943 = phi ptr [ %1941, %1937 ], [ %1904, %1902 ]
-  %1944 = phi i64 [ %1938, %1937 ], [ %1907, %1902 ]
-  %1945 = phi i64 [ %1929, %1937 ], [ 0, %1902 ]
-  %1946 = sub nsw i64 %1944, %1907
-  %1947 = load i32, ptr %1943, align 4
-  %1948 = lshr i32 %1947, 1
-  %1949 = zext nneg i32 %1948 to i64
-  %1950 = shl nuw nsw i64 %1949, 2
-  %1951 = icmp eq i64 %1946, %1950
-  br i1 %1951, label %1952, label %1953
-1952:
-  store i64 %1907, ptr %46, align 8
-  br label %2038
-1953:
-  store i64 0, ptr %7, align 8
-  call fastcc void @6(ptr %7, i64 %0, i64 %1907, i64 0)
-  %1954 = load i64, ptr %7, align 8
-  br label %2038
+  %1932 = phi i64 [ %2039, %1930 ], [ %1959, %1926 ], [ %1959, %1924 ]
+  %1933 = icmp eq i64 %2039, %1932
+  br i1 %1933, label %1934, label %1938
+1934:
+  %1935 = load i64, ptr %46, align 8
+  %1936 = inttoptr i64 %1935 to ptr
+  store i32 %1967, ptr %1936, align 4
+  %1937 = add nsw i64 %1935, 4
+  store i64 %1937, ptr %46, align 8
+  br label %1938
+1938:
+  %1939 = icmp eq i64 %1961, %1914
+  br i1 %1939, label %1940, label %1958
+1940:
+  %1941 = load i64, ptr %46, align 8
+  %1942 = load i64, ptr %40, align 8
+  %1943 = add nsw i64 %1942, %1908
+  %1944 = inttoptr i64 %1943 to ptr
+  br label %1945
+1945:
+  %1946 = phi ptr [ %1944, %1940 ], [ %1907, %1905 ]
+  %1947 = phi i64 [ %1941, %1940 ], [ %1910, %1905 ]
+  %1948 = phi i64 [ %1932, %1940 ], [ 0, %1905 ]
+  %1949 = sub nsw i64 %1947, %1910
+  %1950 = load i32, ptr %1946, align 4
+  %1951 = lshr i32 %1950, 1
+  %1952 = zext nneg i32 %1951 to i64
+  %1953 = shl nuw nsw i64 %1952, 2
+  %1954 = icmp eq i64 %1949, %1953
+  br i1 %1954, label %1955, label %1956
 1955:
-  %1956 = phi i64 [ 0, %1910 ], [ %1929, %1935 ]
-  %1957 = phi i64 [ 0, %1910 ], [ %1958, %1935 ]
-  %1958 = add nuw nsw i64 %1957, 1
-  %1959 = load i64, ptr %40, align 8
-  %1960 = shl i64 %1957, 2
-  %1961 = add i64 %1912, %1960
-  %1962 = add i64 %1961, %1959
-  %1963 = inttoptr i64 %1962 to ptr
-  %1964 = load i32, ptr %1963, align 4
-  %1965 = zext i32 %1964 to i64
+  store i64 %1910, ptr %46, align 8
+  br label %2041
+1956:
+  store i64 0, ptr %7, align 8
+  call fastcc void @6(ptr %7, i64 %0, i64 %1910, i64 0)
+  %1957 = load i64, ptr %7, align 8
+  br label %2041
+1958:
+  %1959 = phi i64 [ 0, %1913 ], [ %1932, %1938 ]
+  %1960 = phi i64 [ 0, %1913 ], [ %1961, %1938 ]
+  %1961 = add nuw nsw i64 %1960, 1
+  %1962 = load i64, ptr %40, align 8
+  %1963 = shl i64 %1960, 2
+  %1964 = add i64 %1915, %1963
+  %1965 = add i64 %1964, %1962
+  %1966 = inttoptr i64 %1965 to ptr
+  %1967 = load i32, ptr %1966, align 4
+  %1968 = zext i32 %1967 to i64
   store i64 0, ptr %6, align 8
-  %1966 = add i64 %1959, 376
-  %1967 = inttoptr i64 %1966 to ptr
-  %1968 = load i64, ptr %1967, align 8
-  %1969 = icmp eq i64 %1968, %1965
-  br i1 %1969, label %2035, label %1970
-1970:
-  br i1 %1639, label %1993, label %1971
-1971:
-  br i1 %1917, label %2035, label %1972
-1972:
-  %1973 = shl nuw nsw i64 %1965, 1
-  %1974 = add nsw i64 %1973, %1959
-  %1975 = add i64 %1974, 4
-  %1976 = inttoptr i64 %1975 to ptr
-  %1977 = load i32, ptr %1976, align 4
-  %1978 = zext i32 %1977 to i64
-  %1979 = shl nuw nsw i64 %1978, 1
-  %1980 = add nsw i64 %1979, %1959
-  %1981 = add nsw i64 %1980, 8
-  %1982 = inttoptr i64 %1980 to ptr
-  %1983 = load i32, ptr %1982, align 4
-  %1984 = lshr i32 %1983, 1
-  %1985 = zext nneg i32 %1984 to i64
-  br label %2011
-1986:
-  %1987 = add nsw i64 %1974, 8
-  %1988 = shl i64 %2028, 2
-  %1989 = add i64 %1987, %1988
-  %1990 = inttoptr i64 %1989 to ptr
-  %1991 = load i32, ptr %1990, align 4
-  %1992 = zext i32 %1991 to i64
+  %1969 = add i64 %1962, 376
+  %1970 = inttoptr i64 %1969 to ptr
+  %1971 = load i64, ptr %1970, align 8
+  %1972 = icmp eq i64 %1971, %1968
+  br i1 %1972, label %2038, label %2013
+1973:
+  br i1 %1920, label %2038, label %1974
+1974:
+  %1975 = shl nuw nsw i64 %1968, 1
+  %1976 = add nsw i64 %1975, %1962
+  %1977 = add i64 %1976, 4
+  %1978 = inttoptr i64 %1977 to ptr
+  %1979 = load i32, ptr %1978, align 4
+  %1980 = zext i32 %1979 to i64
+  %1981 = shl nuw nsw i64 %1980, 1
+  %1982 = add nsw i64 %1981, %1962
+  %1983 = add nsw i64 %1982, 8
+  %1984 = inttoptr i64 %1982 to ptr
+  %1985 = load i32, ptr %1984, align 4
+  %1986 = lshr i32 %1985, 1
+  %1987 = zext nneg i32 %1986 to i64
+  br label %2014
+1988:
+  %1989 = add nsw i64 %1976, 8
+  %1990 = shl i64 %2031, 2
+  %1991 = add i64 %1989, %1990
+  %1992 = inttoptr i64 %1991 to ptr
+  %1993 = load i32, ptr %1992, align 4
+  %1994 = zext i32 %1993 to i64
+  br label %2033
+1995:
+  %1996 = xor i64 %1968, -2960836687051489901
+  %1997 = zext i64 %1996 to i128
+  %1998 = mul nuw i128 %1997, %1160
+  %1999 = lshr i128 %1998, 64
+  %2000 = xor i128 %1999, %1998
+  %2001 = trunc i128 %2000 to i64
+  %2002 = and i64 %2001, 524272
+  %2003 = add nsw i64 %2002, %1144
+  %2004 = inttoptr i64 %2003 to ptr
+  %2005 = load i64, ptr %2004, align 8
+  %2006 = shl nuw i64 %1968, 32
+  %2007 = or disjoint i64 %2006, %2183
+  %2008 = icmp eq i64 %2005, %2007
+  br i1 %2008, label %2009, label %2036
+2009:
+  %2010 = add i64 %2003, 8
+  %2011 = inttoptr i64 %2010 to ptr
+  %2012 = load i64, ptr %2011, align 8
+  br label %2033
+2013:
+  br i1 %1642, label %1995, label %1973
+2014:
+  %2015 = phi i64 [ 0, %1974 ], [ %2028, %2027 ]
+  %2016 = shl nsw i64 %2015, 2
+  %2017 = add nsw i64 %1983, %2016
+  %2018 = inttoptr i64 %2017 to ptr
+  %2019 = load <8 x i32>, ptr %2018, align 4
+  %2020 = icmp eq <8 x i32> %2019, %1922
+  %2021 = bitcast <8 x i1> %2020 to i8
+  %2022 = icmp eq i8 %2021, 0
+  br i1 %2022, label %2027, label %2023
+2023:
+  %2024 = tail call i8 @llvm.cttz.i8(i8 %2021, i1 true)
+  %2025 = zext nneg i8 %2024 to i64
+  %2026 = or disjoint i64 %2015, %2025
   br label %2030
-1993:
-  %1994 = xor i64 %1965, -2960836687051489901
-  %1995 = zext i64 %1994 to i128
-  %1996 = mul nuw i128 %1995, %1157
-  %1997 = lshr i128 %1996, 64
-  %1998 = xor i128 %1997, %1996
-  %1999 = trunc i128 %1998 to i64
-  %2000 = and i64 %1999, 524272
-  %2001 = add nsw i64 %2000, %1141
-  %2002 = inttoptr i64 %2001 to ptr
-  %2003 = load i64, ptr %2002, align 8
-  %2004 = shl nuw i64 %1965, 32
-  %2005 = or disjoint i64 %2004, %2180
-  %2006 = icmp eq i64 %2003, %2005
-  br i1 %2006, label %2007, label %2033
-2007:
-  %2008 = add i64 %2001, 8
-  %2009 = inttoptr i64 %2008 to ptr
-  %2010 = load i64, ptr %2009, align 8
-  br label %2030
-2011:
-  %2012 = phi i64 [ 0, %1972 ], [ %2025, %2024 ]
-  %2013 = shl nsw i64 %2012, 2
-  %2014 = add nsw i64 %1981, %2013
-  %2015 = inttoptr i64 %2014 to ptr
-  %2016 = load <8 x i32>, ptr %2015, align 4
-  %2017 = icmp eq <8 x i32> %2016, %1919
-  %2018 = bitcast <8 x i1> %2017 to i8
-  %2019 = icmp eq i8 %2018, 0
-  br i1 %2019, label %2024, label %2020
-2020:
-  %2021 = tail call i8 @llvm.cttz.i8(i8 %2018, i1 true)
-  %2022 = zext nneg i8 %2021 to i64
-  %2023 = or disjoint i64 %2012, %2022
-  br label %2027
-2024:
-  %2025 = add nuw nsw i64 %2012, 8
-  %2026 = icmp samesign ult i64 %2025, %1985
-  br i1 %2026, label %2011, label %2027
 2027:
-  %2028 = phi i64 [ %2023, %2020 ], [ %2025, %2024 ]
-  %2029 = icmp slt i64 %2028, %1985
-  br i1 %2029, label %1986, label %2030
+  %2028 = add nuw nsw i64 %2015, 8
+  %2029 = icmp samesign ult i64 %2028, %1987
+  br i1 %2029, label %2014, label %2030
 2030:
-  %2031 = phi i64 [ %2180, %2027 ], [ %2010, %2007 ], [ %1992, %1986 ]
-  %2032 = icmp eq i64 %2031, 0
-  br i1 %2032, label %2033, label %2035
+  %2031 = phi i64 [ %2026, %2023 ], [ %2028, %2027 ]
+  %2032 = icmp slt i64 %2031, %1987
+  br i1 %2032, label %1988, label %2033
 2033:
-  call fastcc void @5(ptr %6, i64 %0, i64 %2180, i64 %1965)
-  %2034 = load i64, ptr %6, align 8
-  br label %2035
-2035:
-  %2036 = phi i64 [ %2180, %1955 ], [ %2031, %2030 ], [ %2034, %2033 ], [ %2180, %1971 ]
-  %2037 = icmp eq i64 %1957, 0
-  br i1 %2037, label %1927, label %1920
+  %2034 = phi i64 [ %2183, %2030 ], [ %2012, %2009 ], [ %1994, %1988 ]
+  %2035 = icmp eq i64 %2034, 0
+  br i1 %2035, label %2036, label %2038
+2036:
+  call fastcc void @5(ptr %6, i64 %0, i64 %2183, i64 %1968)
+  %2037 = load i64, ptr %6, align 8
+  br label %2038
 2038:
-  %2039 = phi i64 [ %1954, %1953 ], [ %1906, %1952 ]
-  %2040 = shl i64 %2039, 32
-  %2041 = or i64 %2040, %1945
-  %2042 = load i64, ptr %1143, align 8
-  %2043 = icmp eq i64 %2042, 0
-  br i1 %2043, label %2136, label %2188
-2044:
-  %2045 = and i64 %2180, 3
+  %2039 = phi i64 [ %2183, %1958 ], [ %2034, %2033 ], [ %2037, %2036 ], [ %2183, %1973 ]
+  %2040 = icmp eq i64 %1960, 0
+  br i1 %2040, label %1930, label %1923
+2041:
+  %2042 = phi i64 [ %1957, %1956 ], [ %1909, %1955 ]
+  %2043 = shl i64 %2042, 32
+  %2044 = or i64 %2043, %1948
+  %2045 = load i64, ptr %1146, align 8
   %2046 = icmp eq i64 %2045, 0
-  br i1 %2046, label %2076, label %2047
+  br i1 %2046, label %2139, label %2191
 2047:
-  %2048 = and i64 %2180, 1
-  %2049 = icmp ne i64 %2048, 0
-  %2050 = and i64 %2180, 254
-  %2051 = icmp samesign ult i64 %2050, 14
-  %2052 = select i1 %2049, i1 true, i1 %2051
-  br i1 %2052, label %2120, label %2053
-2053:
-  %2054 = shl nuw nsw i64 %1148, 1
-  %2055 = add nsw i64 %2054, %2181
-  %2056 = add i64 %2055, 4
-  %2057 = inttoptr i64 %2056 to ptr
-  %2058 = load i32, ptr %2057, align 4
-  %2059 = zext i32 %2058 to i64
-  %2060 = shl nuw nsw i64 %2059, 1
-  %2061 = add nsw i64 %2060, %2181
-  %2062 = add nsw i64 %2061, 8
-  %2063 = inttoptr i64 %2061 to ptr
-  %2064 = load i32, ptr %2063, align 4
-  %2065 = lshr i32 %2064, 1
-  %2066 = zext nneg i32 %2065 to i64
-  %2067 = insertelement <8 x i32> poison, i32 %2179, i64 0
-  %2068 = shufflevector <8 x i32> %2067, <8 x i32> poison, <8 x i32> zeroinitializer
-  br label %2096
-2069:
-  %2070 = add nsw i64 %2055, 8
-  %2071 = shl i64 %2113, 2
-  %2072 = add i64 %2070, %2071
-  %2073 = inttoptr i64 %2072 to ptr
-  %2074 = load i32, ptr %2073, align 4
-  %2075 = zext i32 %2074 to i64
+  %2048 = and i64 %2183, 3
+  %2049 = icmp eq i64 %2048, 0
+  br i1 %2049, label %2079, label %2050
+2050:
+  %2051 = and i32 %2182, 1
+  %2052 = icmp ne i32 %2051, 0
+  %2053 = and i64 %2183, 254
+  %2054 = icmp samesign ult i64 %2053, 14
+  %2055 = select i1 %2052, i1 true, i1 %2054
+  br i1 %2055, label %2123, label %2056
+2056:
+  %2057 = shl nuw nsw i64 %1151, 1
+  %2058 = add nsw i64 %2057, %2184
+  %2059 = add i64 %2058, 4
+  %2060 = inttoptr i64 %2059 to ptr
+  %2061 = load i32, ptr %2060, align 4
+  %2062 = zext i32 %2061 to i64
+  %2063 = shl nuw nsw i64 %2062, 1
+  %2064 = add nsw i64 %2063, %2184
+  %2065 = add nsw i64 %2064, 8
+  %2066 = inttoptr i64 %2064 to ptr
+  %2067 = load i32, ptr %2066, align 4
+  %2068 = lshr i32 %2067, 1
+  %2069 = zext nneg i32 %2068 to i64
+  %2070 = insertelement <8 x i32> poison, i32 %2182, i64 0
+  %2071 = shufflevector <8 x i32> %2070, <8 x i32> poison, <8 x i32> zeroinitializer
+  br label %2099
+2072:
+  %2073 = add nsw i64 %2058, 8
+  %2074 = shl i64 %2116, 2
+  %2075 = add i64 %2073, %2074
+  %2076 = inttoptr i64 %2075 to ptr
+  %2077 = load i32, ptr %2076, align 4
+  %2078 = zext i32 %2077 to i64
+  br label %2118
+2079:
+  %2080 = xor i64 %2183, -7046029254386353131
+  %2081 = xor i64 %1151, -2960836687051489901
+  %2082 = zext i64 %2080 to i128
+  %2083 = zext i64 %2081 to i128
+  %2084 = mul nuw i128 %2083, %2082
+  %2085 = lshr i128 %2084, 64
+  %2086 = xor i128 %2085, %2084
+  %2087 = trunc i128 %2086 to i64
+  %2088 = and i64 %2087, 524272
+  %2089 = add nsw i64 %2088, %1144
+  %2090 = inttoptr i64 %2089 to ptr
+  %2091 = load i64, ptr %2090, align 8
+  %2092 = shl nuw i64 %1151, 32
+  %2093 = or disjoint i64 %2092, %2183
+  %2094 = icmp eq i64 %2091, %2093
+  br i1 %2094, label %2095, label %2121
+2095:
+  %2096 = add i64 %2089, 8
+  %2097 = inttoptr i64 %2096 to ptr
+  %2098 = load i64, ptr %2097, align 8
+  br label %2118
+2099:
+  %2100 = phi i64 [ 0, %2056 ], [ %2113, %2112 ]
+  %2101 = shl nsw i64 %2100, 2
+  %2102 = add nsw i64 %2065, %2101
+  %2103 = inttoptr i64 %2102 to ptr
+  %2104 = load <8 x i32>, ptr %2103, align 4
+  %2105 = icmp eq <8 x i32> %2104, %2071
+  %2106 = bitcast <8 x i1> %2105 to i8
+  %2107 = icmp eq i8 %2106, 0
+  br i1 %2107, label %2112, label %2108
+2108:
+  %2109 = tail call i8 @llvm.cttz.i8(i8 %2106, i1 true)
+  %2110 = zext nneg i8 %2109 to i64
+  %2111 = or disjoint i64 %2100, %2110
   br label %2115
-2076:
-  %2077 = xor i64 %2180, -7046029254386353131
-  %2078 = xor i64 %1148, -2960836687051489901
-  %2079 = zext i64 %2077 to i128
-  %2080 = zext i64 %2078 to i128
-  %2081 = mul nuw i128 %2080, %2079
-  %2082 = lshr i128 %2081, 64
-  %2083 = xor i128 %2082, %2081
-  %2084 = trunc i128 %2083 to i64
-  %2085 = and i64 %2084, 524272
-  %2086 = add nsw i64 %2085, %1141
-  %2087 = inttoptr i64 %2086 to ptr
-  %2088 = load i64, ptr %2087, align 8
-  %2089 = shl nuw i64 %1148, 32
-  %2090 = or disjoint i64 %2089, %2180
-  %2091 = icmp eq i64 %2088, %2090
-  br i1 %2091, label %2092, label %2118
-2092:
-  %2093 = add i64 %2086, 8
-  %2094 = inttoptr i64 %2093 to ptr
-  %2095 = load i64, ptr %2094, align 8
-  br label %2115
-2096:
-  %2097 = phi i64 [ 0, %2053 ], [ %2110, %2109 ]
-  %2098 = shl nsw i64 %2097, 2
-  %2099 = add nsw i64 %2062, %2098
-  %2100 = inttoptr i64 %2099 to ptr
-  %2101 = load <8 x i32>, ptr %2100, align 4
-  %2102 = icmp eq <8 x i32> %2101, %2068
-  %2103 = bitcast <8 x i1> %2102 to i8
-  %2104 = icmp eq i8 %2103, 0
-  br i1 %2104, label %2109, label %2105
-2105:
-  %2106 = tail call i8 @llvm.cttz.i8(i8 %2103, i1 true)
-  %2107 = zext nneg i8 %2106 to i64
-  %2108 = or disjoint i64 %2097, %2107
-  br label %2112
-2109:
-  %2110 = add nuw nsw i64 %2097, 8
-  %2111 = icmp samesign ult i64 %2110, %2066
-  br i1 %2111, label %2096, label %2112
 2112:
-  %2113 = phi i64 [ %2108, %2105 ], [ %2110, %2109 ]
-  %2114 = icmp slt i64 %2113, %2066
-  br i1 %2114, label %2069, label %2115
+  %2113 = add nuw nsw i64 %2100, 8
+  %2114 = icmp samesign ult i64 %2113, %2069
+  br i1 %2114, label %2099, label %2115
 2115:
-  %2116 = phi i64 [ %2180, %2112 ], [ %2095, %2092 ], [ %2075, %2069 ]
-  %2117 = icmp eq i64 %2116, 0
-  br i1 %2117, label %2118, label %2120
+  %2116 = phi i64 [ %2111, %2108 ], [ %2113, %2112 ]
+  %2117 = icmp slt i64 %2116, %2069
+  br i1 %2117, label %2072, label %2118
 2118:
-  call fastcc void @5(ptr %21, i64 %0, i64 %2180, i64 %1148)
-  %2119 = load i64, ptr %21, align 8
-  br label %2120
-2120:
-  %2121 = phi i64 [ %2180, %1144 ], [ %2116, %2115 ], [ %2119, %2118 ], [ %2180, %2047 ]
-  %2122 = shl i64 %2168, 32
-  %2123 = or i64 %2121, %2122
-  br label %2188
-2124:
-  %2125 = phi i64 [ %2180, %1398 ], [ %1425, %1422 ], [ %1428, %1427 ]
-  %2126 = shl nsw i64 %1400, 2
-  %2127 = add nsw i64 %2126, %1231
-  store i64 %2127, ptr %46, align 8
+  %2119 = phi i64 [ %2183, %2115 ], [ %2098, %2095 ], [ %2078, %2072 ]
+  %2120 = icmp eq i64 %2119, 0
+  br i1 %2120, label %2121, label %2123
+2121:
+  call fastcc void @5(ptr %21, i64 %0, i64 %2183, i64 %1151)
+  %2122 = load i64, ptr %21, align 8
+  br label %2123
+2123:
+  %2124 = phi i64 [ %2183, %1147 ], [ %2119, %2118 ], [ %2122, %2121 ], [ %2183, %2050 ]
+  %2125 = shl i64 %2171, 32
+  %2126 = or i64 %2124, %2125
+  br label %2191
+2127:
+  %2128 = phi i64 [ %2183, %1401 ], [ %1428, %1425 ], [ %1431, %1430 ]
+  %2129 = shl nsw i64 %1403, 2
+  %2130 = add nsw i64 %2129, %1234
+  store i64 %2130, ptr %46, align 8
   store i64 0, ptr %20, align 8
-  call fastcc void @6(ptr %20, i64 %0, i64 %1231, i64 0)
-  %2128 = load i64, ptr %20, align 8
-  %2129 = shl i64 %2128, 32
-  %2130 = or i64 %2129, %2125
-  %2131 = load i64, ptr %1143, align 8
-  %2132 = icmp eq i64 %2131, 0
-  br i1 %2132, label %2133, label %2188
-2133:
-  store i64 %1168, ptr %1165, align 8
-  %2134 = add i64 %1164, 8
-  %2135 = inttoptr i64 %2134 to ptr
-  store i64 %2130, ptr %2135, align 8
-  br label %2188
+  call fastcc void @6(ptr %20, i64 %0, i64 %1234, i64 0)
+  %2131 = load i64, ptr %20, align 8
+  %2132 = shl i64 %2131, 32
+  %2133 = or i64 %2132, %2128
+  %2134 = load i64, ptr %1146, align 8
+  %2135 = icmp eq i64 %2134, 0
+  br i1 %2135, label %2136, label %2191
 2136:
-  store i64 %1168, ptr %1165, align 8
-  %2137 = add i64 %1164, 8
+  store i64 %1171, ptr %1168, align 8
+  %2137 = add i64 %1167, 8
   %2138 = inttoptr i64 %2137 to ptr
-  store i64 %2041, ptr %2138, align 8
-  br label %2188
+  store i64 %2133, ptr %2138, align 8
+  br label %2191
 2139:
-  %2140 = phi i64 [ %2143, %76 ], [ %2166, %2161 ], [ %2143, %2154 ]
-  %2141 = icmp eq i64 %2145, %50
-  br i1 %2141, label %1127, label %2142
+  store i64 %1171, ptr %1168, align 8
+  %2140 = add i64 %1167, 8
+  %2141 = inttoptr i64 %2140 to ptr
+  store i64 %2044, ptr %2141, align 8
+  br label %2191
 2142:
-  %2143 = phi i64 [ %44, %52 ], [ %2140, %2139 ]
-  %2144 = phi i64 [ 0, %52 ], [ %2145, %2139 ]
-  %2145 = add nuw nsw i64 %2144, 1
-  %2146 = shl i64 %2144, 3
-  %2147 = load i64, ptr %54, align 8
-  %2148 = add i64 %2147, %2146
-  %2149 = inttoptr i64 %2148 to ptr
-  %2150 = load i64, ptr %2149, align 8
-  %2151 = and i64 %2150, 4294967296
-  %2152 = icmp eq i64 %2151, 0
-  %2153 = load i64, ptr %40, align 8
-  br i1 %2152, label %60, label %2154
-2154:
-  %2155 = shl nsw i64 %2143, 1
-  %2156 = add nsw i64 %2153, %2155
-  %2157 = inttoptr i64 %2156 to ptr
-  %2158 = load i32, ptr %2157, align 4
-  %2159 = and i32 %2158, -2
-  %2160 = icmp eq i32 %2159, 2
-  br i1 %2160, label %2139, label %60
-2161:
-  %2162 = phi i64 [ %1118, %1112 ], [ %1111, %1108 ], [ %117, %114 ], [ %1118, %1121 ], [ %1031, %1124 ], [ %1031, %1028 ], [ 0, %569 ], [ 0, %561 ]
-  %2163 = trunc i64 %2162 to i32
-  %2164 = add i64 %62, %2
-  %2165 = inttoptr i64 %2164 to ptr
-  store i32 %2163, ptr %2165, align 4
-  %2166 = lshr i64 %2162, 32
-  br label %2139
-2167:
-  %2168 = phi i64 [ %1131, %1138 ], [ %2193, %2188 ]
-  %2169 = phi i64 [ %1134, %1138 ], [ %2171, %2188 ]
-  %2170 = phi i64 [ %47, %1138 ], [ %2172, %2188 ]
-  %2171 = add nsw i64 %2169, -1
-  %2172 = add i64 %2170, 4
-  %2173 = inttoptr i64 %2170 to ptr
-  %2174 = load i32, ptr %2173, align 4
-  %2175 = zext i32 %2174 to i64
-  %2176 = shl nuw nsw i64 %2175, 2
-  %2177 = add i64 %2176, %1
-  %2178 = inttoptr i64 %2177 to ptr
-  %2179 = load i32, ptr %2178, align 4
-  %2180 = zext i32 %2179 to i64
-  %2181 = load i64, ptr %40, align 8
-  %2182 = shl nsw i64 %2168, 1
-  %2183 = add nsw i64 %2181, %2182
-  %2184 = inttoptr i64 %2183 to ptr
-  %2185 = load i32, ptr %2184, align 4
-  %2186 = and i32 %2185, -2
-  %2187 = icmp eq i32 %2186, 2
-  br i1 %2187, label %1144, label %1153
-2188:
-  %2189 = phi i64 [ %2130, %2124 ], [ %2123, %2120 ], [ %1173, %1170 ], [ %2130, %2133 ], [ %2041, %2136 ], [ %2041, %2038 ], [ 0, %1576 ], [ 0, %1568 ]
-  %2190 = trunc i64 %2189 to i32
-  %2191 = add i64 %2176, %2
-  %2192 = inttoptr i64 %2191 to ptr
-  store i32 %2190, ptr %2192, align 4
-  %2193 = lshr i64 %2189, 32
-  %2194 = icmp sgt i64 %2169, 1
-  br i1 %2194, label %2167, label %2195
-2195:
+  %2143 = phi i64 [ %2146, %76 ], [ %2169, %2164 ], [ %2146, %2157 ]
+  %2144 = icmp eq i64 %2148, %50
+  br i1 %2144, label %1130, label %2145
+2145:
+  %2146 = phi i64 [ %44, %52 ], [ %2143, %2142 ]
+  %2147 = phi i64 [ 0, %52 ], [ %2148, %2142 ]
+  %2148 = add nuw nsw i64 %2147, 1
+  %2149 = shl i64 %2147, 3
+  %2150 = load i64, ptr %54, align 8
+  %2151 = add i64 %2150, %2149
+  %2152 = inttoptr i64 %2151 to ptr
+  %2153 = load i64, ptr %2152, align 8
+  %2154 = and i64 %2153, 4294967296
+  %2155 = icmp eq i64 %2154, 0
+  %2156 = load i64, ptr %40, align 8
+  br i1 %2155, label %60, label %2157
+2157:
+  %2158 = shl nsw i64 %2146, 1
+  %2159 = add nsw i64 %2156, %2158
+  %2160 = inttoptr i64 %2159 to ptr
+  %2161 = load i32, ptr %2160, align 4
+  %2162 = and i32 %2161, -2
+  %2163 = icmp eq i32 %2162, 2
+  br i1 %2163, label %2142, label %60
+2164:
+  %2165 = phi i64 [ %1121, %1115 ], [ %1114, %1111 ], [ %117, %114 ], [ %1121, %1124 ], [ %1034, %1127 ], [ %1034, %1031 ], [ 0, %572 ], [ 0, %564 ]
+  %2166 = trunc i64 %2165 to i32
+  %2167 = add i64 %62, %2
+  %2168 = inttoptr i64 %2167 to ptr
+  store i32 %2166, ptr %2168, align 4
+  %2169 = lshr i64 %2165, 32
+  br label %2142
+2170:
+  %2171 = phi i64 [ %1134, %1141 ], [ %2196, %2191 ]
+  %2172 = phi i64 [ %1137, %1141 ], [ %2174, %2191 ]
+  %2173 = phi i64 [ %47, %1141 ], [ %2175, %2191 ]
+  %2174 = add nsw i64 %2172, -1
+  %2175 = add i64 %2173, 4
+  %2176 = inttoptr i64 %2173 to ptr
+  %2177 = load i32, ptr %2176, align 4
+  %2178 = zext i32 %2177 to i64
+  %2179 = shl nuw nsw i64 %2178, 2
+  %2180 = add i64 %2179, %1
+  %2181 = inttoptr i64 %2180 to ptr
+  %2182 = load i32, ptr %2181, align 4
+  %2183 = zext i32 %2182 to i64
+  %2184 = load i64, ptr %40, align 8
+  %2185 = shl nsw i64 %2171, 1
+  %2186 = add nsw i64 %2184, %2185
+  %2187 = inttoptr i64 %2186 to ptr
+  %2188 = load i32, ptr %2187, align 4
+  %2189 = and i32 %2188, -2
+  %2190 = icmp eq i32 %2189, 2
+  br i1 %2190, label %1147, label %1156
+2191:
+  %2192 = phi i64 [ %2133, %2127 ], [ %2126, %2123 ], [ %1176, %1173 ], [ %2133, %2136 ], [ %2044, %2139 ], [ %2044, %2041 ], [ 0, %1579 ], [ 0, %1571 ]
+  %2193 = trunc i64 %2192 to i32
+  %2194 = add i64 %2179, %2
+  %2195 = inttoptr i64 %2194 to ptr
+  store i32 %2193, ptr %2195, align 4
+  %2196 = lshr i64 %2192, 32
+  %2197 = icmp sgt i64 %2172, 1
+  br i1 %2197, label %2170, label %2198
+2198:
   store i64 %47, ptr %46, align 8
   ret i64 0
 }
@@ -5091,9 +5094,9 @@ define i64 @index_objects(i64 %0, i64 %1) nounwind {
   br i1 %44, label %139, label %45
 45:
   %46 = phi i64 [ %143, %139 ], [ 0, %34 ]
-  %47 = add i64 %26, 8
-  %48 = shl nuw nsw i64 %42, 2
-  %49 = add nsw i64 %48, %47
+  %47 = shl nuw nsw i64 %42, 2
+  %48 = add i64 %26, 8
+  %49 = add nsw i64 %47, %48
   %50 = icmp sle i64 %49, %1
   %51 = icmp slt i64 %46, %35
   %52 = and i64 %46, 7
@@ -5309,8 +5312,8 @@ define i64 @index_objects(i64 %0, i64 %1) nounwind {
   store atomic i64 %219, ptr %231 release, align 8
   br label %190
 232:
-  %233 = phi i64 [ %199, %196 ], [ %247, %232 ]
-  %234 = phi i64 [ %199, %196 ], [ %242, %232 ]
+  %233 = phi i64 [ %199, %196 ], [ %242, %232 ]
+  %234 = phi i64 [ %199, %196 ], [ %247, %232 ]
   %235 = phi i64 [ 0, %196 ], [ %236, %232 ]
   %236 = add nuw nsw i64 %235, 1
   %237 = shl i64 %235, 3
@@ -5318,12 +5321,12 @@ define i64 @index_objects(i64 %0, i64 %1) nounwind {
   %239 = add i64 %238, %237
   %240 = inttoptr i64 %239 to ptr
   %241 = load atomic i64, ptr %240 acquire, align 8
-  %242 = tail call i64 @llvm.smin.i64(i64 %241, i64 %234)
+  %242 = tail call i64 @llvm.smin.i64(i64 %241, i64 %233)
   %243 = load i64, ptr %12, align 8
   %244 = add i64 %243, %237
   %245 = inttoptr i64 %244 to ptr
   %246 = load atomic i64, ptr %245 acquire, align 8
-  %247 = tail call i64 @llvm.smax.i64(i64 %246, i64 %233)
+  %247 = tail call i64 @llvm.smax.i64(i64 %246, i64 %234)
   %248 = icmp eq i64 %236, 256
   br i1 %248, label %200, label %232
 249:
@@ -5362,9 +5365,9 @@ define i64 @index_objects(i64 %0, i64 %1) nounwind {
 279:
   %280 = phi ptr [ %267, %249 ], [ %276, %270 ]
   store atomic i64 %260, ptr %280 release, align 8
-  %281 = add nuw nsw i64 %48, 7
+  %281 = add nuw nsw i64 %47, 7
   %282 = and i64 %281, 17179869176
-  %283 = add i64 %282, %47
+  %283 = add i64 %282, %48
   %284 = icmp slt i64 %283, %1
   br i1 %284, label %285, label %138
 285:
@@ -5434,19 +5437,19 @@ define i64 @make_subset(i64 %0, i64 %1, i64 %2) nounwind {
 7:
   %8 = add i64 %0, 48
   %9 = inttoptr i64 %8 to ptr
-  %10 = add i64 %0, 32
-  %11 = inttoptr i64 %10 to ptr
-  %12 = load i64, ptr %11, align 8
-  %13 = shl nsw i64 %2, 1
-  %14 = add nsw i64 %12, %13
-  %15 = inttoptr i64 %14 to ptr
-  %16 = load i32, ptr %15, align 4
-  %17 = lshr i32 %16, 1
-  %18 = zext nneg i32 %17 to i64
-  %19 = load i64, ptr %9, align 8
-  %20 = sub nsw i64 %19, %1
-  %21 = shl nuw nsw i64 %18, 2
-  %22 = icmp eq i64 %20, %21
+  %10 = load i64, ptr %9, align 8
+  %11 = sub nsw i64 %10, %1
+  %12 = add i64 %0, 32
+  %13 = inttoptr i64 %12 to ptr
+  %14 = load i64, ptr %13, align 8
+  %15 = shl nsw i64 %2, 1
+  %16 = add nsw i64 %14, %15
+  %17 = inttoptr i64 %16 to ptr
+  %18 = load i32, ptr %17, align 4
+  %19 = lshr i32 %18, 1
+  %20 = zext nneg i32 %19 to i64
+  %21 = shl nuw nsw i64 %20, 2
+  %22 = icmp eq i64 %11, %21
   br i1 %22, label %23, label %24
 23:
   store i64 %1, ptr %9, align 8
@@ -5504,7 +5507,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %40 = and i64 %3, 255
   %41 = icmp eq i64 %40, 10
   %42 = or i1 %39, %41
-  br i1 %42, label %48, label %43
+  br i1 %42, label %70, label %43
 43:
   %44 = add i64 %1, 40
   %45 = inttoptr i64 %44 to ptr
@@ -5513,32 +5516,32 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   store i64 %47, ptr %45, align 8
   br label %29
 48:
-  br i1 %39, label %49, label %51
-49:
-  %50 = ashr i64 %6, 33
+  %49 = ashr i64 %6, 33
   br label %208
-51:
-  %52 = ashr i64 %3, 32
-  %53 = icmp eq i64 %52, 0
-  br i1 %53, label %54, label %208
-54:
-  %55 = add i64 %1, 32
-  %56 = inttoptr i64 %55 to ptr
-  %57 = load i64, ptr %56, align 8
-  %58 = add i64 %57, 200
-  %59 = inttoptr i64 %58 to ptr
-  %60 = load i64, ptr %59, align 8
-  %61 = lshr i64 %3, 8
-  %62 = xor i64 %61, -1
-  %63 = shl nsw i64 %62, 3
-  %64 = add i64 %60, %63
-  %65 = inttoptr i64 %64 to ptr
-  %66 = load i64, ptr %65, align 8
-  %67 = add nsw i64 %66, 40
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i32, ptr %68, align 4
-  %70 = sext i32 %69 to i64
+50:
+  %51 = ashr i64 %3, 32
+  %52 = icmp eq i64 %51, 0
+  br i1 %52, label %53, label %208
+53:
+  %54 = add i64 %1, 32
+  %55 = inttoptr i64 %54 to ptr
+  %56 = load i64, ptr %55, align 8
+  %57 = add i64 %56, 200
+  %58 = inttoptr i64 %57 to ptr
+  %59 = load i64, ptr %58, align 8
+  %60 = lshr i64 %3, 8
+  %61 = xor i64 %60, -1
+  %62 = shl nsw i64 %61, 3
+  %63 = add i64 %59, %62
+  %64 = inttoptr i64 %63 to ptr
+  %65 = load i64, ptr %64, align 8
+  %66 = add nsw i64 %65, 40
+  %67 = inttoptr i64 %66 to ptr
+  %68 = load i32, ptr %67, align 4
+  %69 = sext i32 %68 to i64
   br label %208
+70:
+  br i1 %39, label %48, label %50
 71:
   %72 = add i64 %1, 40
   %73 = inttoptr i64 %72 to ptr
@@ -5609,9 +5612,9 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %131 = inttoptr i64 %130 to ptr
   br label %132
 132:
-  %133 = phi i64 [ %118, %101 ], [ %192, %188 ]
-  %134 = phi i64 [ %122, %101 ], [ %191, %188 ]
-  %135 = inttoptr i64 %134 to ptr
+  %133 = phi i64 [ %122, %101 ], [ %191, %188 ]
+  %134 = phi i64 [ %118, %101 ], [ %192, %188 ]
+  %135 = inttoptr i64 %133 to ptr
   %136 = load atomic i64, ptr %135 acquire, align 8
   %137 = icmp eq i64 %136, 0
   br i1 %137, label %138, label %171
@@ -5684,10 +5687,10 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %187 = icmp eq i8 %186, 0
   br i1 %187, label %193, label %188
 188:
-  %189 = shl nuw nsw i64 %133, 3
+  %189 = shl nuw nsw i64 %134, 3
   %190 = and i64 %189, 24
   %191 = add nsw i64 %172, %190
-  %192 = lshr i64 %133, 2
+  %192 = lshr i64 %134, 2
   br label %132
 193:
   %194 = add i64 %172, 32
@@ -5711,7 +5714,7 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %207 = icmp eq i64 %206, 0
   br i1 %207, label %295, label %29
 208:
-  %209 = phi i64 [ %50, %49 ], [ %70, %54 ], [ %52, %51 ]
+  %209 = phi i64 [ %49, %48 ], [ %69, %53 ], [ %51, %50 ]
   br i1 %33, label %235, label %210
 210:
   %211 = ashr i64 %2, 32
@@ -6399,13 +6402,13 @@ define internal fastcc void @14(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %72 = inttoptr i64 %71 to ptr
   %73 = load i32, ptr %72, align 4
   %74 = zext i32 %73 to i64
-  %75 = and i64 %143, 1
-  %76 = icmp ne i64 %75, 0
+  %75 = and i32 %142, 1
+  %76 = icmp ne i32 %75, 0
   %77 = and i64 %143, 255
   %78 = icmp eq i64 %77, 10
   %79 = or i1 %76, %78
-  %80 = and i64 %143, 2
-  %81 = icmp eq i64 %80, 0
+  %80 = and i32 %142, 2
+  %81 = icmp eq i32 %80, 0
   %82 = select i1 %81, i64 4, i64 255
   %83 = and i64 %82, %143
   %84 = select i1 %79, i64 1, i64 %83
@@ -6550,13 +6553,13 @@ define i64 @is_subset(i64 %0, i64 %1, i64 %2) nounwind {
   %33 = inttoptr i64 %32 to ptr
   %34 = load i32, ptr %33, align 4
   %35 = zext i32 %34 to i64
-  %36 = and i64 %92, 1
-  %37 = icmp ne i64 %36, 0
+  %36 = and i32 %91, 1
+  %37 = icmp ne i32 %36, 0
   %38 = and i64 %92, 255
   %39 = icmp eq i64 %38, 10
   %40 = or i1 %37, %39
-  %41 = and i64 %92, 2
-  %42 = icmp eq i64 %41, 0
+  %41 = and i32 %91, 2
+  %42 = icmp eq i32 %41, 0
   %43 = select i1 %42, i64 4, i64 255
   %44 = and i64 %43, %92
   %45 = select i1 %40, i64 1, i64 %44
@@ -6703,13 +6706,13 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %75 = icmp eq i64 %74, 0
   %76 = add i64 %0, 40
   %77 = inttoptr i64 %76 to ptr
-  br label %176
+  br label %170
 78:
-  %79 = add i64 %188, 4
+  %79 = add i64 %182, 4
   %80 = inttoptr i64 %79 to ptr
   %81 = load i32, ptr %80, align 4
   %82 = zext i32 %81 to i64
-  %83 = icmp eq i64 %179, %82
+  %83 = icmp eq i64 %173, %82
   br i1 %83, label %112, label %84
 84:
   %85 = load i64, ptr %19, align 8
@@ -6745,12 +6748,12 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   %111 = icmp slt i64 %110, %92
   br i1 %111, label %112, label %145
 112:
-  %113 = phi i64 [ %179, %78 ], [ %82, %109 ]
-  %114 = phi i64 [ %178, %78 ], [ %110, %109 ]
+  %113 = phi i64 [ %173, %78 ], [ %82, %109 ]
+  %114 = phi i64 [ %172, %78 ], [ %110, %109 ]
   %115 = icmp sgt i64 %114, -1
   br i1 %115, label %116, label %145
 116:
-  %117 = add nsw i64 %188, 8
+  %117 = add nsw i64 %182, 8
   %118 = shl i64 %114, 2
   %119 = add i64 %117, %118
   %120 = inttoptr i64 %119 to ptr
@@ -6800,18 +6803,18 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   store i64 %153, ptr %41, align 8
   br label %194
 154:
-  %155 = shl i64 %177, 2
+  %155 = shl i64 %171, 2
   %156 = add i64 %155, %55
   %157 = inttoptr i64 %156 to ptr
-  store i32 %185, ptr %157, align 4
+  store i32 %179, ptr %157, align 4
   %158 = icmp eq i64 %3, %122
   %159 = zext i1 %158 to i64
-  %160 = add nuw nsw i64 %177, %159
-  %161 = icmp eq i64 %181, %68
-  br i1 %161, label %162, label %176
+  %160 = add nuw nsw i64 %171, %159
+  %161 = icmp eq i64 %175, %68
+  br i1 %161, label %162, label %170
 162:
   %163 = icmp eq i64 %160, %68
-  br i1 %163, label %164, label %170
+  br i1 %163, label %164, label %185
 164:
   %165 = load i64, ptr %77, align 8
   %166 = icmp eq i64 %165, 0
@@ -6823,39 +6826,39 @@ define i64 @select(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4) nounwind {
   store i64 %169, ptr %41, align 8
   br label %194
 170:
-  %171 = shl nsw i64 %160, 2
-  %172 = add nsw i64 %171, %55
-  store i64 %172, ptr %54, align 8
+  %171 = phi i64 [ 0, %52 ], [ %160, %154 ]
+  %172 = phi i64 [ -1, %52 ], [ %114, %154 ]
+  %173 = phi i64 [ 0, %52 ], [ %113, %154 ]
+  %174 = phi i64 [ 0, %52 ], [ %175, %154 ]
+  %175 = add nuw nsw i64 %174, 1
+  %176 = shl i64 %174, 2
+  %177 = add i64 %66, %176
+  %178 = inttoptr i64 %177 to ptr
+  %179 = load i32, ptr %178, align 4
+  %180 = zext i32 %179 to i64
+  %181 = shl nuw nsw i64 %180, 1
+  %182 = add nsw i64 %181, %21
+  %183 = and i64 %180, 7
+  %184 = icmp eq i64 %183, 4
+  br i1 %184, label %78, label %145
+185:
+  %186 = shl nsw i64 %160, 2
+  %187 = add nsw i64 %186, %55
+  store i64 %187, ptr %54, align 8
   store i64 0, ptr %7, align 8
   call fastcc void @6(ptr %7, i64 %0, i64 %55, i64 0)
-  %173 = load i64, ptr %7, align 8
-  %174 = load i64, ptr %77, align 8
-  %175 = icmp eq i64 %174, 0
-  br i1 %175, label %191, label %194
-176:
-  %177 = phi i64 [ 0, %52 ], [ %160, %154 ]
-  %178 = phi i64 [ -1, %52 ], [ %114, %154 ]
-  %179 = phi i64 [ 0, %52 ], [ %113, %154 ]
-  %180 = phi i64 [ 0, %52 ], [ %181, %154 ]
-  %181 = add nuw nsw i64 %180, 1
-  %182 = shl i64 %180, 2
-  %183 = add i64 %66, %182
-  %184 = inttoptr i64 %183 to ptr
-  %185 = load i32, ptr %184, align 4
-  %186 = zext i32 %185 to i64
-  %187 = shl nuw nsw i64 %186, 1
-  %188 = add nsw i64 %187, %21
-  %189 = and i64 %186, 7
-  %190 = icmp eq i64 %189, 4
-  br i1 %190, label %78, label %145
+  %188 = load i64, ptr %7, align 8
+  %189 = load i64, ptr %77, align 8
+  %190 = icmp eq i64 %189, 0
+  br i1 %190, label %191, label %194
 191:
   store i64 %28, ptr %43, align 8
-  %192 = shl i64 %173, 32
+  %192 = shl i64 %188, 32
   %193 = or i64 %192, %2
   store i64 %193, ptr %41, align 8
   br label %194
 194:
-  %195 = phi i64 [ %1, %167 ], [ %149, %151 ], [ %49, %26 ], [ %1, %17 ], [ %16, %12 ], [ %149, %147 ], [ %1, %164 ], [ %173, %170 ], [ %173, %191 ]
+  %195 = phi i64 [ %1, %167 ], [ %149, %151 ], [ %49, %26 ], [ %1, %17 ], [ %16, %12 ], [ %149, %147 ], [ %1, %164 ], [ %188, %185 ], [ %188, %191 ]
   ret i64 %195
 }
 define i64 @flatten(i64 %0, i64 %1) nounwind {
@@ -7218,7 +7221,7 @@ define internal fastcc void @16(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 13:
   %14 = add i64 %1, 32
   %15 = inttoptr i64 %14 to ptr
-  br label %63
+  br label %55
 16:
   %17 = add i64 %1, 40
   %18 = inttoptr i64 %17 to ptr
@@ -7227,7 +7230,7 @@ define internal fastcc void @16(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   store i64 %20, ptr %18, align 8
   br label %21
 21:
-  %22 = phi i64 [ %64, %16 ], [ %83, %73 ]
+  %22 = phi i64 [ %56, %16 ], [ %75, %65 ]
   %23 = icmp sgt i64 %22, 16777216
   %24 = add i64 %1, 40
   %25 = inttoptr i64 %24 to ptr
@@ -7251,11 +7254,11 @@ define internal fastcc void @16(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %38 = load i64, ptr %37, align 8
   %39 = or i64 %38, 1
   store i64 %39, ptr %37, align 8
-  br label %61
+  br label %53
 40:
   %41 = load i64, ptr %8, align 8
   %42 = icmp slt i64 %22, 1
-  br i1 %42, label %58, label %43
+  br i1 %42, label %50, label %43
 43:
   %44 = phi i64 [ %35, %34 ], [ %41, %40 ]
   %45 = phi i64 [ 1, %34 ], [ %22, %40 ]
@@ -7263,106 +7266,106 @@ define internal fastcc void @16(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %47 = add i64 %1, 32
   %48 = inttoptr i64 %47 to ptr
   %49 = and i64 %10, -4
-  br label %85
+  br label %77
 50:
-  %51 = add nsw i64 %86, %49
-  store i64 %51, ptr %8, align 8
-  store i64 0, ptr %5, align 8
-  call fastcc void @6(ptr %5, i64 %1, i64 %86, i64 %3)
-  %52 = load i64, ptr %5, align 8
-  %53 = load i64, ptr %8, align 8
-  %54 = trunc i64 %52 to i32
-  %55 = inttoptr i64 %53 to ptr
-  store i32 %54, ptr %55, align 4
-  %56 = add nsw i64 %53, 4
-  store i64 %56, ptr %8, align 8
-  %57 = icmp eq i64 %88, %45
-  br i1 %57, label %58, label %85
-58:
-  %59 = phi i64 [ %41, %40 ], [ %44, %50 ]
+  %51 = phi i64 [ %41, %40 ], [ %44, %120 ]
   store i64 0, ptr %6, align 8
-  call fastcc void @6(ptr %6, i64 %1, i64 %59, i64 0)
-  %60 = load i64, ptr %6, align 8
+  call fastcc void @6(ptr %6, i64 %1, i64 %51, i64 0)
+  %52 = load i64, ptr %6, align 8
   store i64 %2, ptr %8, align 8
-  br label %61
-61:
-  %62 = phi i64 [ %60, %58 ], [ 0, %36 ]
-  store i64 %62, ptr %0, align 8
+  br label %53
+53:
+  %54 = phi i64 [ %52, %50 ], [ 0, %36 ]
+  store i64 %54, ptr %0, align 8
   ret void
-63:
-  %64 = phi i64 [ 1, %13 ], [ %83, %73 ]
-  %65 = phi i64 [ 0, %13 ], [ %74, %73 ]
-  %66 = shl i64 %65, 2
-  %67 = add i64 %66, %2
-  %68 = inttoptr i64 %67 to ptr
-  %69 = load i32, ptr %68, align 4
-  %70 = zext i32 %69 to i64
-  %71 = and i64 %70, 7
-  %72 = icmp eq i64 %71, 0
-  br i1 %72, label %73, label %16
-73:
-  %74 = add nuw nsw i64 %65, 1
-  %75 = load i64, ptr %15, align 8
-  %76 = shl nuw nsw i64 %70, 1
-  %77 = add nsw i64 %75, %76
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i32, ptr %78, align 4
-  %80 = lshr i32 %79, 1
-  %81 = zext nneg i32 %80 to i64
-  %82 = mul nuw nsw i64 %64, %81
-  %83 = tail call i64 @llvm.smin.i64(i64 %82, i64 16777217)
-  %84 = icmp eq i64 %74, %11
-  br i1 %84, label %21, label %63
-85:
-  %86 = phi i64 [ %44, %43 ], [ %56, %50 ]
-  %87 = phi i64 [ 0, %43 ], [ %88, %50 ]
-  %88 = add nuw nsw i64 %87, 1
-  br i1 %12, label %50, label %89
-89:
-  %90 = phi i64 [ %93, %125 ], [ %11, %85 ]
-  %91 = phi i64 [ %126, %125 ], [ %87, %85 ]
-  %92 = phi i64 [ %94, %125 ], [ %46, %85 ]
-  %93 = add nsw i64 %90, -1
-  %94 = add nsw i64 %92, -1
-  %95 = shl i64 %93, 2
-  %96 = add i64 %95, %2
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i32, ptr %97, align 4
-  %99 = zext i32 %98 to i64
-  %100 = shl nuw nsw i64 %99, 1
-  %101 = load i64, ptr %48, align 8
-  %102 = add nsw i64 %100, %101
-  %103 = add nsw i64 %102, 8
-  %104 = inttoptr i64 %102 to ptr
-  %105 = load i32, ptr %104, align 4
-  %106 = lshr i32 %105, 1
-  %107 = icmp eq i32 %106, 0
-  br i1 %107, label %120, label %108
-108:
-  %109 = trunc i64 %91 to i32
-  %110 = urem i32 %109, %106
-  %111 = zext nneg i32 %110 to i64
-  %112 = shl nuw nsw i64 %111, 2
-  %113 = add i64 %112, %103
-  %114 = inttoptr i64 %113 to ptr
-  %115 = load i32, ptr %114, align 4
-  %116 = add i64 %95, %86
-  %117 = inttoptr i64 %116 to ptr
-  store i32 %115, ptr %117, align 4
-  %118 = udiv i32 %109, %106
-  %119 = zext i32 %118 to i64
-  br label %125
+55:
+  %56 = phi i64 [ 1, %13 ], [ %75, %65 ]
+  %57 = phi i64 [ 0, %13 ], [ %66, %65 ]
+  %58 = shl i64 %57, 2
+  %59 = add i64 %58, %2
+  %60 = inttoptr i64 %59 to ptr
+  %61 = load i32, ptr %60, align 4
+  %62 = zext i32 %61 to i64
+  %63 = and i64 %62, 7
+  %64 = icmp eq i64 %63, 0
+  br i1 %64, label %65, label %16
+65:
+  %66 = add nuw nsw i64 %57, 1
+  %67 = load i64, ptr %15, align 8
+  %68 = shl nuw nsw i64 %62, 1
+  %69 = add nsw i64 %67, %68
+  %70 = inttoptr i64 %69 to ptr
+  %71 = load i32, ptr %70, align 4
+  %72 = lshr i32 %71, 1
+  %73 = zext nneg i32 %72 to i64
+  %74 = mul nuw nsw i64 %56, %73
+  %75 = tail call i64 @llvm.smin.i64(i64 %74, i64 16777217)
+  %76 = icmp eq i64 %66, %11
+  br i1 %76, label %21, label %55
+77:
+  %78 = phi i64 [ %44, %43 ], [ %126, %120 ]
+  %79 = phi i64 [ 0, %43 ], [ %80, %120 ]
+  %80 = add nuw nsw i64 %79, 1
+  br i1 %12, label %120, label %81
+81:
+  %82 = phi i64 [ %85, %117 ], [ %11, %77 ]
+  %83 = phi i64 [ %118, %117 ], [ %79, %77 ]
+  %84 = phi i64 [ %86, %117 ], [ %46, %77 ]
+  %85 = add nsw i64 %82, -1
+  %86 = add nsw i64 %84, -1
+  %87 = shl i64 %85, 2
+  %88 = add i64 %87, %2
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load i32, ptr %89, align 4
+  %91 = zext i32 %90 to i64
+  %92 = shl nuw nsw i64 %91, 1
+  %93 = load i64, ptr %48, align 8
+  %94 = add nsw i64 %92, %93
+  %95 = add nsw i64 %94, 8
+  %96 = inttoptr i64 %94 to ptr
+  %97 = load i32, ptr %96, align 4
+  %98 = lshr i32 %97, 1
+  %99 = icmp eq i32 %98, 0
+  br i1 %99, label %112, label %100
+100:
+  %101 = trunc i64 %83 to i32
+  %102 = urem i32 %101, %98
+  %103 = zext nneg i32 %102 to i64
+  %104 = shl nuw nsw i64 %103, 2
+  %105 = add i64 %104, %95
+  %106 = inttoptr i64 %105 to ptr
+  %107 = load i32, ptr %106, align 4
+  %108 = add i64 %87, %78
+  %109 = inttoptr i64 %108 to ptr
+  store i32 %107, ptr %109, align 4
+  %110 = udiv i32 %101, %98
+  %111 = zext i32 %110 to i64
+  br label %117
+112:
+  %113 = inttoptr i64 %95 to ptr
+  %114 = load i32, ptr %113, align 4
+  %115 = add i64 %87, %78
+  %116 = inttoptr i64 %115 to ptr
+  store i32 %114, ptr %116, align 4
+  br label %117
+117:
+  %118 = phi i64 [ %111, %100 ], [ 0, %112 ]
+  %119 = icmp sgt i64 %84, 1
+  br i1 %119, label %81, label %120
 120:
-  %121 = inttoptr i64 %103 to ptr
-  %122 = load i32, ptr %121, align 4
-  %123 = add i64 %95, %86
-  %124 = inttoptr i64 %123 to ptr
-  store i32 %122, ptr %124, align 4
-  br label %125
-125:
-  %126 = phi i64 [ %119, %108 ], [ 0, %120 ]
-  %127 = icmp sgt i64 %92, 1
-  br i1 %127, label %89, label %50
+  %121 = add nsw i64 %78, %49
+  store i64 %121, ptr %8, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @6(ptr %5, i64 %1, i64 %78, i64 %3)
+  %122 = load i64, ptr %5, align 8
+  %123 = load i64, ptr %8, align 8
+  %124 = trunc i64 %122 to i32
+  %125 = inttoptr i64 %123 to ptr
+  store i32 %124, ptr %125, align 4
+  %126 = add nsw i64 %123, 4
+  store i64 %126, ptr %8, align 8
+  %127 = icmp eq i64 %80, %45
+  br i1 %127, label %50, label %77
 }
 define i64 @product(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = alloca i64, align 8
@@ -8422,14 +8425,14 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   %25 = lshr i64 %18, 32
   %26 = icmp eq i64 %25, 0
   %27 = or i1 %26, %24
-  br i1 %27, label %28, label %371
+  br i1 %27, label %28, label %370
 28:
   %29 = and i64 %1, 255
   %30 = icmp eq i64 %29, 6
   %31 = and i64 %2, 255
   %32 = icmp eq i64 %31, 6
   %33 = and i1 %30, %32
-  br i1 %33, label %34, label %263
+  br i1 %33, label %34, label %262
 34:
   %35 = add i64 %0, 48
   %36 = inttoptr i64 %35 to ptr
@@ -8438,30 +8441,30 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   %39 = inttoptr i64 %38 to ptr
   %40 = add i64 %0, 40
   %41 = inttoptr i64 %40 to ptr
-  br label %244
+  br label %243
 42:
   %43 = load i64, ptr %41, align 8
   %44 = or i64 %43, 1
   store i64 %44, ptr %41, align 8
-  br label %243
+  br label %242
 45:
   %46 = load i64, ptr %36, align 8
-  %47 = add nuw nsw i64 %261, 7
+  %47 = add nuw nsw i64 %260, 7
   %48 = lshr i64 %47, 3
   %49 = icmp eq i64 %48, 0
   br i1 %49, label %50, label %53
 50:
-  %51 = shl nuw nsw i64 %261, 2
+  %51 = shl nuw nsw i64 %260, 2
   %52 = add nsw i64 %46, %51
   store i64 %52, ptr %36, align 8
-  br label %243
+  br label %242
 53:
   %54 = phi i64 [ %56, %53 ], [ %48, %45 ]
   %55 = phi i64 [ %57, %53 ], [ 0, %45 ]
   %56 = add nsw i64 %54, -1
   %57 = add nuw nsw i64 %55, 8
   %58 = shl nsw i64 %55, 2
-  %59 = add nsw i64 %257, %58
+  %59 = add nsw i64 %256, %58
   %60 = add nsw i64 %58, %46
   %61 = inttoptr i64 %59 to ptr
   %62 = load <8 x i32>, ptr %61, align 4
@@ -8486,7 +8489,7 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   store i64 %37, ptr %36, align 8
   %76 = load i64, ptr %41, align 8
   %77 = icmp eq i64 %76, 0
-  br i1 %77, label %78, label %371
+  br i1 %77, label %78, label %370
 78:
   %79 = load i64, ptr %39, align 8
   %80 = add i64 %79, 208
@@ -8571,8 +8574,8 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
   %154 = icmp slt i64 %75, 1
   br label %155
 155:
-  %156 = phi i64 [ %136, %129 ], [ %239, %235 ]
-  %157 = phi i64 [ %140, %129 ], [ %238, %235 ]
+  %156 = phi i64 [ %136, %129 ], [ %238, %234 ]
+  %157 = phi i64 [ %140, %129 ], [ %237, %234 ]
   %158 = inttoptr i64 %157 to ptr
   %159 = load atomic i64, ptr %158 acquire, align 8
   %160 = icmp eq i64 %159, 0
@@ -8641,221 +8644,218 @@ define i64 @concatenate(i64 %0, i64 %1, i64 %2) nounwind {
 204:
   %205 = load atomic i64, ptr %158 acquire, align 8
   %206 = icmp eq i64 %205, 0
-  br i1 %206, label %240, label %207
+  br i1 %206, label %239, label %207
 207:
   %208 = add i64 %205, 36
   %209 = inttoptr i64 %208 to ptr
   %210 = load i32, ptr %209, align 4
   %211 = zext i32 %210 to i64
   %212 = icmp eq i64 %75, %211
-  br i1 %212, label %213, label %235
-213:
-  %214 = add nsw i64 %205, 40
-  br label %215
-215:
-  %216 = phi i64 [ 0, %213 ], [ %233, %232 ]
-  %217 = shl nsw i64 %216, 2
-  %218 = add nsw i64 %214, %217
-  %219 = add nsw i64 %217, %37
-  %220 = inttoptr i64 %218 to ptr
-  %221 = load <8 x i32>, ptr %220, align 4
-  %222 = inttoptr i64 %219 to ptr
-  %223 = load <8 x i32>, ptr %222, align 4
-  %224 = icmp ne <8 x i32> %221, %223
-  %225 = bitcast <8 x i1> %224 to i8
-  %226 = icmp eq i8 %225, 0
-  br i1 %226, label %232, label %227
-227:
-  %228 = tail call i8 @llvm.cttz.i8(i8 %225, i1 true)
-  %229 = zext nneg i8 %228 to i64
-  %230 = or disjoint i64 %216, %229
-  %231 = icmp slt i64 %230, %75
-  br i1 %231, label %235, label %310
-232:
-  %233 = add nuw nsw i64 %216, 8
-  %234 = icmp slt i64 %233, %75
-  br i1 %234, label %215, label %310
-235:
-  %236 = shl nuw nsw i64 %156, 3
-  %237 = and i64 %236, 24
-  %238 = add nsw i64 %205, %237
-  %239 = lshr i64 %156, 2
+  %213 = add nsw i64 %205, 40
+  br i1 %212, label %214, label %234
+214:
+  %215 = phi i64 [ %232, %231 ], [ 0, %207 ]
+  %216 = shl nsw i64 %215, 2
+  %217 = add nsw i64 %213, %216
+  %218 = add nsw i64 %216, %37
+  %219 = inttoptr i64 %217 to ptr
+  %220 = load <8 x i32>, ptr %219, align 4
+  %221 = inttoptr i64 %218 to ptr
+  %222 = load <8 x i32>, ptr %221, align 4
+  %223 = icmp ne <8 x i32> %220, %222
+  %224 = bitcast <8 x i1> %223 to i8
+  %225 = icmp eq i8 %224, 0
+  br i1 %225, label %231, label %226
+226:
+  %227 = tail call i8 @llvm.cttz.i8(i8 %224, i1 true)
+  %228 = zext nneg i8 %227 to i64
+  %229 = or disjoint i64 %215, %228
+  %230 = icmp slt i64 %229, %75
+  br i1 %230, label %234, label %309
+231:
+  %232 = add nuw nsw i64 %215, 8
+  %233 = icmp slt i64 %232, %75
+  br i1 %233, label %214, label %309
+234:
+  %235 = shl nuw nsw i64 %156, 3
+  %236 = and i64 %235, 24
+  %237 = add nsw i64 %205, %236
+  %238 = lshr i64 %156, 2
   br label %155
-240:
-  %241 = load i64, ptr %41, align 8
-  %242 = or i64 %241, 1
-  store i64 %242, ptr %41, align 8
-  br label %371
+239:
+  %240 = load i64, ptr %41, align 8
+  %241 = or i64 %240, 1
+  store i64 %241, ptr %41, align 8
+  br label %370
+242:
+  br i1 %244, label %243, label %65
 243:
-  br i1 %245, label %244, label %65
-244:
-  %245 = phi i1 [ true, %34 ], [ false, %243 ]
-  %246 = phi i64 [ %1, %34 ], [ %2, %243 ]
-  %247 = ashr i64 %246, 8
-  %248 = xor i64 %247, -1
-  %249 = shl nsw i64 %248, 3
-  %250 = load i64, ptr %39, align 8
-  %251 = add i64 %250, 208
-  %252 = inttoptr i64 %251 to ptr
-  %253 = load i64, ptr %252, align 8
-  %254 = add i64 %253, %249
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i64, ptr %255, align 8
-  %257 = add nsw i64 %256, 40
-  %258 = add i64 %256, 36
-  %259 = inttoptr i64 %258 to ptr
-  %260 = load i32, ptr %259, align 4
-  %261 = zext i32 %260 to i64
-  %262 = icmp ugt i32 %260, 16777216
-  br i1 %262, label %42, label %45
-263:
-  %264 = and i64 %1, 7
-  %265 = icmp eq i64 %264, 4
-  br i1 %265, label %266, label %286
-266:
-  %267 = add i64 %0, 32
-  %268 = inttoptr i64 %267 to ptr
-  %269 = load i64, ptr %268, align 8
-  %270 = shl nsw i64 %1, 1
-  %271 = add nsw i64 %269, %270
-  %272 = inttoptr i64 %271 to ptr
-  %273 = load i32, ptr %272, align 4
-  %274 = and i32 %273, 1
-  %275 = icmp ne i32 %274, 0
-  %276 = and i64 %2, 7
-  %277 = icmp eq i64 %276, 4
-  %278 = and i1 %277, %275
-  br i1 %278, label %279, label %286
-279:
-  %280 = shl nsw i64 %2, 1
-  %281 = add nsw i64 %269, %280
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load i32, ptr %282, align 4
-  %284 = and i32 %283, 1
-  %285 = icmp eq i32 %284, 0
-  br i1 %285, label %286, label %291
-286:
-  %287 = add i64 %0, 40
-  %288 = inttoptr i64 %287 to ptr
-  %289 = load i64, ptr %288, align 8
-  %290 = or i64 %289, 1
-  store i64 %290, ptr %288, align 8
-  br label %371
-291:
-  %292 = lshr i32 %273, 1
-  %293 = lshr i32 %283, 1
-  %294 = add nuw i32 %293, %292
-  %295 = icmp ugt i32 %294, 16777216
-  br i1 %295, label %296, label %301
-296:
-  %297 = add i64 %0, 40
-  %298 = inttoptr i64 %297 to ptr
-  %299 = load i64, ptr %298, align 8
-  %300 = or i64 %299, 1
-  store i64 %300, ptr %298, align 8
-  br label %371
-301:
-  %302 = add i64 %0, 48
-  %303 = inttoptr i64 %302 to ptr
-  %304 = load i64, ptr %303, align 8
-  %305 = add nsw i64 %271, 8
-  %306 = zext nneg i32 %292 to i64
-  %307 = add nuw nsw i64 %306, 7
-  %308 = lshr i64 %307, 3
-  %309 = icmp eq i64 %308, 0
-  br i1 %309, label %322, label %335
-310:
-  %311 = add i64 %205, 32
-  %312 = inttoptr i64 %311 to ptr
-  %313 = load i32, ptr %312, align 4
-  %314 = zext i32 %313 to i64
-  %315 = shl nuw nsw i64 %314, 8
-  %316 = or disjoint i64 %315, 6
-  %317 = load i64, ptr %41, align 8
-  %318 = icmp eq i64 %317, 0
-  br i1 %318, label %319, label %371
-319:
+  %244 = phi i1 [ true, %34 ], [ false, %242 ]
+  %245 = phi i64 [ %1, %34 ], [ %2, %242 ]
+  %246 = ashr i64 %245, 8
+  %247 = xor i64 %246, -1
+  %248 = shl nsw i64 %247, 3
+  %249 = load i64, ptr %39, align 8
+  %250 = add i64 %249, 208
+  %251 = inttoptr i64 %250 to ptr
+  %252 = load i64, ptr %251, align 8
+  %253 = add i64 %252, %248
+  %254 = inttoptr i64 %253 to ptr
+  %255 = load i64, ptr %254, align 8
+  %256 = add nsw i64 %255, 40
+  %257 = add i64 %255, 36
+  %258 = inttoptr i64 %257 to ptr
+  %259 = load i32, ptr %258, align 4
+  %260 = zext i32 %259 to i64
+  %261 = icmp ugt i32 %259, 16777216
+  br i1 %261, label %42, label %45
+262:
+  %263 = and i64 %1, 7
+  %264 = icmp eq i64 %263, 4
+  br i1 %264, label %265, label %285
+265:
+  %266 = add i64 %0, 32
+  %267 = inttoptr i64 %266 to ptr
+  %268 = load i64, ptr %267, align 8
+  %269 = shl nsw i64 %1, 1
+  %270 = add nsw i64 %268, %269
+  %271 = inttoptr i64 %270 to ptr
+  %272 = load i32, ptr %271, align 4
+  %273 = and i32 %272, 1
+  %274 = icmp ne i32 %273, 0
+  %275 = and i64 %2, 7
+  %276 = icmp eq i64 %275, 4
+  %277 = and i1 %276, %274
+  br i1 %277, label %278, label %285
+278:
+  %279 = shl nsw i64 %2, 1
+  %280 = add nsw i64 %268, %279
+  %281 = inttoptr i64 %280 to ptr
+  %282 = load i32, ptr %281, align 4
+  %283 = and i32 %282, 1
+  %284 = icmp eq i32 %283, 0
+  br i1 %284, label %285, label %290
+285:
+  %286 = add i64 %0, 40
+  %287 = inttoptr i64 %286 to ptr
+  %288 = load i64, ptr %287, align 8
+  %289 = or i64 %288, 1
+  store i64 %289, ptr %287, align 8
+  br label %370
+290:
+  %291 = lshr i32 %272, 1
+  %292 = lshr i32 %282, 1
+  %293 = add nuw i32 %292, %291
+  %294 = icmp ugt i32 %293, 16777216
+  br i1 %294, label %295, label %300
+295:
+  %296 = add i64 %0, 40
+  %297 = inttoptr i64 %296 to ptr
+  %298 = load i64, ptr %297, align 8
+  %299 = or i64 %298, 1
+  store i64 %299, ptr %297, align 8
+  br label %370
+300:
+  %301 = add i64 %0, 48
+  %302 = inttoptr i64 %301 to ptr
+  %303 = load i64, ptr %302, align 8
+  %304 = add nsw i64 %270, 8
+  %305 = zext nneg i32 %291 to i64
+  %306 = add nuw nsw i64 %305, 7
+  %307 = lshr i64 %306, 3
+  %308 = icmp eq i64 %307, 0
+  br i1 %308, label %321, label %334
+309:
+  %310 = add i64 %205, 32
+  %311 = inttoptr i64 %310 to ptr
+  %312 = load i32, ptr %311, align 4
+  %313 = zext i32 %312 to i64
+  %314 = shl nuw nsw i64 %313, 8
+  %315 = or disjoint i64 %314, 6
+  %316 = load i64, ptr %41, align 8
+  %317 = icmp eq i64 %316, 0
+  br i1 %317, label %318, label %370
+318:
   store i64 %6, ptr %19, align 8
-  %320 = shl i64 %316, 32
-  %321 = or disjoint i64 %320, 46
-  store i64 %321, ptr %17, align 8
-  br label %371
-322:
-  %323 = shl nuw nsw i64 %306, 2
-  %324 = add nsw i64 %304, %323
-  store i64 %324, ptr %303, align 8
-  %325 = load i64, ptr %268, align 8
-  %326 = add nsw i64 %325, %280
-  %327 = add nsw i64 %326, 8
-  %328 = inttoptr i64 %326 to ptr
-  %329 = load i32, ptr %328, align 4
-  %330 = lshr i32 %329, 1
-  %331 = zext nneg i32 %330 to i64
-  %332 = add nuw nsw i64 %331, 7
-  %333 = lshr i64 %332, 3
-  %334 = icmp eq i64 %333, 0
-  br i1 %334, label %347, label %356
-335:
-  %336 = phi i64 [ %338, %335 ], [ %308, %301 ]
-  %337 = phi i64 [ %339, %335 ], [ 0, %301 ]
-  %338 = add nsw i64 %336, -1
-  %339 = add nuw nsw i64 %337, 8
-  %340 = shl nsw i64 %337, 2
-  %341 = add nsw i64 %305, %340
-  %342 = add nsw i64 %340, %304
-  %343 = inttoptr i64 %341 to ptr
-  %344 = load <8 x i32>, ptr %343, align 4
-  %345 = inttoptr i64 %342 to ptr
-  store <8 x i32> %344, ptr %345, align 4
-  %346 = icmp samesign ugt i64 %336, 1
-  br i1 %346, label %335, label %322
-347:
-  %348 = add nuw nsw i64 %331, %306
-  %349 = shl nuw nsw i64 %348, 2
-  %350 = add i64 %349, %304
-  store i64 %350, ptr %303, align 8
-  call fastcc void @17(ptr %4, i64 %0, i64 %304)
-  %351 = load i64, ptr %4, align 8
-  %352 = add i64 %0, 40
-  %353 = inttoptr i64 %352 to ptr
-  %354 = load i64, ptr %353, align 8
-  %355 = icmp eq i64 %354, 0
-  br i1 %355, label %368, label %371
-356:
-  %357 = phi i64 [ %360, %356 ], [ 0, %322 ]
-  %358 = phi i64 [ %359, %356 ], [ %333, %322 ]
-  %359 = add nsw i64 %358, -1
-  %360 = add nuw nsw i64 %357, 8
-  %361 = shl nsw i64 %357, 2
-  %362 = add nsw i64 %327, %361
-  %363 = add nsw i64 %361, %324
-  %364 = inttoptr i64 %362 to ptr
-  %365 = load <8 x i32>, ptr %364, align 4
-  %366 = inttoptr i64 %363 to ptr
-  store <8 x i32> %365, ptr %366, align 4
-  %367 = icmp samesign ugt i64 %358, 1
-  br i1 %367, label %356, label %347
-368:
+  %319 = shl i64 %315, 32
+  %320 = or disjoint i64 %319, 46
+  store i64 %320, ptr %17, align 8
+  br label %370
+321:
+  %322 = shl nuw nsw i64 %305, 2
+  %323 = add nsw i64 %303, %322
+  store i64 %323, ptr %302, align 8
+  %324 = load i64, ptr %267, align 8
+  %325 = add nsw i64 %324, %279
+  %326 = add nsw i64 %325, 8
+  %327 = inttoptr i64 %325 to ptr
+  %328 = load i32, ptr %327, align 4
+  %329 = lshr i32 %328, 1
+  %330 = zext nneg i32 %329 to i64
+  %331 = add nuw nsw i64 %330, 7
+  %332 = lshr i64 %331, 3
+  %333 = icmp eq i64 %332, 0
+  br i1 %333, label %346, label %355
+334:
+  %335 = phi i64 [ %337, %334 ], [ %307, %300 ]
+  %336 = phi i64 [ %338, %334 ], [ 0, %300 ]
+  %337 = add nsw i64 %335, -1
+  %338 = add nuw nsw i64 %336, 8
+  %339 = shl nsw i64 %336, 2
+  %340 = add nsw i64 %304, %339
+  %341 = add nsw i64 %339, %303
+  %342 = inttoptr i64 %340 to ptr
+  %343 = load <8 x i32>, ptr %342, align 4
+  %344 = inttoptr i64 %341 to ptr
+  store <8 x i32> %343, ptr %344, align 4
+  %345 = icmp samesign ugt i64 %335, 1
+  br i1 %345, label %334, label %321
+346:
+  %347 = add nuw nsw i64 %330, %305
+  %348 = shl nuw nsw i64 %347, 2
+  %349 = add i64 %348, %303
+  store i64 %349, ptr %302, align 8
+  call fastcc void @17(ptr %4, i64 %0, i64 %303)
+  %350 = load i64, ptr %4, align 8
+  %351 = add i64 %0, 40
+  %352 = inttoptr i64 %351 to ptr
+  %353 = load i64, ptr %352, align 8
+  %354 = icmp eq i64 %353, 0
+  br i1 %354, label %367, label %370
+355:
+  %356 = phi i64 [ %359, %355 ], [ 0, %321 ]
+  %357 = phi i64 [ %358, %355 ], [ %332, %321 ]
+  %358 = add nsw i64 %357, -1
+  %359 = add nuw nsw i64 %356, 8
+  %360 = shl nsw i64 %356, 2
+  %361 = add nsw i64 %326, %360
+  %362 = add nsw i64 %360, %323
+  %363 = inttoptr i64 %361 to ptr
+  %364 = load <8 x i32>, ptr %363, align 4
+  %365 = inttoptr i64 %362 to ptr
+  store <8 x i32> %364, ptr %365, align 4
+  %366 = icmp samesign ugt i64 %357, 1
+  br i1 %366, label %355, label %346
+367:
   store i64 %6, ptr %19, align 8
-  %369 = shl i64 %351, 32
-  %370 = or disjoint i64 %369, 46
-  store i64 %370, ptr %17, align 8
-  br label %371
-371:
-  %372 = phi i64 [ 0, %72 ], [ 0, %296 ], [ 0, %286 ], [ %25, %3 ], [ %316, %319 ], [ %316, %310 ], [ 0, %240 ], [ %351, %347 ], [ %351, %368 ]
-  ret i64 %372
+  %368 = shl i64 %350, 32
+  %369 = or disjoint i64 %368, 46
+  store i64 %369, ptr %17, align 8
+  br label %370
+370:
+  %371 = phi i64 [ 0, %72 ], [ 0, %295 ], [ 0, %285 ], [ %25, %3 ], [ %315, %318 ], [ %315, %309 ], [ 0, %239 ], [ %350, %346 ], [ %350, %367 ]
+  ret i64 %371
 }
 define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %5 = alloca i64, align 8
   %6 = alloca i64, align 8
   %7 = and i64 %2, 1
   %8 = and i64 %7, %3
-  %9 = icmp eq i64 %8, 0
-  br i1 %9, label %266, label %10
-10:
-  %11 = and i64 %1, 255
-  %12 = icmp eq i64 %11, 6
-  br i1 %12, label %13, label %263
+  %9 = icmp ne i64 %8, 0
+  %10 = and i64 %1, 255
+  %11 = icmp eq i64 %10, 6
+  %12 = select i1 %9, i1 %11, i1 false
+  br i1 %12, label %13, label %262
 13:
   %14 = shl i64 %2, 32
   %15 = ashr i64 %14, 33
@@ -8877,7 +8877,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %31 = inttoptr i64 %30 to ptr
   %32 = load i64, ptr %31, align 8
   %33 = icmp sgt i64 %15, %17
-  br i1 %33, label %74, label %34
+  br i1 %33, label %57, label %34
 34:
   %35 = add i64 %29, 36
   %36 = inttoptr i64 %35 to ptr
@@ -8900,265 +8900,264 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %50 = add nuw nsw i64 %49, 8
   %51 = lshr i64 %50, 3
   %52 = icmp eq i64 %51, 0
-  br i1 %52, label %57, label %53
+  br i1 %52, label %245, label %53
 53:
   %54 = shl nuw nsw i64 %15, 2
   %55 = add nuw nsw i64 %54, 36
   %56 = add i64 %55, %29
-  br label %62
+  br label %250
 57:
-  %58 = shl nsw i64 %49, 2
-  %59 = add nsw i64 %58, 4
-  %60 = add nsw i64 %59, %32
-  store i64 %60, ptr %31, align 8
-  %61 = load i64, ptr %19, align 8
-  br label %74
-62:
-  %63 = phi i64 [ %51, %53 ], [ %65, %62 ]
-  %64 = phi i64 [ 0, %53 ], [ %66, %62 ]
-  %65 = add nsw i64 %63, -1
-  %66 = add nuw i64 %64, 8
-  %67 = shl nsw i64 %64, 2
-  %68 = add nsw i64 %56, %67
-  %69 = add nsw i64 %67, %32
-  %70 = inttoptr i64 %68 to ptr
-  %71 = load <8 x i32>, ptr %70, align 4
-  %72 = inttoptr i64 %69 to ptr
-  store <8 x i32> %71, ptr %72, align 4
-  %73 = icmp samesign ugt i64 %63, 1
-  br i1 %73, label %62, label %57
-74:
-  %75 = phi i64 [ %60, %57 ], [ %32, %13 ]
-  %76 = phi i64 [ %61, %57 ], [ %20, %13 ]
-  %77 = add i64 %76, 192
-  %78 = inttoptr i64 %77 to ptr
-  %79 = load i64, ptr %78, align 8
-  %80 = icmp eq i64 %79, 0
-  br i1 %80, label %81, label %83
-81:
-  store i64 1, ptr %78, align 8
-  %82 = load i64, ptr %31, align 8
-  br label %83
-83:
-  %84 = phi i64 [ %82, %81 ], [ %75, %74 ]
-  %85 = sub nsw i64 %84, %32
-  %86 = ashr i64 %85, 2
+  %58 = phi i64 [ %248, %245 ], [ %32, %13 ]
+  %59 = phi i64 [ %249, %245 ], [ %20, %13 ]
+  %60 = add i64 %59, 192
+  %61 = inttoptr i64 %60 to ptr
+  %62 = load i64, ptr %61, align 8
+  %63 = icmp eq i64 %62, 0
+  br i1 %63, label %64, label %66
+64:
+  store i64 1, ptr %61, align 8
+  %65 = load i64, ptr %31, align 8
+  br label %66
+66:
+  %67 = phi i64 [ %65, %64 ], [ %58, %57 ]
+  %68 = sub nsw i64 %67, %32
+  %69 = ashr i64 %68, 2
   store i64 %32, ptr %31, align 8
-  %87 = add i64 %0, 40
-  %88 = inttoptr i64 %87 to ptr
-  %89 = load i64, ptr %88, align 8
-  %90 = icmp eq i64 %89, 0
-  br i1 %90, label %91, label %375
-91:
-  %92 = load i64, ptr %19, align 8
-  %93 = add i64 %92, 208
+  %70 = add i64 %0, 40
+  %71 = inttoptr i64 %70 to ptr
+  %72 = load i64, ptr %71, align 8
+  %73 = icmp eq i64 %72, 0
+  br i1 %73, label %74, label %375
+74:
+  %75 = load i64, ptr %19, align 8
+  %76 = add i64 %75, 208
+  %77 = inttoptr i64 %76 to ptr
+  %78 = load i64, ptr %77, align 8
+  %79 = shl i64 %69, 32
+  %80 = xor i64 %79, -7046029254386353131
+  %81 = icmp sgt i64 %69, 3
+  br i1 %81, label %82, label %105
+82:
+  %83 = add i64 %32, 8
+  %84 = add nsw i64 %69, -8
+  br label %85
+85:
+  %86 = phi i64 [ %102, %85 ], [ %80, %82 ]
+  %87 = phi i64 [ %103, %85 ], [ 0, %82 ]
+  %88 = shl i64 %87, 2
+  %89 = add i64 %88, %32
+  %90 = inttoptr i64 %89 to ptr
+  %91 = load i64, ptr %90, align 4
+  %92 = xor i64 %91, -6884282663029611473
+  %93 = add i64 %83, %88
   %94 = inttoptr i64 %93 to ptr
-  %95 = load i64, ptr %94, align 8
-  %96 = shl i64 %86, 32
-  %97 = xor i64 %96, -7046029254386353131
-  %98 = icmp sgt i64 %86, 3
-  br i1 %98, label %99, label %122
-99:
-  %100 = add i64 %32, 8
-  %101 = add nsw i64 %86, -8
-  br label %102
-102:
-  %103 = phi i64 [ %119, %102 ], [ %97, %99 ]
-  %104 = phi i64 [ %120, %102 ], [ 0, %99 ]
-  %105 = shl i64 %104, 2
-  %106 = add i64 %105, %32
-  %107 = inttoptr i64 %106 to ptr
-  %108 = load i64, ptr %107, align 4
-  %109 = xor i64 %108, -6884282663029611473
-  %110 = add i64 %100, %105
-  %111 = inttoptr i64 %110 to ptr
-  %112 = load i64, ptr %111, align 4
-  %113 = xor i64 %112, %103
-  %114 = zext i64 %109 to i128
-  %115 = zext i64 %113 to i128
-  %116 = mul nuw i128 %115, %114
-  %117 = lshr i128 %116, 64
-  %118 = xor i128 %117, %116
-  %119 = trunc i128 %118 to i64
-  %120 = add nuw nsw i64 %104, 4
-  %121 = icmp sgt i64 %104, %101
-  br i1 %121, label %122, label %102
-122:
-  %123 = phi i64 [ %97, %91 ], [ %119, %102 ]
-  %124 = phi i64 [ 0, %91 ], [ %120, %102 ]
-  %125 = icmp slt i64 %124, %86
-  br i1 %125, label %126, label %142
-126:
-  %127 = phi i64 [ %139, %126 ], [ %123, %122 ]
-  %128 = phi i64 [ %140, %126 ], [ %124, %122 ]
-  %129 = shl i64 %128, 2
-  %130 = add i64 %129, %32
-  %131 = inttoptr i64 %130 to ptr
-  %132 = load i32, ptr %131, align 4
-  %133 = zext i32 %132 to i64
-  %134 = xor i64 %127, %133
-  %135 = zext i64 %134 to i128
-  %136 = mul nuw i128 %135, 15485907386658061715
-  %137 = lshr i128 %136, 64
-  %138 = xor i128 %137, %136
-  %139 = trunc i128 %138 to i64
-  %140 = add nuw nsw i64 %128, 1
-  %141 = icmp eq i64 %140, %86
-  br i1 %141, label %142, label %126
-142:
-  %143 = phi i64 [ %123, %122 ], [ %139, %126 ]
-  %144 = zext i64 %143 to i128
-  %145 = mul nuw i128 %144, 15485907386658061715
-  %146 = lshr i128 %145, 64
-  %147 = xor i128 %146, %145
-  %148 = trunc i128 %147 to i64
-  %149 = and i64 %148, 4294967295
-  %150 = lshr i64 %148, 13
-  %151 = and i64 %150, 524280
-  %152 = add i64 %95, 64
-  %153 = add i64 %152, %151
-  %154 = add i64 %95, 32
-  %155 = inttoptr i64 %154 to ptr
-  %156 = add i64 %95, 8
-  %157 = inttoptr i64 %156 to ptr
-  %158 = inttoptr i64 %95 to ptr
-  %159 = and i64 %85, -4
-  %160 = add i64 %159, 47
-  %161 = and i64 %160, -8
-  %162 = add i64 %95, 16
-  %163 = inttoptr i64 %162 to ptr
-  %164 = add i64 %95, 24
-  %165 = inttoptr i64 %164 to ptr
-  %166 = trunc i64 %86 to i32
-  %167 = icmp slt i64 %86, 1
-  br label %168
-168:
-  %169 = phi i64 [ %149, %142 ], [ %252, %248 ]
-  %170 = phi i64 [ %153, %142 ], [ %251, %248 ]
-  %171 = inttoptr i64 %170 to ptr
-  %172 = load atomic i64, ptr %171 acquire, align 8
-  %173 = icmp eq i64 %172, 0
-  br i1 %173, label %174, label %217
-174:
-  %175 = cmpxchg ptr %155, i64 0, i64 1 acq_rel acquire, align 8
-  %176 = extractvalue { i64, i1 } %175, 1
-  br i1 %176, label %180, label %177
-177:
-  %178 = cmpxchg ptr %155, i64 0, i64 1 acq_rel acquire, align 8
-  %179 = extractvalue { i64, i1 } %178, 1
-  br i1 %179, label %180, label %177
-180:
-  %181 = load i64, ptr %157, align 8
-  %182 = load i64, ptr %158, align 8
-  %183 = add nsw i64 %181, %161
-  %184 = load i64, ptr %163, align 8
-  %185 = icmp sgt i64 %183, %184
-  br i1 %185, label %206, label %186
-186:
-  %187 = load i64, ptr %165, align 8
-  %188 = icmp slt i64 %182, %187
-  br i1 %188, label %189, label %206
+  %95 = load i64, ptr %94, align 4
+  %96 = xor i64 %95, %86
+  %97 = zext i64 %92 to i128
+  %98 = zext i64 %96 to i128
+  %99 = mul nuw i128 %98, %97
+  %100 = lshr i128 %99, 64
+  %101 = xor i128 %100, %99
+  %102 = trunc i128 %101 to i64
+  %103 = add nuw nsw i64 %87, 4
+  %104 = icmp sgt i64 %87, %84
+  br i1 %104, label %105, label %85
+105:
+  %106 = phi i64 [ %80, %74 ], [ %102, %85 ]
+  %107 = phi i64 [ 0, %74 ], [ %103, %85 ]
+  %108 = icmp slt i64 %107, %69
+  br i1 %108, label %109, label %125
+109:
+  %110 = phi i64 [ %122, %109 ], [ %106, %105 ]
+  %111 = phi i64 [ %123, %109 ], [ %107, %105 ]
+  %112 = shl i64 %111, 2
+  %113 = add i64 %112, %32
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i32, ptr %114, align 4
+  %116 = zext i32 %115 to i64
+  %117 = xor i64 %110, %116
+  %118 = zext i64 %117 to i128
+  %119 = mul nuw i128 %118, 15485907386658061715
+  %120 = lshr i128 %119, 64
+  %121 = xor i128 %120, %119
+  %122 = trunc i128 %121 to i64
+  %123 = add nuw nsw i64 %111, 1
+  %124 = icmp eq i64 %123, %69
+  br i1 %124, label %125, label %109
+125:
+  %126 = phi i64 [ %106, %105 ], [ %122, %109 ]
+  %127 = zext i64 %126 to i128
+  %128 = mul nuw i128 %127, 15485907386658061715
+  %129 = lshr i128 %128, 64
+  %130 = xor i128 %129, %128
+  %131 = trunc i128 %130 to i64
+  %132 = and i64 %131, 4294967295
+  %133 = lshr i64 %131, 13
+  %134 = and i64 %133, 524280
+  %135 = add i64 %78, 64
+  %136 = add i64 %135, %134
+  %137 = add i64 %78, 32
+  %138 = inttoptr i64 %137 to ptr
+  %139 = add i64 %78, 8
+  %140 = inttoptr i64 %139 to ptr
+  %141 = inttoptr i64 %78 to ptr
+  %142 = and i64 %68, -4
+  %143 = add i64 %142, 47
+  %144 = and i64 %143, -8
+  %145 = add i64 %78, 16
+  %146 = inttoptr i64 %145 to ptr
+  %147 = add i64 %78, 24
+  %148 = inttoptr i64 %147 to ptr
+  %149 = trunc i64 %69 to i32
+  %150 = icmp slt i64 %69, 1
+  br label %151
+151:
+  %152 = phi i64 [ %132, %125 ], [ %234, %230 ]
+  %153 = phi i64 [ %136, %125 ], [ %233, %230 ]
+  %154 = inttoptr i64 %153 to ptr
+  %155 = load atomic i64, ptr %154 acquire, align 8
+  %156 = icmp eq i64 %155, 0
+  br i1 %156, label %157, label %200
+157:
+  %158 = cmpxchg ptr %138, i64 0, i64 1 acq_rel acquire, align 8
+  %159 = extractvalue { i64, i1 } %158, 1
+  br i1 %159, label %163, label %160
+160:
+  %161 = cmpxchg ptr %138, i64 0, i64 1 acq_rel acquire, align 8
+  %162 = extractvalue { i64, i1 } %161, 1
+  br i1 %162, label %163, label %160
+163:
+  %164 = load i64, ptr %140, align 8
+  %165 = load i64, ptr %141, align 8
+  %166 = add nsw i64 %164, %144
+  %167 = load i64, ptr %146, align 8
+  %168 = icmp sgt i64 %166, %167
+  br i1 %168, label %189, label %169
+169:
+  %170 = load i64, ptr %148, align 8
+  %171 = icmp slt i64 %165, %170
+  br i1 %171, label %172, label %189
+172:
+  %173 = load i64, ptr %154, align 8
+  %174 = icmp eq i64 %173, 0
+  br i1 %174, label %175, label %189
+175:
+  %176 = trunc i64 %165 to i32
+  %177 = add i64 %164, 32
+  %178 = inttoptr i64 %177 to ptr
+  store i32 %176, ptr %178, align 4
+  %179 = add i64 %164, 36
+  %180 = inttoptr i64 %179 to ptr
+  store i32 %149, ptr %180, align 4
+  br i1 %150, label %183, label %181
+181:
+  %182 = add i64 %164, 40
+  br label %190
+183:
+  %184 = xor i64 %165, -1
+  %185 = shl i64 %184, 3
+  %186 = add i64 %185, %78
+  %187 = inttoptr i64 %186 to ptr
+  store i64 %164, ptr %187, align 8
+  store i64 %166, ptr %140, align 8
+  %188 = add nsw i64 %165, 1
+  store atomic i64 %188, ptr %141 release, align 8
+  store atomic i64 %164, ptr %154 release, align 8
+  br label %189
 189:
-  %190 = load i64, ptr %171, align 8
-  %191 = icmp eq i64 %190, 0
-  br i1 %191, label %192, label %206
-192:
-  %193 = trunc i64 %182 to i32
-  %194 = add i64 %181, 32
+  store atomic i64 0, ptr %138 release, align 8
+  br label %200
+190:
+  %191 = phi i64 [ 0, %181 ], [ %192, %190 ]
+  %192 = add nuw nsw i64 %191, 1
+  %193 = shl i64 %191, 2
+  %194 = add i64 %193, %32
   %195 = inttoptr i64 %194 to ptr
-  store i32 %193, ptr %195, align 4
-  %196 = add i64 %181, 36
-  %197 = inttoptr i64 %196 to ptr
-  store i32 %166, ptr %197, align 4
-  br i1 %167, label %200, label %198
-198:
-  %199 = add i64 %181, 40
-  br label %207
+  %196 = load i32, ptr %195, align 4
+  %197 = add i64 %182, %193
+  %198 = inttoptr i64 %197 to ptr
+  store i32 %196, ptr %198, align 4
+  %199 = icmp eq i64 %69, %192
+  br i1 %199, label %183, label %190
 200:
-  %201 = xor i64 %182, -1
-  %202 = shl i64 %201, 3
-  %203 = add i64 %202, %95
-  %204 = inttoptr i64 %203 to ptr
-  store i64 %181, ptr %204, align 8
-  store i64 %183, ptr %157, align 8
-  %205 = add nsw i64 %182, 1
-  store atomic i64 %205, ptr %158 release, align 8
-  store atomic i64 %181, ptr %171 release, align 8
-  br label %206
-206:
-  store atomic i64 0, ptr %155 release, align 8
-  br label %217
-207:
-  %208 = phi i64 [ 0, %198 ], [ %209, %207 ]
-  %209 = add nuw nsw i64 %208, 1
-  %210 = shl i64 %208, 2
-  %211 = add i64 %210, %32
-  %212 = inttoptr i64 %211 to ptr
-  %213 = load i32, ptr %212, align 4
-  %214 = add i64 %199, %210
-  %215 = inttoptr i64 %214 to ptr
-  store i32 %213, ptr %215, align 4
-  %216 = icmp eq i64 %86, %209
-  br i1 %216, label %200, label %207
-217:
-  %218 = load atomic i64, ptr %171 acquire, align 8
-  %219 = icmp eq i64 %218, 0
-  br i1 %219, label %260, label %220
-220:
-  %221 = add i64 %218, 36
-  %222 = inttoptr i64 %221 to ptr
-  %223 = load i32, ptr %222, align 4
-  %224 = zext i32 %223 to i64
-  %225 = icmp eq i64 %86, %224
-  br i1 %225, label %226, label %248
-226:
-  %227 = add nsw i64 %218, 40
-  br label %228
-228:
-  %229 = phi i64 [ 0, %226 ], [ %246, %245 ]
-  %230 = shl nsw i64 %229, 2
-  %231 = add nsw i64 %227, %230
-  %232 = add nsw i64 %230, %32
-  %233 = inttoptr i64 %231 to ptr
-  %234 = load <8 x i32>, ptr %233, align 4
-  %235 = inttoptr i64 %232 to ptr
-  %236 = load <8 x i32>, ptr %235, align 4
-  %237 = icmp ne <8 x i32> %234, %236
-  %238 = bitcast <8 x i1> %237 to i8
-  %239 = icmp eq i8 %238, 0
-  br i1 %239, label %245, label %240
-240:
-  %241 = tail call i8 @llvm.cttz.i8(i8 %238, i1 true)
-  %242 = zext nneg i8 %241 to i64
-  %243 = or disjoint i64 %229, %242
-  %244 = icmp slt i64 %243, %86
-  br i1 %244, label %248, label %253
+  %201 = load atomic i64, ptr %154 acquire, align 8
+  %202 = icmp eq i64 %201, 0
+  br i1 %202, label %242, label %203
+203:
+  %204 = add i64 %201, 36
+  %205 = inttoptr i64 %204 to ptr
+  %206 = load i32, ptr %205, align 4
+  %207 = zext i32 %206 to i64
+  %208 = icmp eq i64 %69, %207
+  %209 = add nsw i64 %201, 40
+  br i1 %208, label %210, label %230
+210:
+  %211 = phi i64 [ %228, %227 ], [ 0, %203 ]
+  %212 = shl nsw i64 %211, 2
+  %213 = add nsw i64 %209, %212
+  %214 = add nsw i64 %212, %32
+  %215 = inttoptr i64 %213 to ptr
+  %216 = load <8 x i32>, ptr %215, align 4
+  %217 = inttoptr i64 %214 to ptr
+  %218 = load <8 x i32>, ptr %217, align 4
+  %219 = icmp ne <8 x i32> %216, %218
+  %220 = bitcast <8 x i1> %219 to i8
+  %221 = icmp eq i8 %220, 0
+  br i1 %221, label %227, label %222
+222:
+  %223 = tail call i8 @llvm.cttz.i8(i8 %220, i1 true)
+  %224 = zext nneg i8 %223 to i64
+  %225 = or disjoint i64 %211, %224
+  %226 = icmp slt i64 %225, %69
+  br i1 %226, label %230, label %235
+227:
+  %228 = add nuw nsw i64 %211, 8
+  %229 = icmp slt i64 %228, %69
+  br i1 %229, label %210, label %235
+230:
+  %231 = shl nuw nsw i64 %152, 3
+  %232 = and i64 %231, 24
+  %233 = add nsw i64 %201, %232
+  %234 = lshr i64 %152, 2
+  br label %151
+235:
+  %236 = add i64 %201, 32
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load i32, ptr %237, align 4
+  %239 = zext i32 %238 to i64
+  %240 = shl nuw nsw i64 %239, 8
+  %241 = or disjoint i64 %240, 6
+  br label %375
+242:
+  %243 = load i64, ptr %71, align 8
+  %244 = or i64 %243, 1
+  store i64 %244, ptr %71, align 8
+  br label %375
 245:
-  %246 = add nuw nsw i64 %229, 8
-  %247 = icmp slt i64 %246, %86
-  br i1 %247, label %228, label %253
-248:
-  %249 = shl nuw nsw i64 %169, 3
-  %250 = and i64 %249, 24
-  %251 = add nsw i64 %218, %250
-  %252 = lshr i64 %169, 2
-  br label %168
-253:
-  %254 = add i64 %218, 32
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i32, ptr %255, align 4
-  %257 = zext i32 %256 to i64
-  %258 = shl nuw nsw i64 %257, 8
-  %259 = or disjoint i64 %258, 6
-  br label %375
-260:
-  %261 = load i64, ptr %88, align 8
-  %262 = or i64 %261, 1
-  store i64 %262, ptr %88, align 8
-  br label %375
-263:
-  %264 = and i64 %1, 7
-  %265 = icmp eq i64 %264, 4
+  %246 = shl nsw i64 %49, 2
+  %247 = add nsw i64 %246, 4
+  %248 = add nsw i64 %247, %32
+  store i64 %248, ptr %31, align 8
+  %249 = load i64, ptr %19, align 8
+  br label %57
+250:
+  %251 = phi i64 [ %51, %53 ], [ %253, %250 ]
+  %252 = phi i64 [ 0, %53 ], [ %254, %250 ]
+  %253 = add nsw i64 %251, -1
+  %254 = add nuw i64 %252, 8
+  %255 = shl nsw i64 %252, 2
+  %256 = add nsw i64 %56, %255
+  %257 = add nsw i64 %255, %32
+  %258 = inttoptr i64 %256 to ptr
+  %259 = load <8 x i32>, ptr %258, align 4
+  %260 = inttoptr i64 %257 to ptr
+  store <8 x i32> %259, ptr %260, align 4
+  %261 = icmp samesign ugt i64 %251, 1
+  br i1 %261, label %250, label %245
+262:
+  %263 = and i64 %1, 7
+  %264 = icmp eq i64 %263, 4
+  %265 = select i1 %9, i1 %264, i1 false
   br i1 %265, label %271, label %266
 266:
   %267 = add i64 %0, 40
@@ -9297,7 +9296,7 @@ define i64 @subsequence(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   store i64 %374, ptr %286, align 8
   br label %375
 375:
-  %376 = phi i64 [ %294, %271 ], [ 0, %321 ], [ 0, %307 ], [ 0, %266 ], [ %347, %372 ], [ %347, %346 ], [ 0, %43 ], [ 0, %83 ], [ %259, %253 ], [ 0, %260 ]
+  %376 = phi i64 [ %294, %271 ], [ 0, %321 ], [ 0, %307 ], [ 0, %266 ], [ %347, %372 ], [ %347, %346 ], [ 0, %43 ], [ 0, %66 ], [ %241, %235 ], [ 0, %242 ]
   ret i64 %376
 }
 define i64 @is_prefix(i64 %0, i64 %1, i64 %2) nounwind {

@@ -1,4 +1,4 @@
-; made from c058e98ee845b510348f5ff6cf4f2ef72f7f778a5de93e64c339c92c0e5965fe
+; made from bc874f1164490283caa1be7f95369980877be00c9f8f9cd3796af19de85aecf6
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1
@@ -7,20 +7,20 @@ define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %6 = and i64 %5, -2
   %7 = select i1 %4, i64 %6, i64 %1
   %8 = add nsw i64 %7, 8
-  br i1 %4, label %9, label %24
+  br i1 %4, label %15, label %24
 9:
-  %10 = and i64 %1, 254
-  %11 = icmp eq i64 %10, 10
-  br i1 %11, label %18, label %12
-12:
-  %13 = and i64 %1, 2
-  %14 = icmp eq i64 %13, 0
-  %15 = select i1 %14, i64 4, i64 254
-  %16 = and i64 %15, %1
-  %17 = icmp eq i64 %16, 6
+  %10 = and i64 %1, 2
+  %11 = icmp eq i64 %10, 0
+  %12 = select i1 %11, i64 4, i64 254
+  %13 = and i64 %12, %1
+  %14 = icmp eq i64 %13, 6
   br label %18
+15:
+  %16 = and i64 %1, 254
+  %17 = icmp eq i64 %16, 10
+  br i1 %17, label %18, label %9
 18:
-  %19 = phi i1 [ false, %9 ], [ %17, %12 ]
+  %19 = phi i1 [ false, %15 ], [ %14, %9 ]
   %20 = icmp slt i64 %6, 2097144
   %21 = and i1 %20, %19
   %22 = shl i64 %8, 3
@@ -52,21 +52,21 @@ define i64 @get_register(i64 %0, i64 %1) nounwind {
   %7 = icmp eq i64 %6, 0
   %8 = ashr i64 %1, 7
   %9 = and i64 %8, -2
-  br i1 %7, label %10, label %19
+  br i1 %7, label %16, label %19
 10:
-  %11 = and i64 %1, 254
-  %12 = icmp eq i64 %11, 10
-  br i1 %12, label %19, label %13
-13:
-  %14 = and i64 %1, 2
-  %15 = icmp eq i64 %14, 0
-  %16 = select i1 %15, i64 4, i64 254
-  %17 = and i64 %16, %1
-  %18 = icmp eq i64 %17, 6
+  %11 = and i64 %1, 2
+  %12 = icmp eq i64 %11, 0
+  %13 = select i1 %12, i64 4, i64 254
+  %14 = and i64 %13, %1
+  %15 = icmp eq i64 %14, 6
   br label %19
+16:
+  %17 = and i64 %1, 254
+  %18 = icmp eq i64 %17, 10
+  br i1 %18, label %19, label %10
 19:
-  %20 = phi i64 [ %9, %13 ], [ %9, %10 ], [ %1, %2 ]
-  %21 = phi i1 [ %18, %13 ], [ false, %10 ], [ true, %2 ]
+  %20 = phi i64 [ %9, %10 ], [ %9, %16 ], [ %1, %2 ]
+  %21 = phi i1 [ %15, %10 ], [ false, %16 ], [ true, %2 ]
   %22 = icmp slt i64 %20, 2097144
   %23 = and i1 %21, %22
   %24 = shl i64 %20, 3
@@ -110,20 +110,20 @@ define i64 @set_register(i64 %0, i64 %1, i64 %2) nounwind {
   %27 = and i64 %26, -2
   %28 = select i1 %25, i64 %27, i64 %1
   %29 = add nsw i64 %28, 8
-  br i1 %25, label %30, label %39
+  br i1 %25, label %36, label %39
 30:
-  %31 = and i64 %1, 254
-  %32 = icmp eq i64 %31, 10
-  br i1 %32, label %39, label %33
-33:
-  %34 = and i64 %1, 2
-  %35 = icmp eq i64 %34, 0
-  %36 = select i1 %35, i64 4, i64 254
-  %37 = and i64 %36, %1
-  %38 = icmp eq i64 %37, 6
+  %31 = and i64 %1, 2
+  %32 = icmp eq i64 %31, 0
+  %33 = select i1 %32, i64 4, i64 254
+  %34 = and i64 %33, %1
+  %35 = icmp eq i64 %34, 6
   br label %39
+36:
+  %37 = and i64 %1, 254
+  %38 = icmp eq i64 %37, 10
+  br i1 %38, label %39, label %30
 39:
-  %40 = phi i1 [ true, %24 ], [ %38, %33 ], [ false, %30 ]
+  %40 = phi i1 [ true, %24 ], [ %35, %30 ], [ false, %36 ]
   %41 = icmp slt i64 %28, 2097144
   %42 = select i1 %40, i1 %41, i1 false
   %43 = select i1 %42, i64 %29, i64 3
@@ -148,20 +148,20 @@ define i64 @set_register(i64 %0, i64 %1, i64 %2) nounwind {
   %58 = icmp eq i64 %20, 0
   %59 = select i1 %58, i64 %57, i64 %1
   %60 = freeze i64 %59
-  br i1 %58, label %61, label %70
+  br i1 %58, label %67, label %70
 61:
-  %62 = and i64 %1, 254
-  %63 = icmp eq i64 %62, 10
-  br i1 %63, label %70, label %64
-64:
-  %65 = and i64 %1, 2
-  %66 = icmp eq i64 %65, 0
-  %67 = select i1 %66, i64 4, i64 254
-  %68 = and i64 %67, %1
-  %69 = icmp eq i64 %68, 6
+  %62 = and i64 %1, 2
+  %63 = icmp eq i64 %62, 0
+  %64 = select i1 %63, i64 4, i64 254
+  %65 = and i64 %64, %1
+  %66 = icmp eq i64 %65, 6
   br label %70
+67:
+  %68 = and i64 %1, 254
+  %69 = icmp eq i64 %68, 10
+  br i1 %69, label %70, label %61
 70:
-  %71 = phi i1 [ true, %56 ], [ %69, %64 ], [ false, %61 ]
+  %71 = phi i1 [ true, %56 ], [ %66, %61 ], [ false, %67 ]
   %72 = icmp slt i64 %60, 2097144
   %73 = and i1 %72, %71
   %74 = shl i64 %60, 3
@@ -171,26 +171,26 @@ define i64 @set_register(i64 %0, i64 %1, i64 %2) nounwind {
   %78 = inttoptr i64 %77 to ptr
   store i64 %2, ptr %78, align 8
   %79 = add nsw i64 %60, 8
-  br i1 %58, label %80, label %91
+  br i1 %58, label %88, label %91
 80:
-  %81 = and i64 %1, 254
-  %82 = icmp eq i64 %81, 10
-  br i1 %82, label %93, label %83
-83:
-  %84 = and i64 %1, 2
-  %85 = icmp eq i64 %84, 0
-  %86 = select i1 %85, i64 4, i64 254
-  %87 = and i64 %86, %1
-  %88 = freeze i64 %87
-  %89 = icmp eq i64 %88, 6
-  %90 = and i1 %89, %72
-  br i1 %90, label %92, label %93
+  %81 = and i64 %1, 2
+  %82 = icmp eq i64 %81, 0
+  %83 = select i1 %82, i64 4, i64 254
+  %84 = and i64 %83, %1
+  %85 = freeze i64 %84
+  %86 = icmp eq i64 %85, 6
+  %87 = and i1 %86, %72
+  br i1 %87, label %92, label %93
+88:
+  %89 = and i64 %1, 254
+  %90 = icmp eq i64 %89, 10
+  br i1 %90, label %93, label %80
 91:
   br i1 %72, label %92, label %93
 92:
   br label %93
 93:
-  %94 = phi i64 [ %79, %92 ], [ 3, %91 ], [ 3, %83 ], [ 3, %80 ]
+  %94 = phi i64 [ %79, %92 ], [ 3, %91 ], [ 3, %80 ], [ 3, %88 ]
   %95 = add i64 %6, 32
   %96 = inttoptr i64 %95 to ptr
   %97 = load i64, ptr %96, align 8
@@ -422,7 +422,7 @@ define i64 @count_interval(i64 %0, i64 %1, i64 %2) nounwind {
   %12 = and i64 %2, 255
   %13 = icmp eq i64 %12, 10
   %14 = or i1 %11, %13
-  br i1 %14, label %20, label %15
+  br i1 %14, label %43, label %15
 15:
   %16 = add i64 %0, 40
   %17 = inttoptr i64 %16 to ptr
@@ -431,35 +431,35 @@ define i64 @count_interval(i64 %0, i64 %1, i64 %2) nounwind {
   store i64 %19, ptr %17, align 8
   br label %74
 20:
-  br i1 %11, label %21, label %24
-21:
-  %22 = shl i64 %2, 32
-  %23 = ashr i64 %22, 33
+  %21 = shl i64 %2, 32
+  %22 = ashr i64 %21, 33
   br label %44
-24:
-  %25 = ashr i64 %2, 32
-  %26 = icmp eq i64 %25, 0
-  br i1 %26, label %27, label %44
-27:
-  %28 = add i64 %0, 32
-  %29 = inttoptr i64 %28 to ptr
-  %30 = load i64, ptr %29, align 8
-  %31 = add i64 %30, 200
-  %32 = inttoptr i64 %31 to ptr
-  %33 = load i64, ptr %32, align 8
-  %34 = lshr i64 %2, 8
-  %35 = xor i64 %34, -1
-  %36 = shl nsw i64 %35, 3
-  %37 = add i64 %33, %36
-  %38 = inttoptr i64 %37 to ptr
-  %39 = load i64, ptr %38, align 8
-  %40 = add nsw i64 %39, 40
-  %41 = inttoptr i64 %40 to ptr
-  %42 = load i32, ptr %41, align 4
-  %43 = sext i32 %42 to i64
+23:
+  %24 = ashr i64 %2, 32
+  %25 = icmp eq i64 %24, 0
+  br i1 %25, label %26, label %44
+26:
+  %27 = add i64 %0, 32
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = add i64 %29, 200
+  %31 = inttoptr i64 %30 to ptr
+  %32 = load i64, ptr %31, align 8
+  %33 = lshr i64 %2, 8
+  %34 = xor i64 %33, -1
+  %35 = shl nsw i64 %34, 3
+  %36 = add i64 %32, %35
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i64, ptr %37, align 8
+  %39 = add nsw i64 %38, 40
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i32, ptr %40, align 4
+  %42 = sext i32 %41 to i64
   br label %44
+43:
+  br i1 %11, label %20, label %23
 44:
-  %45 = phi i64 [ %23, %21 ], [ %43, %27 ], [ %25, %24 ]
+  %45 = phi i64 [ %22, %20 ], [ %42, %26 ], [ %24, %23 ]
   br i1 %5, label %46, label %49
 46:
   %47 = shl i64 %1, 32

@@ -1,4 +1,4 @@
-; made from 378eff58c3a8f7b65d93afce165b9351b46875e7466a6a378e42e1ba0dddbf1d
+; made from 9cacf047fbafa776f816af75f8284c91dddc9805456b4e31bdd9accf83ecb189
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 @0 = private constant [4 x i64] [i64 297750249798, i64 1163219540, i64 435728179558, i64 1702195828], align 8
 @1 = private constant [6 x i64] [i64 34, i64 92, i64 110, i64 116, i64 114, i64 102], align 8
@@ -41,7 +41,7 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %32 = phi i64 [ %6, %4 ], [ %27, %10 ]
   %33 = phi i64 [ 0, %4 ], [ %28, %10 ]
   %34 = icmp slt i64 %33, %3
-  br i1 %34, label %35, label %143
+  br i1 %34, label %35, label %142
 35:
   %36 = phi i64 [ %48, %35 ], [ %32, %31 ]
   %37 = phi i64 [ %49, %35 ], [ %33, %31 ]
@@ -58,31 +58,31 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %48 = trunc i128 %47 to i64
   %49 = add nuw nsw i64 %37, 1
   %50 = icmp eq i64 %49, %3
-  br i1 %50, label %143, label %35
+  br i1 %50, label %142, label %35
 51:
-  %52 = phi i64 [ %150, %143 ], [ %142, %138 ]
-  %53 = phi i64 [ %154, %143 ], [ %141, %138 ]
+  %52 = phi i64 [ %149, %142 ], [ %141, %137 ]
+  %53 = phi i64 [ %153, %142 ], [ %140, %137 ]
   %54 = inttoptr i64 %53 to ptr
   %55 = load atomic i64, ptr %54 acquire, align 8
   %56 = icmp eq i64 %55, 0
   br i1 %56, label %57, label %100
 57:
-  %58 = cmpxchg ptr %156, i64 0, i64 1 acq_rel acquire, align 8
+  %58 = cmpxchg ptr %155, i64 0, i64 1 acq_rel acquire, align 8
   %59 = extractvalue { i64, i1 } %58, 1
   br i1 %59, label %63, label %60
 60:
-  %61 = cmpxchg ptr %156, i64 0, i64 1 acq_rel acquire, align 8
+  %61 = cmpxchg ptr %155, i64 0, i64 1 acq_rel acquire, align 8
   %62 = extractvalue { i64, i1 } %61, 1
   br i1 %62, label %63, label %60
 63:
-  %64 = load i64, ptr %158, align 8
-  %65 = load i64, ptr %159, align 8
-  %66 = add nsw i64 %64, %162
-  %67 = load i64, ptr %164, align 8
+  %64 = load i64, ptr %157, align 8
+  %65 = load i64, ptr %158, align 8
+  %66 = add nsw i64 %64, %161
+  %67 = load i64, ptr %163, align 8
   %68 = icmp sgt i64 %66, %67
   br i1 %68, label %89, label %69
 69:
-  %70 = load i64, ptr %166, align 8
+  %70 = load i64, ptr %165, align 8
   %71 = icmp slt i64 %65, %70
   br i1 %71, label %72, label %89
 72:
@@ -96,8 +96,8 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   store i32 %76, ptr %78, align 4
   %79 = add i64 %64, 36
   %80 = inttoptr i64 %79 to ptr
-  store i32 %167, ptr %80, align 4
-  br i1 %168, label %83, label %81
+  store i32 %166, ptr %80, align 4
+  br i1 %167, label %83, label %81
 81:
   %82 = add i64 %64, 40
   br label %90
@@ -107,13 +107,13 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %86 = add i64 %85, %1
   %87 = inttoptr i64 %86 to ptr
   store i64 %64, ptr %87, align 8
-  store i64 %66, ptr %158, align 8
+  store i64 %66, ptr %157, align 8
   %88 = add nsw i64 %65, 1
-  store atomic i64 %88, ptr %159 release, align 8
+  store atomic i64 %88, ptr %158 release, align 8
   store atomic i64 %64, ptr %54 release, align 8
   br label %89
 89:
-  store atomic i64 0, ptr %156 release, align 8
+  store atomic i64 0, ptr %155 release, align 8
   br label %100
 90:
   %91 = phi i64 [ 0, %81 ], [ %92, %90 ]
@@ -132,80 +132,78 @@ define internal fastcc void @7(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %102 = icmp eq i64 %101, 0
   br i1 %102, label %103, label %105
 103:
-  %104 = phi i64 [ %137, %133 ], [ -1, %100 ]
+  %104 = phi i64 [ %136, %132 ], [ -1, %100 ]
   store i64 %104, ptr %0, align 8
   ret void
 105:
-  %106 = add i64 %101, 36
-  %107 = inttoptr i64 %106 to ptr
-  %108 = load i32, ptr %107, align 4
-  %109 = zext i32 %108 to i64
-  %110 = icmp eq i64 %3, %109
-  br i1 %110, label %111, label %138
-111:
-  %112 = add nsw i64 %101, 40
-  br label %113
-113:
-  %114 = phi i64 [ 0, %111 ], [ %131, %130 ]
-  %115 = shl nsw i64 %114, 2
-  %116 = add nsw i64 %112, %115
-  %117 = add nsw i64 %115, %2
-  %118 = inttoptr i64 %116 to ptr
-  %119 = load <8 x i32>, ptr %118, align 4
-  %120 = inttoptr i64 %117 to ptr
-  %121 = load <8 x i32>, ptr %120, align 4
-  %122 = icmp ne <8 x i32> %119, %121
-  %123 = bitcast <8 x i1> %122 to i8
-  %124 = icmp eq i8 %123, 0
-  br i1 %124, label %130, label %125
-125:
-  %126 = tail call i8 @llvm.cttz.i8(i8 %123, i1 true)
-  %127 = zext nneg i8 %126 to i64
-  %128 = or disjoint i64 %114, %127
-  %129 = icmp slt i64 %128, %3
-  br i1 %129, label %138, label %133
-130:
-  %131 = add nuw nsw i64 %114, 8
-  %132 = icmp slt i64 %131, %3
-  br i1 %132, label %113, label %133
-133:
-  %134 = add i64 %101, 32
-  %135 = inttoptr i64 %134 to ptr
-  %136 = load i32, ptr %135, align 4
-  %137 = zext i32 %136 to i64
+  %106 = add nsw i64 %101, 40
+  %107 = add i64 %101, 36
+  %108 = inttoptr i64 %107 to ptr
+  %109 = load i32, ptr %108, align 4
+  %110 = zext i32 %109 to i64
+  %111 = icmp eq i64 %3, %110
+  br i1 %111, label %112, label %137
+112:
+  %113 = phi i64 [ %130, %129 ], [ 0, %105 ]
+  %114 = shl nsw i64 %113, 2
+  %115 = add nsw i64 %106, %114
+  %116 = add nsw i64 %114, %2
+  %117 = inttoptr i64 %115 to ptr
+  %118 = load <8 x i32>, ptr %117, align 4
+  %119 = inttoptr i64 %116 to ptr
+  %120 = load <8 x i32>, ptr %119, align 4
+  %121 = icmp ne <8 x i32> %118, %120
+  %122 = bitcast <8 x i1> %121 to i8
+  %123 = icmp eq i8 %122, 0
+  br i1 %123, label %129, label %124
+124:
+  %125 = tail call i8 @llvm.cttz.i8(i8 %122, i1 true)
+  %126 = zext nneg i8 %125 to i64
+  %127 = or disjoint i64 %113, %126
+  %128 = icmp slt i64 %127, %3
+  br i1 %128, label %137, label %132
+129:
+  %130 = add nuw nsw i64 %113, 8
+  %131 = icmp slt i64 %130, %3
+  br i1 %131, label %112, label %132
+132:
+  %133 = add i64 %101, 32
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load i32, ptr %134, align 4
+  %136 = zext i32 %135 to i64
   br label %103
-138:
-  %139 = shl nuw nsw i64 %52, 3
-  %140 = and i64 %139, 24
-  %141 = add nsw i64 %101, %140
-  %142 = lshr i64 %52, 2
+137:
+  %138 = shl nuw nsw i64 %52, 3
+  %139 = and i64 %138, 24
+  %140 = add nsw i64 %101, %139
+  %141 = lshr i64 %52, 2
   br label %51
-143:
-  %144 = phi i64 [ %32, %31 ], [ %48, %35 ]
-  %145 = zext i64 %144 to i128
-  %146 = mul nuw i128 %145, 15485907386658061715
-  %147 = lshr i128 %146, 64
-  %148 = xor i128 %147, %146
-  %149 = trunc i128 %148 to i64
-  %150 = and i64 %149, 4294967295
-  %151 = lshr i64 %149, 13
-  %152 = and i64 %151, 524280
-  %153 = add i64 %1, 64
-  %154 = add i64 %153, %152
-  %155 = add i64 %1, 32
-  %156 = inttoptr i64 %155 to ptr
-  %157 = add i64 %1, 8
-  %158 = inttoptr i64 %157 to ptr
-  %159 = inttoptr i64 %1 to ptr
-  %160 = shl i64 %3, 2
-  %161 = add i64 %160, 47
-  %162 = and i64 %161, -8
-  %163 = add i64 %1, 16
-  %164 = inttoptr i64 %163 to ptr
-  %165 = add i64 %1, 24
-  %166 = inttoptr i64 %165 to ptr
-  %167 = trunc i64 %3 to i32
-  %168 = icmp slt i64 %3, 1
+142:
+  %143 = phi i64 [ %32, %31 ], [ %48, %35 ]
+  %144 = zext i64 %143 to i128
+  %145 = mul nuw i128 %144, 15485907386658061715
+  %146 = lshr i128 %145, 64
+  %147 = xor i128 %146, %145
+  %148 = trunc i128 %147 to i64
+  %149 = and i64 %148, 4294967295
+  %150 = lshr i64 %148, 13
+  %151 = and i64 %150, 524280
+  %152 = add i64 %1, 64
+  %153 = add i64 %152, %151
+  %154 = add i64 %1, 32
+  %155 = inttoptr i64 %154 to ptr
+  %156 = add i64 %1, 8
+  %157 = inttoptr i64 %156 to ptr
+  %158 = inttoptr i64 %1 to ptr
+  %159 = shl i64 %3, 2
+  %160 = add i64 %159, 47
+  %161 = and i64 %160, -8
+  %162 = add i64 %1, 16
+  %163 = inttoptr i64 %162 to ptr
+  %164 = add i64 %1, 24
+  %165 = inttoptr i64 %164 to ptr
+  %166 = trunc i64 %3 to i32
+  %167 = icmp slt i64 %3, 1
   br label %51
 }
 define i64 @rank_atom(i64 %0, i64 %1, i64 %2) nounwind {
@@ -229,7 +227,7 @@ define i64 @calculate_any(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %14 = and i64 %3, 255
   %15 = icmp eq i64 %14, 10
   %16 = or i1 %13, %15
-  br i1 %16, label %22, label %17
+  br i1 %16, label %45, label %17
 17:
   %18 = add i64 %0, 40
   %19 = inttoptr i64 %18 to ptr
@@ -238,80 +236,80 @@ define i64 @calculate_any(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   store i64 %21, ptr %19, align 8
   br label %205
 22:
-  br i1 %7, label %23, label %26
-23:
-  %24 = shl i64 %2, 32
-  %25 = ashr i64 %24, 33
-  br label %156
-26:
-  %27 = ashr i64 %2, 32
-  %28 = icmp eq i64 %27, 0
-  br i1 %28, label %29, label %156
-29:
-  %30 = add i64 %0, 32
-  %31 = inttoptr i64 %30 to ptr
-  %32 = load i64, ptr %31, align 8
-  %33 = add i64 %32, 200
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i64, ptr %34, align 8
-  %36 = lshr i64 %2, 8
-  %37 = xor i64 %36, -1
-  %38 = shl nsw i64 %37, 3
-  %39 = add i64 %35, %38
-  %40 = inttoptr i64 %39 to ptr
-  %41 = load i64, ptr %40, align 8
-  %42 = add nsw i64 %41, 40
-  %43 = inttoptr i64 %42 to ptr
-  %44 = load i32, ptr %43, align 4
-  %45 = sext i32 %44 to i64
-  br label %156
+  %23 = shl i64 %2, 32
+  %24 = ashr i64 %23, 33
+  br label %153
+25:
+  %26 = ashr i64 %2, 32
+  %27 = icmp eq i64 %26, 0
+  br i1 %27, label %28, label %153
+28:
+  %29 = add i64 %0, 32
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = add i64 %31, 200
+  %33 = inttoptr i64 %32 to ptr
+  %34 = load i64, ptr %33, align 8
+  %35 = lshr i64 %2, 8
+  %36 = xor i64 %35, -1
+  %37 = shl nsw i64 %36, 3
+  %38 = add i64 %34, %37
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = add nsw i64 %40, 40
+  %42 = inttoptr i64 %41 to ptr
+  %43 = load i32, ptr %42, align 4
+  %44 = sext i32 %43 to i64
+  br label %153
+45:
+  br i1 %7, label %22, label %25
 46:
-  %47 = sub nsw i64 %157, %182
+  %47 = sub nsw i64 %154, %179
   br label %205
 48:
-  %49 = add nsw i64 %182, %157
+  %49 = add nsw i64 %179, %154
   br label %104
 50:
-  %51 = sub nsw i64 %157, %182
+  %51 = sub nsw i64 %154, %179
   br label %104
 52:
-  %53 = mul nsw i64 %182, %157
+  %53 = mul nsw i64 %179, %154
   br label %104
 54:
-  %55 = icmp eq i64 %183, 3
-  %56 = icmp sgt i64 %182, 0
+  %55 = icmp eq i64 %180, 3
+  %56 = icmp sgt i64 %179, 0
   %57 = select i1 %55, i1 %56, i1 false
   br i1 %57, label %74, label %58
 58:
-  %59 = icmp eq i64 %183, 4
+  %59 = icmp eq i64 %180, 4
   %60 = select i1 %59, i1 %56, i1 false
   br i1 %60, label %83, label %61
 61:
-  switch i64 %183, label %184 [
+  switch i64 %180, label %181 [
     i64 5, label %62
     i64 6, label %64
     i64 7, label %66
     i64 8, label %68
   ]
 62:
-  %63 = and i64 %182, %157
+  %63 = and i64 %179, %154
   br label %104
 64:
-  %65 = or i64 %182, %157
+  %65 = or i64 %179, %154
   br label %104
 66:
-  %67 = xor i64 %182, %157
+  %67 = xor i64 %179, %154
   br label %104
 68:
-  %69 = and i64 %157, 4294967295
-  %70 = and i64 %182, 31
+  %69 = and i64 %154, 4294967295
+  %70 = and i64 %179, 31
   %71 = lshr i64 %69, %70
   %72 = shl nuw i64 %71, 32
   %73 = ashr exact i64 %72, 32
   br label %104
 74:
-  %75 = trunc nsw i64 %157 to i32
-  %76 = trunc nuw nsw i64 %182 to i32
+  %75 = trunc nsw i64 %154 to i32
+  %76 = trunc nuw nsw i64 %179 to i32
   %77 = sdiv i32 %75, %76
   %78 = sext i32 %77 to i64
   %79 = srem i32 %75, %76
@@ -320,32 +318,32 @@ define i64 @calculate_any(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %82 = add nsw i64 %81, %78
   br label %104
 83:
-  %84 = trunc nsw i64 %157 to i32
-  %85 = trunc nuw nsw i64 %182 to i32
+  %84 = trunc nsw i64 %154 to i32
+  %85 = trunc nuw nsw i64 %179 to i32
   %86 = srem i32 %84, %85
   %87 = sext i32 %86 to i64
-  %88 = xor i64 %182, %87
+  %88 = xor i64 %179, %87
   %89 = icmp slt i64 %88, 0
-  %90 = select i1 %89, i64 %182, i64 0
+  %90 = select i1 %89, i64 %179, i64 0
   %91 = add nsw i64 %90, %87
   br label %104
 92:
-  %93 = icmp ne i64 %183, 9
-  %94 = select i1 %93, i1 true, i1 %185
-  %95 = or i64 %182, %157
+  %93 = icmp ne i64 %180, 9
+  %94 = select i1 %93, i1 true, i1 %182
+  %95 = or i64 %179, %154
   %96 = icmp eq i64 %95, 0
   %97 = select i1 %94, i1 true, i1 %96
   br i1 %97, label %109, label %98
 98:
-  %99 = icmp eq i64 %182, 0
+  %99 = icmp eq i64 %179, 0
   br i1 %99, label %114, label %100
 100:
-  %101 = and i64 %182, 1
+  %101 = and i64 %179, 1
   %102 = or disjoint i64 %101, 32
-  %103 = tail call i64 @llvm.umin.i64(i64 %102, i64 %182)
-  br label %196
+  %103 = tail call i64 @llvm.umin.i64(i64 %102, i64 %179)
+  br label %193
 104:
-  %105 = phi i64 [ %195, %187 ], [ %73, %68 ], [ %49, %48 ], [ %51, %50 ], [ %53, %52 ], [ %82, %74 ], [ %91, %83 ], [ %63, %62 ], [ %65, %64 ], [ %67, %66 ], [ %203, %196 ]
+  %105 = phi i64 [ %192, %184 ], [ %73, %68 ], [ %49, %48 ], [ %51, %50 ], [ %53, %52 ], [ %82, %74 ], [ %91, %83 ], [ %63, %62 ], [ %65, %64 ], [ %67, %66 ], [ %200, %193 ]
   %106 = trunc nsw i64 %105 to i32
   %107 = add i64 %105, 2147483648
   %108 = icmp ult i64 %107, 4294967296
@@ -365,117 +363,117 @@ define i64 @calculate_any(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %119 = tail call i64 @llvm.abs.i64(i64 %116, i1 true)
   %120 = icmp samesign ugt i64 %119, 1073741823
   %121 = select i1 %118, i1 %120, i1 false
-  br i1 %121, label %122, label %125
+  br i1 %121, label %202, label %122
 122:
-  %123 = shl nsw i64 %116, 32
-  %124 = or disjoint i64 %123, 10
-  br label %205
+  %123 = add nsw i64 %116, 1073741824
+  %124 = icmp ult i64 %123, 2147483648
+  br i1 %124, label %125, label %129
 125:
-  %126 = add nsw i64 %116, 1073741824
-  %127 = icmp ult i64 %126, 2147483648
-  br i1 %127, label %128, label %132
-128:
-  %129 = shl nsw i64 %116, 1
-  %130 = and i64 %129, 4294967294
-  %131 = or disjoint i64 %130, 1
+  %126 = shl nsw i64 %116, 1
+  %127 = and i64 %126, 4294967294
+  %128 = or disjoint i64 %127, 1
   br label %205
-132:
-  %133 = add i64 %0, 48
-  %134 = inttoptr i64 %133 to ptr
-  %135 = load i64, ptr %134, align 8
-  %136 = inttoptr i64 %135 to ptr
-  store i32 %115, ptr %136, align 4
-  store i64 %135, ptr %134, align 8
-  %137 = add i64 %0, 40
-  %138 = inttoptr i64 %137 to ptr
-  %139 = load i64, ptr %138, align 8
-  %140 = icmp eq i64 %139, 0
-  br i1 %140, label %141, label %205
-141:
-  %142 = add i64 %0, 32
+129:
+  %130 = add i64 %0, 48
+  %131 = inttoptr i64 %130 to ptr
+  %132 = load i64, ptr %131, align 8
+  %133 = inttoptr i64 %132 to ptr
+  store i32 %115, ptr %133, align 4
+  store i64 %132, ptr %131, align 8
+  %134 = add i64 %0, 40
+  %135 = inttoptr i64 %134 to ptr
+  %136 = load i64, ptr %135, align 8
+  %137 = icmp eq i64 %136, 0
+  br i1 %137, label %138, label %205
+138:
+  %139 = add i64 %0, 32
+  %140 = inttoptr i64 %139 to ptr
+  %141 = load i64, ptr %140, align 8
+  %142 = add i64 %141, 200
   %143 = inttoptr i64 %142 to ptr
   %144 = load i64, ptr %143, align 8
-  %145 = add i64 %144, 200
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i64, ptr %146, align 8
   store i64 0, ptr %5, align 8
-  call fastcc void @7(ptr %5, i64 %147, i64 %135, i64 1)
-  %148 = load i64, ptr %5, align 8
-  %149 = icmp sgt i64 %148, -1
-  br i1 %149, label %150, label %153
+  call fastcc void @7(ptr %5, i64 %144, i64 %132, i64 1)
+  %145 = load i64, ptr %5, align 8
+  %146 = icmp sgt i64 %145, -1
+  br i1 %146, label %147, label %150
+147:
+  %148 = shl i64 %145, 8
+  %149 = or disjoint i64 %148, 10
+  br label %205
 150:
-  %151 = shl i64 %148, 8
-  %152 = or disjoint i64 %151, 10
+  %151 = load i64, ptr %135, align 8
+  %152 = or i64 %151, 1
+  store i64 %152, ptr %135, align 8
   br label %205
 153:
-  %154 = load i64, ptr %138, align 8
-  %155 = or i64 %154, 1
-  store i64 %155, ptr %138, align 8
-  br label %205
-156:
-  %157 = phi i64 [ %25, %23 ], [ %45, %29 ], [ %27, %26 ]
-  br i1 %13, label %158, label %161
+  %154 = phi i64 [ %24, %22 ], [ %44, %28 ], [ %26, %25 ]
+  br i1 %13, label %155, label %158
+155:
+  %156 = shl i64 %3, 32
+  %157 = ashr i64 %156, 33
+  br label %178
 158:
-  %159 = shl i64 %3, 32
-  %160 = ashr i64 %159, 33
-  br label %181
+  %159 = ashr i64 %3, 32
+  %160 = icmp eq i64 %159, 0
+  br i1 %160, label %161, label %178
 161:
-  %162 = ashr i64 %3, 32
-  %163 = icmp eq i64 %162, 0
-  br i1 %163, label %164, label %181
-164:
-  %165 = add i64 %0, 32
+  %162 = add i64 %0, 32
+  %163 = inttoptr i64 %162 to ptr
+  %164 = load i64, ptr %163, align 8
+  %165 = add i64 %164, 200
   %166 = inttoptr i64 %165 to ptr
   %167 = load i64, ptr %166, align 8
-  %168 = add i64 %167, 200
-  %169 = inttoptr i64 %168 to ptr
-  %170 = load i64, ptr %169, align 8
-  %171 = lshr i64 %3, 8
-  %172 = xor i64 %171, -1
-  %173 = shl nsw i64 %172, 3
-  %174 = add i64 %170, %173
+  %168 = lshr i64 %3, 8
+  %169 = xor i64 %168, -1
+  %170 = shl nsw i64 %169, 3
+  %171 = add i64 %167, %170
+  %172 = inttoptr i64 %171 to ptr
+  %173 = load i64, ptr %172, align 8
+  %174 = add nsw i64 %173, 40
   %175 = inttoptr i64 %174 to ptr
-  %176 = load i64, ptr %175, align 8
-  %177 = add nsw i64 %176, 40
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load i32, ptr %178, align 4
-  %180 = sext i32 %179 to i64
-  br label %181
-181:
-  %182 = phi i64 [ %160, %158 ], [ %180, %164 ], [ %162, %161 ]
-  %183 = and i64 %1, -17
-  switch i64 %183, label %54 [
+  %176 = load i32, ptr %175, align 4
+  %177 = sext i32 %176 to i64
+  br label %178
+178:
+  %179 = phi i64 [ %157, %155 ], [ %177, %161 ], [ %159, %158 ]
+  %180 = and i64 %1, -17
+  switch i64 %180, label %54 [
     i64 10, label %46
     i64 0, label %48
     i64 1, label %50
     i64 2, label %52
   ]
+181:
+  %182 = icmp slt i64 %179, 0
+  %183 = select i1 %55, i1 %182, i1 false
+  br i1 %183, label %184, label %92
 184:
-  %185 = icmp slt i64 %182, 0
-  %186 = select i1 %55, i1 %185, i1 false
-  br i1 %186, label %187, label %92
-187:
-  %188 = sdiv i64 %157, %182
-  %189 = srem i64 %157, %182
-  %190 = xor i64 %189, %182
-  %191 = icmp slt i64 %190, 0
-  %192 = icmp ne i64 %189, 0
-  %193 = and i1 %192, %191
-  %194 = sext i1 %193 to i64
-  %195 = add nsw i64 %188, %194
+  %185 = sdiv i64 %154, %179
+  %186 = srem i64 %154, %179
+  %187 = xor i64 %186, %179
+  %188 = icmp slt i64 %187, 0
+  %189 = icmp ne i64 %186, 0
+  %190 = and i1 %189, %188
+  %191 = sext i1 %190 to i64
+  %192 = add nsw i64 %185, %191
   br label %104
-196:
-  %197 = phi i64 [ %203, %196 ], [ 1, %100 ]
-  %198 = phi i64 [ %199, %196 ], [ %103, %100 ]
-  %199 = add nsw i64 %198, -1
-  %200 = tail call i64 @llvm.abs.i64(i64 %197, i1 false)
-  %201 = icmp slt i64 %200, 2147483649
-  %202 = select i1 %201, i64 %157, i64 1
-  %203 = mul nsw i64 %202, %197
-  %204 = icmp samesign ugt i64 %198, 1
-  br i1 %204, label %196, label %104
+193:
+  %194 = phi i64 [ %200, %193 ], [ 1, %100 ]
+  %195 = phi i64 [ %196, %193 ], [ %103, %100 ]
+  %196 = add nsw i64 %195, -1
+  %197 = tail call i64 @llvm.abs.i64(i64 %194, i1 false)
+  %198 = icmp slt i64 %197, 2147483649
+  %199 = select i1 %198, i64 %154, i64 1
+  %200 = mul nsw i64 %199, %194
+  %201 = icmp samesign ugt i64 %195, 1
+  br i1 %201, label %193, label %104
+202:
+  %203 = shl nsw i64 %116, 32
+  %204 = or disjoint i64 %203, 10
+  br label %205
 205:
-  %206 = phi i64 [ %47, %46 ], [ 0, %109 ], [ 0, %17 ], [ %124, %122 ], [ %131, %128 ], [ 0, %132 ], [ %152, %150 ], [ 0, %153 ]
+  %206 = phi i64 [ %47, %46 ], [ %204, %202 ], [ 0, %109 ], [ 0, %17 ], [ %128, %125 ], [ 0, %129 ], [ %149, %147 ], [ 0, %150 ]
   ret i64 %206
 }
 define internal fastcc i32 @8(ptr noalias nonnull writeonly %0, ptr noalias nonnull writeonly %1, i64 %2, i64 %3, i64 %4) nounwind {
@@ -517,35 +515,35 @@ define internal fastcc i32 @8(ptr noalias nonnull writeonly %0, ptr noalias nonn
   %34 = and i64 %3, 255
   %35 = icmp eq i64 %34, 10
   %36 = or i1 %33, %35
-  br i1 %36, label %37, label %61
+  br i1 %36, label %60, label %61
 37:
-  br i1 %33, label %38, label %41
-38:
-  %39 = shl i64 %3, 32
-  %40 = ashr i64 %39, 33
+  %38 = shl i64 %3, 32
+  %39 = ashr i64 %38, 33
   br label %313
-41:
-  %42 = ashr i64 %3, 32
-  %43 = icmp eq i64 %42, 0
-  br i1 %43, label %44, label %313
-44:
-  %45 = add i64 %2, 32
-  %46 = inttoptr i64 %45 to ptr
-  %47 = load i64, ptr %46, align 8
-  %48 = add i64 %47, 200
-  %49 = inttoptr i64 %48 to ptr
-  %50 = load i64, ptr %49, align 8
-  %51 = lshr i64 %3, 8
-  %52 = xor i64 %51, -1
-  %53 = shl nsw i64 %52, 3
-  %54 = add i64 %50, %53
-  %55 = inttoptr i64 %54 to ptr
-  %56 = load i64, ptr %55, align 8
-  %57 = add nsw i64 %56, 40
-  %58 = inttoptr i64 %57 to ptr
-  %59 = load i32, ptr %58, align 4
-  %60 = sext i32 %59 to i64
+40:
+  %41 = ashr i64 %3, 32
+  %42 = icmp eq i64 %41, 0
+  br i1 %42, label %43, label %313
+43:
+  %44 = add i64 %2, 32
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = add i64 %46, 200
+  %48 = inttoptr i64 %47 to ptr
+  %49 = load i64, ptr %48, align 8
+  %50 = lshr i64 %3, 8
+  %51 = xor i64 %50, -1
+  %52 = shl nsw i64 %51, 3
+  %53 = add i64 %49, %52
+  %54 = inttoptr i64 %53 to ptr
+  %55 = load i64, ptr %54, align 8
+  %56 = add nsw i64 %55, 40
+  %57 = inttoptr i64 %56 to ptr
+  %58 = load i32, ptr %57, align 4
+  %59 = sext i32 %58 to i64
   br label %313
+60:
+  br i1 %33, label %37, label %40
 61:
   %62 = and i64 %3, 2
   %63 = icmp eq i64 %62, 0
@@ -855,10 +853,10 @@ define internal fastcc i32 @8(ptr noalias nonnull writeonly %0, ptr noalias nonn
   %310 = icmp eq i64 %309, 0
   br i1 %310, label %429, label %302
 311:
-  %312 = phi i32 [ 0, %26 ], [ 1, %427 ], [ 1, %414 ], [ 0, %429 ], [ 0, %347 ], [ 0, %359 ], [ 1, %412 ], [ 1, %358 ], [ 0, %357 ]
+  %312 = phi i32 [ 0, %26 ], [ 1, %427 ], [ 1, %358 ], [ 0, %429 ], [ 0, %347 ], [ 1, %412 ], [ 0, %359 ], [ 1, %414 ], [ 0, %357 ]
   ret i32 %312
 313:
-  %314 = phi i64 [ %40, %38 ], [ %60, %44 ], [ %42, %41 ]
+  %314 = phi i64 [ %39, %37 ], [ %59, %43 ], [ %41, %40 ]
   %315 = icmp slt i64 %314, 0
   br i1 %315, label %316, label %319
 316:
@@ -1188,7 +1186,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %14 = icmp eq i64 %13, 0
   br i1 %14, label %17, label %15
 15:
-  %16 = phi i64 [ 0, %65 ], [ %2, %3 ], [ %2, %10 ], [ %38, %17 ], [ %613, %612 ], [ %613, %660 ]
+  %16 = phi i64 [ 0, %65 ], [ %2, %10 ], [ %2, %3 ], [ %38, %17 ], [ %599, %598 ], [ %599, %660 ]
   store i64 %16, ptr %0, align 8
   ret void
 17:
@@ -1252,675 +1250,675 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %70 = zext i32 %69 to i64
   %71 = and i64 %2, 4
   %72 = icmp eq i64 %71, 0
-  br i1 %72, label %75, label %73
+  br i1 %72, label %602, label %73
 73:
   store i64 0, ptr %4, align 8
   call fastcc void @10(ptr %4, i64 %1, i64 %70)
   %74 = load i64, ptr %4, align 8
-  br label %75
+  br label %602
 75:
-  %76 = phi i64 [ %74, %73 ], [ 0, %66 ]
-  %77 = shl nuw nsw i64 %50, 2
-  %78 = add nsw i64 %77, %41
-  store i64 %78, ptr %40, align 8
-  %79 = icmp eq i32 %49, 0
-  br i1 %79, label %612, label %80
-80:
-  %81 = icmp eq i64 %76, 0
-  %82 = icmp eq i64 %76, %70
-  %83 = select i1 %81, i1 true, i1 %82
-  %84 = shl nuw nsw i64 %70, 1
-  %85 = add nuw nsw i64 %84, 8
-  %86 = shl nsw i64 %76, 1
-  %87 = add i64 %86, 8
-  %88 = add i64 %45, 8
-  br label %616
-89:
-  %90 = icmp sgt i64 %651, 0
-  %91 = select i1 %81, i1 %90, i1 false
-  br i1 %91, label %92, label %605
-92:
-  %93 = phi i64 [ %94, %599 ], [ %651, %89 ]
-  %94 = add nsw i64 %93, -1
-  %95 = shl i64 %94, 2
-  %96 = add i64 %95, %41
-  %97 = inttoptr i64 %96 to ptr
-  br label %98
-98:
-  %99 = phi ptr [ %97, %92 ], [ %591, %587 ]
-  %100 = phi i64 [ %657, %92 ], [ %595, %587 ]
-  %101 = load i32, ptr %99, align 4
-  %102 = zext i32 %101 to i64
-  %103 = and i64 %102, 1
-  %104 = icmp ne i64 %103, 0
-  %105 = and i64 %102, 255
-  %106 = icmp eq i64 %105, 10
-  %107 = or i1 %104, %106
-  %108 = and i64 %102, 2
-  %109 = icmp eq i64 %108, 0
-  %110 = select i1 %109, i64 4, i64 255
-  %111 = and i64 %110, %102
-  %112 = trunc nuw i64 %111 to i8
-  %113 = select i1 %107, i8 1, i8 %112
-  switch i8 %113, label %532 [
-    i8 1, label %534
-    i8 6, label %529
-    i8 2, label %530
-    i8 4, label %531
-    i8 0, label %533
+  %76 = icmp sgt i64 %651, 0
+  %77 = select i1 %608, i1 %76, i1 false
+  br i1 %77, label %78, label %591
+78:
+  %79 = phi i64 [ %80, %585 ], [ %651, %75 ]
+  %80 = add nsw i64 %79, -1
+  %81 = shl i64 %80, 2
+  %82 = add i64 %81, %41
+  %83 = inttoptr i64 %82 to ptr
+  br label %84
+84:
+  %85 = phi ptr [ %83, %78 ], [ %577, %573 ]
+  %86 = phi i64 [ %657, %78 ], [ %581, %573 ]
+  %87 = load i32, ptr %85, align 4
+  %88 = zext i32 %87 to i64
+  %89 = and i64 %88, 1
+  %90 = icmp ne i64 %89, 0
+  %91 = and i64 %88, 255
+  %92 = icmp eq i64 %91, 10
+  %93 = or i1 %90, %92
+  %94 = and i64 %88, 2
+  %95 = icmp eq i64 %94, 0
+  %96 = select i1 %95, i64 4, i64 255
+  %97 = and i64 %96, %88
+  %98 = trunc nuw i64 %97 to i8
+  %99 = select i1 %93, i8 1, i8 %98
+  switch i8 %99, label %518 [
+    i8 1, label %520
+    i8 6, label %515
+    i8 2, label %516
+    i8 4, label %517
+    i8 0, label %519
   ]
-114:
-  %115 = icmp ult i8 %549, 7
-  br i1 %115, label %558, label %562
-116:
-  br i1 %535, label %117, label %432
+100:
+  %101 = icmp ult i8 %535, 7
+  br i1 %101, label %544, label %548
+102:
+  br i1 %521, label %103, label %418
+103:
+  %104 = icmp eq i64 %86, %88
+  br i1 %104, label %585, label %105
+105:
+  %106 = phi i64 [ %417, %413 ], [ %88, %103 ]
+  %107 = phi i64 [ %416, %413 ], [ %86, %103 ]
+  %108 = and i64 %106, 1
+  %109 = and i64 %108, %107
+  %110 = icmp eq i64 %109, 0
+  br i1 %110, label %117, label %111
+111:
+  %112 = shl nuw i64 %106, 32
+  %113 = ashr i64 %112, 33
+  %114 = shl i64 %107, 32
+  %115 = ashr i64 %114, 33
+  %116 = sub nsw i64 %113, %115
+  br label %582
 117:
-  %118 = icmp eq i64 %100, %102
-  br i1 %118, label %599, label %119
-119:
-  %120 = phi i64 [ %431, %427 ], [ %102, %117 ]
-  %121 = phi i64 [ %430, %427 ], [ %100, %117 ]
-  %122 = and i64 %120, 1
-  %123 = and i64 %122, %121
-  %124 = icmp eq i64 %123, 0
-  br i1 %124, label %131, label %125
-125:
-  %126 = shl nuw i64 %120, 32
-  %127 = ashr i64 %126, 33
-  %128 = shl i64 %121, 32
-  %129 = ashr i64 %128, 33
-  %130 = sub nsw i64 %127, %129
-  br label %596
-131:
-  %132 = icmp ne i64 %122, 0
-  %133 = and i64 %120, 255
-  %134 = icmp eq i64 %133, 10
-  %135 = or i1 %132, %134
-  %136 = and i64 %120, 2
-  %137 = icmp eq i64 %136, 0
-  %138 = select i1 %137, i64 4, i64 255
-  %139 = and i64 %138, %120
-  %140 = select i1 %135, i64 1, i64 %139
-  %141 = and i64 %121, 1
-  %142 = icmp ne i64 %141, 0
-  %143 = and i64 %121, 255
-  %144 = icmp eq i64 %143, 10
-  %145 = or i1 %142, %144
-  %146 = and i64 %121, 2
-  %147 = icmp eq i64 %146, 0
-  %148 = select i1 %147, i64 4, i64 255
-  %149 = and i64 %148, %121
-  %150 = select i1 %145, i64 1, i64 %149
-  %151 = icmp ne i64 %140, %150
-  %152 = icmp eq i64 %140, 1
-  %153 = or i1 %152, %151
-  br i1 %153, label %154, label %189
-154:
-  %155 = icmp eq i64 %140, %150
-  %156 = icmp eq i64 %140, 14
-  %157 = or i1 %156, %155
-  %158 = icmp eq i64 %150, 14
-  %159 = or i1 %158, %157
-  br i1 %159, label %163, label %160
-160:
-  %161 = load i64, ptr %12, align 8
-  %162 = or i64 %161, 1
-  store i64 %162, ptr %12, align 8
-  br label %163
-163:
-  br i1 %152, label %343, label %164
-164:
-  %165 = icmp samesign ult i64 %140, 7
-  br i1 %165, label %340, label %343
-166:
-  br i1 %152, label %357, label %167
-167:
-  %168 = icmp samesign ult i64 %140, 7
-  br i1 %168, label %354, label %357
-169:
-  br i1 %152, label %170, label %189
-170:
-  br i1 %132, label %171, label %174
-171:
-  %172 = shl nuw i64 %120, 32
-  %173 = ashr i64 %172, 33
-  br label %367
+  %118 = icmp ne i64 %108, 0
+  %119 = and i64 %106, 255
+  %120 = icmp eq i64 %119, 10
+  %121 = or i1 %118, %120
+  %122 = and i64 %106, 2
+  %123 = icmp eq i64 %122, 0
+  %124 = select i1 %123, i64 4, i64 255
+  %125 = and i64 %124, %106
+  %126 = select i1 %121, i64 1, i64 %125
+  %127 = and i64 %107, 1
+  %128 = icmp ne i64 %127, 0
+  %129 = and i64 %107, 255
+  %130 = icmp eq i64 %129, 10
+  %131 = or i1 %128, %130
+  %132 = and i64 %107, 2
+  %133 = icmp eq i64 %132, 0
+  %134 = select i1 %133, i64 4, i64 255
+  %135 = and i64 %134, %107
+  %136 = select i1 %131, i64 1, i64 %135
+  %137 = icmp ne i64 %126, %136
+  %138 = icmp eq i64 %126, 1
+  %139 = or i1 %138, %137
+  br i1 %139, label %140, label %175
+140:
+  %141 = icmp eq i64 %126, %136
+  %142 = icmp eq i64 %126, 14
+  %143 = or i1 %142, %141
+  %144 = icmp eq i64 %136, 14
+  %145 = or i1 %144, %143
+  br i1 %145, label %149, label %146
+146:
+  %147 = load i64, ptr %12, align 8
+  %148 = or i64 %147, 1
+  store i64 %148, ptr %12, align 8
+  br label %149
+149:
+  br i1 %138, label %329, label %150
+150:
+  %151 = icmp samesign ult i64 %126, 7
+  br i1 %151, label %326, label %329
+152:
+  br i1 %138, label %343, label %153
+153:
+  %154 = icmp samesign ult i64 %126, 7
+  br i1 %154, label %340, label %343
+155:
+  br i1 %138, label %174, label %175
+156:
+  %157 = shl nuw i64 %106, 32
+  %158 = ashr i64 %157, 33
+  br label %353
+159:
+  %160 = load i64, ptr %43, align 8
+  %161 = add i64 %160, 200
+  %162 = inttoptr i64 %161 to ptr
+  %163 = load i64, ptr %162, align 8
+  %164 = lshr i64 %106, 8
+  %165 = xor i64 %164, -1
+  %166 = shl nsw i64 %165, 3
+  %167 = add i64 %163, %166
+  %168 = inttoptr i64 %167 to ptr
+  %169 = load i64, ptr %168, align 8
+  %170 = add nsw i64 %169, 40
+  %171 = inttoptr i64 %170 to ptr
+  %172 = load i32, ptr %171, align 4
+  %173 = sext i32 %172 to i64
+  br label %353
 174:
-  %175 = load i64, ptr %43, align 8
-  %176 = add i64 %175, 200
-  %177 = inttoptr i64 %176 to ptr
-  %178 = load i64, ptr %177, align 8
-  %179 = lshr i64 %120, 8
-  %180 = xor i64 %179, -1
-  %181 = shl nsw i64 %180, 3
-  %182 = add i64 %178, %181
-  %183 = inttoptr i64 %182 to ptr
-  %184 = load i64, ptr %183, align 8
-  %185 = add nsw i64 %184, 40
-  %186 = inttoptr i64 %185 to ptr
-  %187 = load i32, ptr %186, align 4
-  %188 = sext i32 %187 to i64
-  br label %367
-189:
-  br i1 %137, label %192, label %190
-190:
-  %191 = sub nsw i64 %120, %121
-  br label %596
-192:
-  %193 = icmp eq i64 %140, 4
-  %194 = load i64, ptr %43, align 8
-  %195 = shl nuw nsw i64 %120, 1
-  br i1 %193, label %198, label %196
-196:
-  %197 = shl nsw i64 %121, 1
-  br label %312
-198:
-  %199 = add i64 %194, 4
-  %200 = add i64 %199, %195
-  %201 = inttoptr i64 %200 to ptr
-  %202 = load i32, ptr %201, align 4
-  %203 = shl nsw i64 %121, 1
-  %204 = add i64 %199, %203
-  %205 = inttoptr i64 %204 to ptr
-  %206 = load i32, ptr %205, align 4
-  %207 = icmp eq i32 %202, %206
-  br i1 %207, label %312, label %208
-208:
-  %209 = add nsw i64 %194, %195
-  %210 = add i64 %209, 4
-  %211 = inttoptr i64 %210 to ptr
-  %212 = load i32, ptr %211, align 4
-  %213 = zext i32 %212 to i64
-  %214 = shl nuw nsw i64 %213, 1
-  %215 = add nsw i64 %214, %194
-  %216 = add i64 %215, 4
-  %217 = inttoptr i64 %216 to ptr
-  %218 = load i32, ptr %217, align 4
-  %219 = add nsw i64 %194, %203
-  %220 = add i64 %219, 4
-  %221 = inttoptr i64 %220 to ptr
-  %222 = load i32, ptr %221, align 4
-  %223 = zext i32 %222 to i64
-  %224 = shl nuw nsw i64 %223, 1
-  %225 = add nsw i64 %224, %194
-  %226 = add i64 %225, 4
-  %227 = inttoptr i64 %226 to ptr
-  %228 = load i32, ptr %227, align 4
-  %229 = icmp eq i32 %228, 6
-  %230 = icmp eq i32 %218, 6
-  %231 = and i1 %230, %229
-  br i1 %231, label %312, label %232
-232:
-  %233 = inttoptr i64 %225 to ptr
-  %234 = load i32, ptr %233, align 4
-  %235 = icmp ult i32 %234, 2
-  br i1 %235, label %270, label %236
-236:
-  %237 = and i64 %120, 5
-  %238 = icmp eq i64 %237, 4
-  br i1 %238, label %239, label %253
+  br i1 %118, label %156, label %159
+175:
+  br i1 %123, label %178, label %176
+176:
+  %177 = sub nsw i64 %106, %107
+  br label %582
+178:
+  %179 = icmp eq i64 %126, 4
+  %180 = load i64, ptr %43, align 8
+  %181 = shl nuw nsw i64 %106, 1
+  br i1 %179, label %184, label %182
+182:
+  %183 = shl nsw i64 %107, 1
+  br label %298
+184:
+  %185 = add i64 %180, 4
+  %186 = add i64 %185, %181
+  %187 = inttoptr i64 %186 to ptr
+  %188 = load i32, ptr %187, align 4
+  %189 = shl nsw i64 %107, 1
+  %190 = add i64 %185, %189
+  %191 = inttoptr i64 %190 to ptr
+  %192 = load i32, ptr %191, align 4
+  %193 = icmp eq i32 %188, %192
+  br i1 %193, label %298, label %194
+194:
+  %195 = add nsw i64 %180, %181
+  %196 = add i64 %195, 4
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i32, ptr %197, align 4
+  %199 = zext i32 %198 to i64
+  %200 = shl nuw nsw i64 %199, 1
+  %201 = add nsw i64 %200, %180
+  %202 = add i64 %201, 4
+  %203 = inttoptr i64 %202 to ptr
+  %204 = load i32, ptr %203, align 4
+  %205 = add nsw i64 %180, %189
+  %206 = add i64 %205, 4
+  %207 = inttoptr i64 %206 to ptr
+  %208 = load i32, ptr %207, align 4
+  %209 = zext i32 %208 to i64
+  %210 = shl nuw nsw i64 %209, 1
+  %211 = add nsw i64 %210, %180
+  %212 = add i64 %211, 4
+  %213 = inttoptr i64 %212 to ptr
+  %214 = load i32, ptr %213, align 4
+  %215 = icmp eq i32 %214, 6
+  %216 = icmp eq i32 %204, 6
+  %217 = and i1 %216, %215
+  br i1 %217, label %298, label %218
+218:
+  %219 = inttoptr i64 %211 to ptr
+  %220 = load i32, ptr %219, align 4
+  %221 = icmp ult i32 %220, 2
+  br i1 %221, label %256, label %222
+222:
+  %223 = and i64 %106, 5
+  %224 = icmp eq i64 %223, 4
+  br i1 %224, label %225, label %239
+225:
+  %226 = inttoptr i64 %195 to ptr
+  %227 = load i32, ptr %226, align 4
+  %228 = and i32 %227, 1
+  %229 = icmp eq i32 %228, 0
+  br i1 %229, label %239, label %230
+230:
+  %231 = xor i32 %227, %220
+  %232 = icmp ult i32 %231, 2
+  br i1 %232, label %233, label %256
+233:
+  %234 = add nsw i64 %211, 8
+  %235 = inttoptr i64 %234 to ptr
+  %236 = load i32, ptr %235, align 4
+  %237 = and i32 %236, 1
+  %238 = icmp eq i32 %237, 0
+  br i1 %238, label %294, label %256
 239:
-  %240 = inttoptr i64 %209 to ptr
-  %241 = load i32, ptr %240, align 4
-  %242 = and i32 %241, 1
-  %243 = icmp eq i32 %242, 0
-  br i1 %243, label %253, label %244
-244:
-  %245 = xor i32 %241, %234
-  %246 = icmp ult i32 %245, 2
-  br i1 %246, label %247, label %270
-247:
-  %248 = add nsw i64 %225, 8
-  %249 = inttoptr i64 %248 to ptr
-  %250 = load i32, ptr %249, align 4
-  %251 = and i32 %250, 1
-  %252 = icmp eq i32 %251, 0
-  br i1 %252, label %308, label %270
-253:
-  %254 = add nsw i64 %215, 8
-  %255 = inttoptr i64 %254 to ptr
-  %256 = load i32, ptr %255, align 4
-  %257 = zext i32 %256 to i64
-  %258 = and i64 %257, 1
-  %259 = icmp ne i64 %258, 0
-  %260 = and i64 %257, 255
-  %261 = icmp eq i64 %260, 10
-  %262 = or i1 %259, %261
-  br i1 %262, label %270, label %263
+  %240 = add nsw i64 %201, 8
+  %241 = inttoptr i64 %240 to ptr
+  %242 = load i32, ptr %241, align 4
+  %243 = zext i32 %242 to i64
+  %244 = and i32 %242, 1
+  %245 = icmp ne i32 %244, 0
+  %246 = and i64 %243, 255
+  %247 = icmp eq i64 %246, 10
+  %248 = or i1 %245, %247
+  br i1 %248, label %256, label %249
+249:
+  %250 = and i32 %242, 2
+  %251 = icmp eq i32 %250, 0
+  %252 = select i1 %251, i64 4, i64 254
+  %253 = and i64 %252, %243
+  %254 = icmp ne i64 %253, 6
+  %255 = or i1 %215, %254
+  br i1 %255, label %256, label %294
+256:
+  %257 = inttoptr i64 %201 to ptr
+  %258 = load i32, ptr %257, align 4
+  %259 = icmp ult i32 %258, 2
+  br i1 %259, label %298, label %260
+260:
+  %261 = and i64 %107, 7
+  %262 = icmp eq i64 %261, 4
+  br i1 %262, label %263, label %277
 263:
-  %264 = and i64 %257, 2
-  %265 = icmp eq i64 %264, 0
-  %266 = select i1 %265, i64 4, i64 254
-  %267 = and i64 %266, %257
-  %268 = icmp ne i64 %267, 6
-  %269 = or i1 %229, %268
-  br i1 %269, label %270, label %308
-270:
-  %271 = inttoptr i64 %215 to ptr
-  %272 = load i32, ptr %271, align 4
-  %273 = icmp ult i32 %272, 2
-  br i1 %273, label %312, label %274
-274:
-  %275 = and i64 %121, 7
-  %276 = icmp eq i64 %275, 4
-  br i1 %276, label %277, label %291
+  %264 = inttoptr i64 %205 to ptr
+  %265 = load i32, ptr %264, align 4
+  %266 = and i32 %265, 1
+  %267 = icmp eq i32 %266, 0
+  br i1 %267, label %277, label %268
+268:
+  %269 = xor i32 %265, %258
+  %270 = icmp ult i32 %269, 2
+  br i1 %270, label %271, label %298
+271:
+  %272 = add nsw i64 %201, 8
+  %273 = inttoptr i64 %272 to ptr
+  %274 = load i32, ptr %273, align 4
+  %275 = and i32 %274, 1
+  %276 = icmp eq i32 %275, 0
+  br i1 %276, label %294, label %298
 277:
-  %278 = inttoptr i64 %219 to ptr
-  %279 = load i32, ptr %278, align 4
-  %280 = and i32 %279, 1
-  %281 = icmp eq i32 %280, 0
-  br i1 %281, label %291, label %282
-282:
-  %283 = xor i32 %279, %272
-  %284 = icmp ult i32 %283, 2
-  br i1 %284, label %285, label %312
-285:
-  %286 = add nsw i64 %215, 8
-  %287 = inttoptr i64 %286 to ptr
-  %288 = load i32, ptr %287, align 4
-  %289 = and i32 %288, 1
-  %290 = icmp eq i32 %289, 0
-  br i1 %290, label %308, label %312
-291:
-  %292 = add nsw i64 %225, 8
-  %293 = inttoptr i64 %292 to ptr
-  %294 = load i32, ptr %293, align 4
-  %295 = zext i32 %294 to i64
-  %296 = and i64 %295, 1
-  %297 = icmp ne i64 %296, 0
-  %298 = and i64 %295, 255
-  %299 = icmp eq i64 %298, 10
-  %300 = or i1 %297, %299
-  br i1 %300, label %312, label %301
-301:
-  %302 = and i64 %295, 2
-  %303 = icmp eq i64 %302, 0
-  %304 = select i1 %303, i64 4, i64 254
-  %305 = and i64 %304, %295
-  %306 = icmp ne i64 %305, 6
-  %307 = or i1 %230, %306
-  br i1 %307, label %312, label %308
-308:
-  %309 = load i64, ptr %12, align 8
-  %310 = or i64 %309, 1
-  store i64 %310, ptr %12, align 8
-  %311 = load i64, ptr %43, align 8
-  br label %312
+  %278 = add nsw i64 %211, 8
+  %279 = inttoptr i64 %278 to ptr
+  %280 = load i32, ptr %279, align 4
+  %281 = zext i32 %280 to i64
+  %282 = and i32 %280, 1
+  %283 = icmp ne i32 %282, 0
+  %284 = and i64 %281, 255
+  %285 = icmp eq i64 %284, 10
+  %286 = or i1 %283, %285
+  br i1 %286, label %298, label %287
+287:
+  %288 = and i32 %280, 2
+  %289 = icmp eq i32 %288, 0
+  %290 = select i1 %289, i64 4, i64 254
+  %291 = and i64 %290, %281
+  %292 = icmp ne i64 %291, 6
+  %293 = or i1 %216, %292
+  br i1 %293, label %298, label %294
+294:
+  %295 = load i64, ptr %12, align 8
+  %296 = or i64 %295, 1
+  store i64 %296, ptr %12, align 8
+  %297 = load i64, ptr %43, align 8
+  br label %298
+298:
+  %299 = phi i64 [ %183, %182 ], [ %189, %277 ], [ %189, %287 ], [ %189, %256 ], [ %189, %268 ], [ %189, %194 ], [ %189, %294 ], [ %189, %271 ], [ %189, %184 ]
+  %300 = phi i64 [ %180, %182 ], [ %180, %277 ], [ %180, %287 ], [ %180, %256 ], [ %180, %268 ], [ %180, %194 ], [ %297, %294 ], [ %180, %271 ], [ %180, %184 ]
+  %301 = phi i1 [ false, %182 ], [ true, %277 ], [ true, %287 ], [ true, %256 ], [ true, %268 ], [ true, %194 ], [ true, %294 ], [ true, %271 ], [ false, %184 ]
+  %302 = add nsw i64 %300, %181
+  %303 = inttoptr i64 %302 to ptr
+  %304 = load i32, ptr %303, align 4
+  %305 = lshr i32 %304, 1
+  %306 = zext nneg i32 %305 to i64
+  %307 = add nsw i64 %300, %299
+  %308 = inttoptr i64 %307 to ptr
+  %309 = load i32, ptr %308, align 4
+  %310 = lshr i32 %309, 1
+  %311 = icmp eq i32 %305, %310
+  br i1 %311, label %312, label %379
 312:
-  %313 = phi i64 [ %197, %196 ], [ %203, %291 ], [ %203, %301 ], [ %203, %270 ], [ %203, %282 ], [ %203, %208 ], [ %203, %308 ], [ %203, %285 ], [ %203, %198 ]
-  %314 = phi i64 [ %194, %196 ], [ %194, %291 ], [ %194, %301 ], [ %194, %270 ], [ %194, %282 ], [ %194, %208 ], [ %311, %308 ], [ %194, %285 ], [ %194, %198 ]
-  %315 = phi i1 [ false, %196 ], [ true, %291 ], [ true, %301 ], [ true, %270 ], [ true, %282 ], [ true, %208 ], [ true, %308 ], [ true, %285 ], [ false, %198 ]
-  %316 = add nsw i64 %314, %195
-  %317 = inttoptr i64 %316 to ptr
-  %318 = load i32, ptr %317, align 4
-  %319 = lshr i32 %318, 1
-  %320 = zext nneg i32 %319 to i64
-  %321 = add nsw i64 %314, %313
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load i32, ptr %322, align 4
-  %324 = lshr i32 %323, 1
-  %325 = icmp eq i32 %319, %324
-  br i1 %325, label %326, label %393
+  br i1 %301, label %313, label %321
+313:
+  %314 = add i64 %302, 4
+  %315 = inttoptr i64 %314 to ptr
+  %316 = load i32, ptr %315, align 4
+  %317 = add i64 %307, 4
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i32, ptr %318, align 4
+  %320 = icmp eq i32 %316, %319
+  br i1 %320, label %585, label %413
+321:
+  %322 = add nsw i64 %302, 8
+  %323 = add nsw i64 %307, 8
+  br label %382
+324:
+  %325 = sub nsw i64 %106, %107
+  br label %582
 326:
-  br i1 %315, label %327, label %335
-327:
-  %328 = add i64 %316, 4
-  %329 = inttoptr i64 %328 to ptr
-  %330 = load i32, ptr %329, align 4
-  %331 = add i64 %321, 4
-  %332 = inttoptr i64 %331 to ptr
-  %333 = load i32, ptr %332, align 4
-  %334 = icmp eq i32 %330, %333
-  br i1 %334, label %599, label %427
-335:
-  %336 = add nsw i64 %316, 8
-  %337 = add nsw i64 %321, 8
-  br label %396
-338:
-  %339 = sub nsw i64 %120, %121
-  br label %596
+  %327 = getelementptr inbounds nuw i64, ptr @4, i64 %126
+  %328 = load i64, ptr %327, align 8
+  br label %329
+329:
+  %330 = phi i64 [ %328, %326 ], [ 2, %149 ], [ 0, %150 ]
+  %331 = icmp eq i64 %136, 1
+  br i1 %331, label %337, label %332
+332:
+  %333 = icmp samesign ult i64 %136, 7
+  br i1 %333, label %334, label %337
+334:
+  %335 = getelementptr inbounds nuw i64, ptr @4, i64 %136
+  %336 = load i64, ptr %335, align 8
+  br label %337
+337:
+  %338 = phi i64 [ %336, %334 ], [ 2, %329 ], [ 0, %332 ]
+  %339 = icmp eq i64 %330, %338
+  br i1 %339, label %155, label %152
 340:
-  %341 = getelementptr inbounds nuw i64, ptr @4, i64 %140
+  %341 = getelementptr inbounds nuw i64, ptr @4, i64 %126
   %342 = load i64, ptr %341, align 8
   br label %343
 343:
-  %344 = phi i64 [ %342, %340 ], [ 2, %163 ], [ 0, %164 ]
-  %345 = icmp eq i64 %150, 1
-  br i1 %345, label %351, label %346
-346:
-  %347 = icmp samesign ult i64 %150, 7
-  br i1 %347, label %348, label %351
-348:
-  %349 = getelementptr inbounds nuw i64, ptr @4, i64 %150
-  %350 = load i64, ptr %349, align 8
-  br label %351
-351:
-  %352 = phi i64 [ %350, %348 ], [ 2, %343 ], [ 0, %346 ]
-  %353 = icmp eq i64 %344, %352
-  br i1 %353, label %169, label %166
-354:
-  %355 = getelementptr inbounds nuw i64, ptr @4, i64 %140
-  %356 = load i64, ptr %355, align 8
-  br label %357
-357:
-  %358 = phi i64 [ %356, %354 ], [ 2, %166 ], [ 0, %167 ]
-  br i1 %345, label %364, label %359
-359:
-  %360 = icmp samesign ult i64 %150, 7
-  br i1 %360, label %361, label %364
+  %344 = phi i64 [ %342, %340 ], [ 2, %152 ], [ 0, %153 ]
+  br i1 %331, label %350, label %345
+345:
+  %346 = icmp samesign ult i64 %136, 7
+  br i1 %346, label %347, label %350
+347:
+  %348 = getelementptr inbounds nuw i64, ptr @5, i64 %136
+  %349 = load i64, ptr %348, align 8
+  br label %350
+350:
+  %351 = phi i64 [ %349, %347 ], [ -2, %343 ], [ 0, %345 ]
+  %352 = add nsw i64 %351, %344
+  br label %582
+353:
+  %354 = phi i64 [ %158, %156 ], [ %173, %159 ]
+  br i1 %128, label %355, label %358
+355:
+  %356 = shl i64 %107, 32
+  %357 = ashr i64 %356, 33
+  br label %376
+358:
+  %359 = ashr i64 %107, 32
+  %360 = icmp eq i64 %359, 0
+  br i1 %360, label %361, label %376
 361:
-  %362 = getelementptr inbounds nuw i64, ptr @5, i64 %150
-  %363 = load i64, ptr %362, align 8
-  br label %364
-364:
-  %365 = phi i64 [ %363, %361 ], [ -2, %357 ], [ 0, %359 ]
-  %366 = add nsw i64 %365, %358
-  br label %596
-367:
-  %368 = phi i64 [ %173, %171 ], [ %188, %174 ]
-  br i1 %142, label %369, label %372
-369:
-  %370 = shl i64 %121, 32
-  %371 = ashr i64 %370, 33
-  br label %390
-372:
-  %373 = ashr i64 %121, 32
-  %374 = icmp eq i64 %373, 0
-  br i1 %374, label %375, label %390
-375:
-  %376 = load i64, ptr %43, align 8
-  %377 = add i64 %376, 200
-  %378 = inttoptr i64 %377 to ptr
-  %379 = load i64, ptr %378, align 8
-  %380 = lshr i64 %121, 8
-  %381 = xor i64 %380, -1
-  %382 = shl nsw i64 %381, 3
-  %383 = add i64 %379, %382
-  %384 = inttoptr i64 %383 to ptr
-  %385 = load i64, ptr %384, align 8
-  %386 = add nsw i64 %385, 40
-  %387 = inttoptr i64 %386 to ptr
-  %388 = load i32, ptr %387, align 4
-  %389 = sext i32 %388 to i64
-  br label %390
-390:
-  %391 = phi i64 [ %371, %369 ], [ %389, %375 ], [ %373, %372 ]
-  %392 = sub nsw i64 %368, %391
-  br label %596
-393:
-  %394 = zext nneg i32 %324 to i64
-  %395 = sub nsw i64 %320, %394
-  br label %596
-396:
-  %397 = phi i64 [ 0, %335 ], [ %413, %412 ]
-  %398 = shl nsw i64 %397, 2
-  %399 = add nsw i64 %398, %336
-  %400 = add nsw i64 %398, %337
-  %401 = inttoptr i64 %399 to ptr
-  %402 = load <8 x i32>, ptr %401, align 4
-  %403 = inttoptr i64 %400 to ptr
-  %404 = load <8 x i32>, ptr %403, align 4
-  %405 = icmp ne <8 x i32> %402, %404
-  %406 = bitcast <8 x i1> %405 to i8
-  %407 = icmp eq i8 %406, 0
-  br i1 %407, label %412, label %408
-408:
-  %409 = tail call i8 @llvm.cttz.i8(i8 %406, i1 true)
-  %410 = zext nneg i8 %409 to i64
-  %411 = or disjoint i64 %397, %410
-  br label %415
-412:
-  %413 = add nuw nsw i64 %397, 8
-  %414 = icmp samesign ult i64 %413, %320
-  br i1 %414, label %396, label %415
-415:
-  %416 = phi i64 [ %411, %408 ], [ %413, %412 ]
-  %417 = icmp slt i64 %416, %320
-  br i1 %417, label %418, label %338
+  %362 = load i64, ptr %43, align 8
+  %363 = add i64 %362, 200
+  %364 = inttoptr i64 %363 to ptr
+  %365 = load i64, ptr %364, align 8
+  %366 = lshr i64 %107, 8
+  %367 = xor i64 %366, -1
+  %368 = shl nsw i64 %367, 3
+  %369 = add i64 %365, %368
+  %370 = inttoptr i64 %369 to ptr
+  %371 = load i64, ptr %370, align 8
+  %372 = add nsw i64 %371, 40
+  %373 = inttoptr i64 %372 to ptr
+  %374 = load i32, ptr %373, align 4
+  %375 = sext i32 %374 to i64
+  br label %376
+376:
+  %377 = phi i64 [ %357, %355 ], [ %375, %361 ], [ %359, %358 ]
+  %378 = sub nsw i64 %354, %377
+  br label %582
+379:
+  %380 = zext nneg i32 %310 to i64
+  %381 = sub nsw i64 %306, %380
+  br label %582
+382:
+  %383 = phi i64 [ 0, %321 ], [ %399, %398 ]
+  %384 = shl nsw i64 %383, 2
+  %385 = add nsw i64 %384, %322
+  %386 = add nsw i64 %384, %323
+  %387 = inttoptr i64 %385 to ptr
+  %388 = load <8 x i32>, ptr %387, align 4
+  %389 = inttoptr i64 %386 to ptr
+  %390 = load <8 x i32>, ptr %389, align 4
+  %391 = icmp ne <8 x i32> %388, %390
+  %392 = bitcast <8 x i1> %391 to i8
+  %393 = icmp eq i8 %392, 0
+  br i1 %393, label %398, label %394
+394:
+  %395 = tail call i8 @llvm.cttz.i8(i8 %392, i1 true)
+  %396 = zext nneg i8 %395 to i64
+  %397 = or disjoint i64 %383, %396
+  br label %401
+398:
+  %399 = add nuw nsw i64 %383, 8
+  %400 = icmp samesign ult i64 %399, %306
+  br i1 %400, label %382, label %401
+401:
+  %402 = phi i64 [ %397, %394 ], [ %399, %398 ]
+  %403 = icmp slt i64 %402, %306
+  br i1 %403, label %404, label %324
+404:
+  %405 = shl i64 %402, 2
+  %406 = add i64 %405, %322
+  %407 = inttoptr i64 %406 to ptr
+  %408 = load i32, ptr %407, align 4
+  %409 = add i64 %405, %323
+  %410 = inttoptr i64 %409 to ptr
+  %411 = load i32, ptr %410, align 4
+  %412 = icmp eq i32 %408, %411
+  br i1 %412, label %585, label %413
+413:
+  %414 = phi i32 [ %408, %404 ], [ %316, %313 ]
+  %415 = phi i32 [ %411, %404 ], [ %319, %313 ]
+  %416 = zext i32 %415 to i64
+  %417 = zext i32 %414 to i64
+  br label %105
 418:
-  %419 = shl i64 %416, 2
-  %420 = add i64 %419, %336
-  %421 = inttoptr i64 %420 to ptr
-  %422 = load i32, ptr %421, align 4
-  %423 = add i64 %419, %337
-  %424 = inttoptr i64 %423 to ptr
-  %425 = load i32, ptr %424, align 4
-  %426 = icmp eq i32 %422, %425
-  br i1 %426, label %599, label %427
-427:
-  %428 = phi i32 [ %422, %418 ], [ %330, %327 ]
-  %429 = phi i32 [ %425, %418 ], [ %333, %327 ]
-  %430 = zext i32 %429 to i64
-  %431 = zext i32 %428 to i64
-  br label %119
-432:
-  %433 = load i64, ptr %43, align 8
-  br i1 %536, label %434, label %496
-434:
-  %435 = add i64 %433, 208
-  %436 = inttoptr i64 %435 to ptr
-  %437 = load i64, ptr %436, align 8
-  %438 = lshr i64 %102, 8
-  %439 = xor i64 %438, -1
-  %440 = shl nsw i64 %439, 3
-  %441 = add i64 %437, %440
-  %442 = inttoptr i64 %441 to ptr
-  %443 = load i64, ptr %442, align 8
-  %444 = add nsw i64 %443, 40
-  %445 = add i64 %443, 36
-  %446 = inttoptr i64 %445 to ptr
-  %447 = load i32, ptr %446, align 4
-  %448 = zext i32 %447 to i64
-  %449 = ashr i64 %100, 8
-  %450 = xor i64 %449, -1
-  %451 = shl nsw i64 %450, 3
-  %452 = add i64 %437, %451
-  %453 = inttoptr i64 %452 to ptr
-  %454 = load i64, ptr %453, align 8
-  %455 = add nsw i64 %454, 40
-  %456 = add i64 %454, 36
-  %457 = inttoptr i64 %456 to ptr
-  %458 = load i32, ptr %457, align 4
-  %459 = zext i32 %458 to i64
-  %460 = tail call i64 @llvm.umin.i64(i64 %459, i64 %448)
-  br label %474
-461:
-  %462 = sub nsw i64 %448, %459
-  br label %596
-463:
-  %464 = shl i64 %494, 2
-  %465 = add i64 %464, %444
-  %466 = inttoptr i64 %465 to ptr
-  %467 = load i32, ptr %466, align 4
-  %468 = zext i32 %467 to i64
-  %469 = add i64 %464, %455
-  %470 = inttoptr i64 %469 to ptr
-  %471 = load i32, ptr %470, align 4
-  %472 = zext i32 %471 to i64
-  %473 = sub nsw i64 %468, %472
-  br label %596
-474:
-  %475 = phi i64 [ 0, %434 ], [ %491, %490 ]
-  %476 = shl nsw i64 %475, 2
-  %477 = add nsw i64 %476, %444
-  %478 = add nsw i64 %476, %455
-  %479 = inttoptr i64 %477 to ptr
-  %480 = load <8 x i32>, ptr %479, align 4
-  %481 = inttoptr i64 %478 to ptr
-  %482 = load <8 x i32>, ptr %481, align 4
-  %483 = icmp ne <8 x i32> %480, %482
-  %484 = bitcast <8 x i1> %483 to i8
-  %485 = icmp eq i8 %484, 0
-  br i1 %485, label %490, label %486
-486:
-  %487 = tail call i8 @llvm.cttz.i8(i8 %484, i1 true)
-  %488 = zext nneg i8 %487 to i64
-  %489 = or disjoint i64 %475, %488
-  br label %493
-490:
-  %491 = add nuw nsw i64 %475, 8
-  %492 = icmp samesign ult i64 %491, %460
-  br i1 %492, label %474, label %493
-493:
-  %494 = phi i64 [ %489, %486 ], [ %491, %490 ]
-  %495 = icmp slt i64 %494, %460
-  br i1 %495, label %463, label %461
+  %419 = load i64, ptr %43, align 8
+  br i1 %522, label %420, label %482
+420:
+  %421 = add i64 %419, 208
+  %422 = inttoptr i64 %421 to ptr
+  %423 = load i64, ptr %422, align 8
+  %424 = lshr i64 %88, 8
+  %425 = xor i64 %424, -1
+  %426 = shl nsw i64 %425, 3
+  %427 = add i64 %423, %426
+  %428 = inttoptr i64 %427 to ptr
+  %429 = load i64, ptr %428, align 8
+  %430 = add nsw i64 %429, 40
+  %431 = add i64 %429, 36
+  %432 = inttoptr i64 %431 to ptr
+  %433 = load i32, ptr %432, align 4
+  %434 = zext i32 %433 to i64
+  %435 = ashr i64 %86, 8
+  %436 = xor i64 %435, -1
+  %437 = shl nsw i64 %436, 3
+  %438 = add i64 %423, %437
+  %439 = inttoptr i64 %438 to ptr
+  %440 = load i64, ptr %439, align 8
+  %441 = add nsw i64 %440, 40
+  %442 = add i64 %440, 36
+  %443 = inttoptr i64 %442 to ptr
+  %444 = load i32, ptr %443, align 4
+  %445 = zext i32 %444 to i64
+  %446 = tail call i64 @llvm.umin.i64(i64 %445, i64 %434)
+  br label %460
+447:
+  %448 = sub nsw i64 %434, %445
+  br label %582
+449:
+  %450 = shl i64 %480, 2
+  %451 = add i64 %450, %430
+  %452 = inttoptr i64 %451 to ptr
+  %453 = load i32, ptr %452, align 4
+  %454 = zext i32 %453 to i64
+  %455 = add i64 %450, %441
+  %456 = inttoptr i64 %455 to ptr
+  %457 = load i32, ptr %456, align 4
+  %458 = zext i32 %457 to i64
+  %459 = sub nsw i64 %454, %458
+  br label %582
+460:
+  %461 = phi i64 [ 0, %420 ], [ %477, %476 ]
+  %462 = shl nsw i64 %461, 2
+  %463 = add nsw i64 %462, %430
+  %464 = add nsw i64 %462, %441
+  %465 = inttoptr i64 %463 to ptr
+  %466 = load <8 x i32>, ptr %465, align 4
+  %467 = inttoptr i64 %464 to ptr
+  %468 = load <8 x i32>, ptr %467, align 4
+  %469 = icmp ne <8 x i32> %466, %468
+  %470 = bitcast <8 x i1> %469 to i8
+  %471 = icmp eq i8 %470, 0
+  br i1 %471, label %476, label %472
+472:
+  %473 = tail call i8 @llvm.cttz.i8(i8 %470, i1 true)
+  %474 = zext nneg i8 %473 to i64
+  %475 = or disjoint i64 %461, %474
+  br label %479
+476:
+  %477 = add nuw nsw i64 %461, 8
+  %478 = icmp samesign ult i64 %477, %446
+  br i1 %478, label %460, label %479
+479:
+  %480 = phi i64 [ %475, %472 ], [ %477, %476 ]
+  %481 = icmp slt i64 %480, %446
+  br i1 %481, label %449, label %447
+482:
+  %483 = shl nuw nsw i64 %88, 1
+  %484 = add nsw i64 %419, %483
+  %485 = inttoptr i64 %484 to ptr
+  %486 = load i32, ptr %485, align 4
+  %487 = lshr i32 %486, 1
+  %488 = zext nneg i32 %487 to i64
+  %489 = shl nsw i64 %86, 1
+  %490 = add nsw i64 %419, %489
+  %491 = inttoptr i64 %490 to ptr
+  %492 = load i32, ptr %491, align 4
+  %493 = lshr i32 %492, 1
+  %494 = icmp eq i32 %487, %493
+  br i1 %494, label %495, label %551
+495:
+  br i1 %523, label %496, label %509
 496:
-  %497 = shl nuw nsw i64 %102, 1
-  %498 = add nsw i64 %433, %497
-  %499 = inttoptr i64 %498 to ptr
-  %500 = load i32, ptr %499, align 4
-  %501 = lshr i32 %500, 1
-  %502 = zext nneg i32 %501 to i64
-  %503 = shl nsw i64 %100, 1
-  %504 = add nsw i64 %433, %503
-  %505 = inttoptr i64 %504 to ptr
-  %506 = load i32, ptr %505, align 4
-  %507 = lshr i32 %506, 1
-  %508 = icmp eq i32 %501, %507
-  br i1 %508, label %509, label %565
+  %497 = add i64 %484, 4
+  %498 = inttoptr i64 %497 to ptr
+  %499 = load i32, ptr %498, align 4
+  %500 = add i64 %490, 4
+  %501 = inttoptr i64 %500 to ptr
+  %502 = load i32, ptr %501, align 4
+  %503 = icmp eq i32 %499, %502
+  br i1 %503, label %509, label %504
+504:
+  %505 = zext i32 %499 to i64
+  %506 = zext i32 %502 to i64
+  %507 = shl nuw nsw i64 %505, 1
+  %508 = shl nuw nsw i64 %506, 1
+  br label %509
 509:
-  br i1 %537, label %510, label %523
-510:
-  %511 = add i64 %498, 4
-  %512 = inttoptr i64 %511 to ptr
-  %513 = load i32, ptr %512, align 4
-  %514 = add i64 %504, 4
-  %515 = inttoptr i64 %514 to ptr
-  %516 = load i32, ptr %515, align 4
-  %517 = icmp eq i32 %513, %516
-  br i1 %517, label %523, label %518
+  %510 = phi i64 [ %508, %504 ], [ %489, %496 ], [ %489, %495 ]
+  %511 = phi i64 [ %507, %504 ], [ %483, %496 ], [ %483, %495 ]
+  %512 = add i64 %419, 8
+  %513 = add i64 %511, %512
+  %514 = add i64 %510, %512
+  br label %554
+515:
+  br label %520
+516:
+  br label %520
+517:
+  br label %520
 518:
-  %519 = zext i32 %513 to i64
-  %520 = zext i32 %516 to i64
-  %521 = shl nuw nsw i64 %519, 1
-  %522 = shl nuw nsw i64 %520, 1
-  br label %523
-523:
-  %524 = phi i64 [ %522, %518 ], [ %503, %510 ], [ %503, %509 ]
-  %525 = phi i64 [ %521, %518 ], [ %497, %510 ], [ %497, %509 ]
-  %526 = add i64 %433, 8
-  %527 = add i64 %525, %526
-  %528 = add i64 %524, %526
-  br label %568
-529:
-  br label %534
-530:
-  br label %534
-531:
-  br label %534
-532:
-  br label %534
-533:
-  br label %534
-534:
-  %535 = phi i1 [ true, %98 ], [ false, %529 ], [ true, %530 ], [ false, %531 ], [ false, %532 ], [ false, %533 ]
-  %536 = phi i1 [ true, %98 ], [ true, %529 ], [ true, %530 ], [ false, %531 ], [ true, %532 ], [ false, %533 ]
-  %537 = phi i1 [ false, %98 ], [ false, %529 ], [ false, %530 ], [ true, %531 ], [ false, %532 ], [ false, %533 ]
-  %538 = phi i64 [ 2, %98 ], [ 3, %529 ], [ 1, %530 ], [ 4, %531 ], [ 0, %532 ], [ 5, %533 ]
-  %539 = and i64 %100, 1
-  %540 = icmp ne i64 %539, 0
-  %541 = and i64 %100, 255
-  %542 = icmp eq i64 %541, 10
-  %543 = or i1 %540, %542
-  %544 = and i64 %100, 2
-  %545 = icmp eq i64 %544, 0
-  %546 = select i1 %545, i64 4, i64 255
-  %547 = and i64 %546, %100
-  %548 = trunc nuw i64 %547 to i8
-  %549 = select i1 %543, i8 1, i8 %548
-  %550 = icmp ult i8 %549, 7
-  br i1 %550, label %551, label %555
+  br label %520
+519:
+  br label %520
+520:
+  %521 = phi i1 [ true, %84 ], [ false, %515 ], [ true, %516 ], [ false, %517 ], [ false, %518 ], [ false, %519 ]
+  %522 = phi i1 [ true, %84 ], [ true, %515 ], [ true, %516 ], [ false, %517 ], [ true, %518 ], [ false, %519 ]
+  %523 = phi i1 [ false, %84 ], [ false, %515 ], [ false, %516 ], [ true, %517 ], [ false, %518 ], [ false, %519 ]
+  %524 = phi i64 [ 2, %84 ], [ 3, %515 ], [ 1, %516 ], [ 4, %517 ], [ 0, %518 ], [ 5, %519 ]
+  %525 = and i64 %86, 1
+  %526 = icmp ne i64 %525, 0
+  %527 = and i64 %86, 255
+  %528 = icmp eq i64 %527, 10
+  %529 = or i1 %526, %528
+  %530 = and i64 %86, 2
+  %531 = icmp eq i64 %530, 0
+  %532 = select i1 %531, i64 4, i64 255
+  %533 = and i64 %532, %86
+  %534 = trunc nuw i64 %533 to i8
+  %535 = select i1 %529, i8 1, i8 %534
+  %536 = icmp ult i8 %535, 7
+  br i1 %536, label %537, label %541
+537:
+  %538 = zext nneg i8 %535 to i64
+  %539 = getelementptr inbounds nuw i64, ptr @6, i64 %538
+  %540 = load i64, ptr %539, align 8
+  br label %541
+541:
+  %542 = phi i64 [ %540, %537 ], [ 0, %520 ]
+  %543 = icmp eq i64 %524, %542
+  br i1 %543, label %102, label %100
+544:
+  %545 = zext nneg i8 %535 to i64
+  %546 = getelementptr inbounds nuw i64, ptr @3, i64 %545
+  %547 = load i64, ptr %546, align 8
+  br label %548
+548:
+  %549 = phi i64 [ %547, %544 ], [ 0, %100 ]
+  %550 = add nsw i64 %549, %524
+  br label %582
 551:
-  %552 = zext nneg i8 %549 to i64
-  %553 = getelementptr inbounds nuw i64, ptr @6, i64 %552
-  %554 = load i64, ptr %553, align 8
-  br label %555
-555:
-  %556 = phi i64 [ %554, %551 ], [ 0, %534 ]
-  %557 = icmp eq i64 %538, %556
-  br i1 %557, label %116, label %114
-558:
-  %559 = zext nneg i8 %549 to i64
-  %560 = getelementptr inbounds nuw i64, ptr @3, i64 %559
-  %561 = load i64, ptr %560, align 8
-  br label %562
-562:
-  %563 = phi i64 [ %561, %558 ], [ 0, %114 ]
-  %564 = add nsw i64 %563, %538
-  br label %596
-565:
-  %566 = zext nneg i32 %507 to i64
-  %567 = sub nsw i64 %502, %566
-  br label %596
-568:
-  %569 = phi i64 [ 0, %523 ], [ %585, %584 ]
-  %570 = shl nsw i64 %569, 2
-  %571 = add nsw i64 %570, %527
-  %572 = add nsw i64 %570, %528
-  %573 = inttoptr i64 %571 to ptr
-  %574 = load <8 x i32>, ptr %573, align 4
-  %575 = inttoptr i64 %572 to ptr
-  %576 = load <8 x i32>, ptr %575, align 4
-  %577 = icmp ne <8 x i32> %574, %576
-  %578 = bitcast <8 x i1> %577 to i8
-  %579 = icmp eq i8 %578, 0
-  br i1 %579, label %584, label %580
-580:
-  %581 = tail call i8 @llvm.cttz.i8(i8 %578, i1 true)
-  %582 = zext nneg i8 %581 to i64
-  %583 = or disjoint i64 %569, %582
-  br label %587
-584:
-  %585 = add nuw nsw i64 %569, 8
-  %586 = icmp samesign ult i64 %585, %502
-  br i1 %586, label %568, label %587
-587:
-  %588 = phi i64 [ %583, %580 ], [ %585, %584 ]
-  %589 = shl i64 %588, 2
-  %590 = add i64 %589, %527
-  %591 = inttoptr i64 %590 to ptr
-  %592 = add i64 %589, %528
-  %593 = inttoptr i64 %592 to ptr
-  %594 = load i32, ptr %593, align 4
-  %595 = zext i32 %594 to i64
-  br label %98
-596:
-  %597 = phi i64 [ %567, %565 ], [ %564, %562 ], [ %473, %463 ], [ %462, %461 ], [ %395, %393 ], [ %392, %390 ], [ %366, %364 ], [ %130, %125 ], [ %191, %190 ], [ %339, %338 ]
-  %598 = icmp slt i64 %597, 0
-  br i1 %598, label %605, label %599
-599:
-  %600 = load i32, ptr %97, align 4
-  %601 = shl i64 %93, 2
-  %602 = add i64 %601, %41
-  %603 = inttoptr i64 %602 to ptr
-  store i32 %600, ptr %603, align 4
-  %604 = icmp sgt i64 %93, 1
-  br i1 %604, label %92, label %605
-605:
-  %606 = phi i64 [ %651, %89 ], [ %93, %596 ], [ 0, %599 ]
-  %607 = trunc i64 %657 to i32
-  %608 = shl i64 %606, 2
-  %609 = add i64 %608, %41
-  %610 = inttoptr i64 %609 to ptr
-  store i32 %607, ptr %610, align 4
-  %611 = icmp eq i64 %618, %50
-  br i1 %611, label %612, label %616
-612:
+  %552 = zext nneg i32 %493 to i64
+  %553 = sub nsw i64 %488, %552
+  br label %582
+554:
+  %555 = phi i64 [ 0, %509 ], [ %571, %570 ]
+  %556 = shl nsw i64 %555, 2
+  %557 = add nsw i64 %556, %513
+  %558 = add nsw i64 %556, %514
+  %559 = inttoptr i64 %557 to ptr
+  %560 = load <8 x i32>, ptr %559, align 4
+  %561 = inttoptr i64 %558 to ptr
+  %562 = load <8 x i32>, ptr %561, align 4
+  %563 = icmp ne <8 x i32> %560, %562
+  %564 = bitcast <8 x i1> %563 to i8
+  %565 = icmp eq i8 %564, 0
+  br i1 %565, label %570, label %566
+566:
+  %567 = tail call i8 @llvm.cttz.i8(i8 %564, i1 true)
+  %568 = zext nneg i8 %567 to i64
+  %569 = or disjoint i64 %555, %568
+  br label %573
+570:
+  %571 = add nuw nsw i64 %555, 8
+  %572 = icmp samesign ult i64 %571, %488
+  br i1 %572, label %554, label %573
+573:
+  %574 = phi i64 [ %569, %566 ], [ %571, %570 ]
+  %575 = shl i64 %574, 2
+  %576 = add i64 %575, %513
+  %577 = inttoptr i64 %576 to ptr
+  %578 = add i64 %575, %514
+  %579 = inttoptr i64 %578 to ptr
+  %580 = load i32, ptr %579, align 4
+  %581 = zext i32 %580 to i64
+  br label %84
+582:
+  %583 = phi i64 [ %553, %551 ], [ %550, %548 ], [ %459, %449 ], [ %448, %447 ], [ %381, %379 ], [ %378, %376 ], [ %352, %350 ], [ %116, %111 ], [ %177, %176 ], [ %325, %324 ]
+  %584 = icmp slt i64 %583, 0
+  br i1 %584, label %591, label %585
+585:
+  %586 = load i32, ptr %83, align 4
+  %587 = shl i64 %79, 2
+  %588 = add i64 %587, %41
+  %589 = inttoptr i64 %588 to ptr
+  store i32 %586, ptr %589, align 4
+  %590 = icmp sgt i64 %79, 1
+  br i1 %590, label %78, label %591
+591:
+  %592 = phi i64 [ %651, %75 ], [ %79, %582 ], [ 0, %585 ]
+  %593 = trunc i64 %657 to i32
+  %594 = shl i64 %592, 2
+  %595 = add i64 %594, %41
+  %596 = inttoptr i64 %595 to ptr
+  store i32 %593, ptr %596, align 4
+  %597 = icmp eq i64 %618, %50
+  br i1 %597, label %598, label %616
+598:
   store i64 0, ptr %7, align 8
-  call fastcc void @11(ptr %7, i64 %1, i64 %41, i64 %76)
-  %613 = load i64, ptr %7, align 8
-  %614 = load i64, ptr %12, align 8
-  %615 = icmp eq i64 %614, 0
-  br i1 %615, label %660, label %15
+  call fastcc void @11(ptr %7, i64 %1, i64 %41, i64 %603)
+  %599 = load i64, ptr %7, align 8
+  %600 = load i64, ptr %12, align 8
+  %601 = icmp eq i64 %600, 0
+  br i1 %601, label %660, label %15
+602:
+  %603 = phi i64 [ %74, %73 ], [ 0, %66 ]
+  %604 = shl nuw nsw i64 %50, 2
+  %605 = add nsw i64 %604, %41
+  store i64 %605, ptr %40, align 8
+  %606 = icmp eq i32 %49, 0
+  br i1 %606, label %598, label %607
+607:
+  %608 = icmp eq i64 %603, 0
+  %609 = icmp eq i64 %603, %70
+  %610 = select i1 %608, i1 true, i1 %609
+  %611 = shl nuw nsw i64 %70, 1
+  %612 = add nuw nsw i64 %611, 8
+  %613 = shl nsw i64 %603, 1
+  %614 = add i64 %613, 8
+  %615 = add i64 %45, 8
+  br label %616
 616:
-  %617 = phi i64 [ 0, %80 ], [ %618, %605 ]
+  %617 = phi i64 [ 0, %607 ], [ %618, %591 ]
   %618 = add nuw nsw i64 %617, 1
   %619 = load i64, ptr %43, align 8
   %620 = shl i64 %617, 2
-  br i1 %83, label %649, label %621
+  br i1 %610, label %649, label %621
 621:
-  %622 = add nuw nsw i64 %85, %620
+  %622 = add nuw nsw i64 %612, %620
   %623 = add i64 %622, %619
   %624 = inttoptr i64 %623 to ptr
   %625 = load i32, ptr %624, align 4
@@ -1929,7 +1927,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   call fastcc void @10(ptr %5, i64 %1, i64 %626)
   %627 = load i64, ptr %5, align 8
   %628 = load i64, ptr %43, align 8
-  %629 = add i64 %87, %628
+  %629 = add i64 %614, %628
   %630 = trunc i64 %627 to i32
   %631 = insertelement <8 x i32> poison, i32 %630, i64 0
   %632 = shufflevector <8 x i32> %631, <8 x i32> poison, <8 x i32> zeroinitializer
@@ -1956,7 +1954,7 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
 649:
   %650 = phi i64 [ %619, %616 ], [ %628, %642 ], [ %628, %646 ]
   %651 = phi i64 [ %617, %616 ], [ %645, %642 ], [ %647, %646 ]
-  %652 = add i64 %88, %620
+  %652 = add i64 %615, %620
   %653 = add i64 %652, %650
   %654 = inttoptr i64 %653 to ptr
   %655 = load i32, ptr %654, align 4
@@ -1966,10 +1964,10 @@ define internal fastcc void @10(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %657 = load i64, ptr %6, align 8
   %658 = load i64, ptr %12, align 8
   %659 = icmp eq i64 %658, 0
-  br i1 %659, label %89, label %612
+  br i1 %659, label %75, label %598
 660:
   store i64 %19, ptr %32, align 8
-  %661 = shl i64 %613, 32
+  %661 = shl i64 %599, 32
   %662 = or disjoint i64 %661, 74
   store i64 %662, ptr %30, align 8
   br label %15
@@ -1990,411 +1988,411 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %16 = or i64 %15, %3
   %17 = xor i64 %16, -7046029254386353131
   %18 = icmp sgt i64 %14, 3
-  br i1 %18, label %19, label %42
+  br i1 %18, label %19, label %309
 19:
   %20 = add i64 %2, 8
   %21 = add nsw i64 %14, -8
-  br label %22
+  br label %289
 22:
-  %23 = phi i64 [ %39, %22 ], [ %17, %19 ]
-  %24 = phi i64 [ %40, %22 ], [ 0, %19 ]
-  %25 = shl i64 %24, 2
-  %26 = add i64 %25, %2
-  %27 = inttoptr i64 %26 to ptr
-  %28 = load i64, ptr %27, align 4
-  %29 = xor i64 %28, -6884282663029611473
-  %30 = add i64 %20, %25
-  %31 = inttoptr i64 %30 to ptr
-  %32 = load i64, ptr %31, align 4
-  %33 = xor i64 %32, %23
-  %34 = zext i64 %29 to i128
-  %35 = zext i64 %33 to i128
-  %36 = mul nuw i128 %35, %34
-  %37 = lshr i128 %36, 64
-  %38 = xor i128 %37, %36
-  %39 = trunc i128 %38 to i64
-  %40 = add nuw nsw i64 %24, 4
-  %41 = icmp sgt i64 %24, %21
-  br i1 %41, label %42, label %22
-42:
-  %43 = phi i64 [ %17, %4 ], [ %39, %22 ]
-  %44 = phi i64 [ 0, %4 ], [ %40, %22 ]
-  %45 = icmp slt i64 %44, %14
-  br i1 %45, label %46, label %62
-46:
-  %47 = phi i64 [ %59, %46 ], [ %43, %42 ]
-  %48 = phi i64 [ %60, %46 ], [ %44, %42 ]
-  %49 = shl i64 %48, 2
-  %50 = add i64 %49, %2
-  %51 = inttoptr i64 %50 to ptr
-  %52 = load i32, ptr %51, align 4
-  %53 = zext i32 %52 to i64
-  %54 = xor i64 %47, %53
-  %55 = zext i64 %54 to i128
-  %56 = mul nuw i128 %55, 15485907386658061715
-  %57 = lshr i128 %56, 64
-  %58 = xor i128 %57, %56
-  %59 = trunc i128 %58 to i64
-  %60 = add nuw nsw i64 %48, 1
-  %61 = icmp eq i64 %60, %14
-  br i1 %61, label %62, label %46
-62:
-  %63 = phi i64 [ %43, %42 ], [ %59, %46 ]
-  %64 = zext i64 %63 to i128
-  %65 = mul nuw i128 %64, 15485907386658061715
-  %66 = lshr i128 %65, 64
-  %67 = xor i128 %66, %65
-  %68 = trunc i128 %67 to i64
-  %69 = and i64 %68, 4294967295
-  %70 = add i64 %9, 120
-  %71 = inttoptr i64 %70 to ptr
-  %72 = load i64, ptr %71, align 8
-  %73 = lshr i64 %69, 24
-  %74 = shl nuw nsw i64 %73, 3
-  %75 = add i64 %74, %72
-  %76 = inttoptr i64 %75 to ptr
-  %77 = load atomic i64, ptr %76 acquire, align 8
-  %78 = add i64 %9, 80
-  %79 = inttoptr i64 %78 to ptr
-  %80 = load i64, ptr %79, align 8
-  %81 = or disjoint i64 %74, 2048
-  %82 = add nsw i64 %77, -8
-  %83 = shl i64 %81, %82
-  %84 = add nsw i64 %83, %80
-  %85 = shl nsw i64 -1, %82
-  %86 = xor i64 %85, -1
-  %87 = and i64 %69, %86
-  %88 = shl nuw nsw i64 %87, 3
-  %89 = add i64 %84, %88
-  %90 = inttoptr i64 %89 to ptr
-  %91 = load atomic i64, ptr %90 acquire, align 8
-  %92 = icmp eq i64 %91, 0
-  br i1 %92, label %93, label %360
-93:
   store i64 0, ptr %5, align 8
   store i64 0, ptr %6, align 8
-  %94 = add i64 %1, 40
-  %95 = inttoptr i64 %94 to ptr
-  %96 = load i64, ptr %95, align 8
-  %97 = icmp eq i64 %96, 0
-  br i1 %97, label %98, label %356
+  %23 = add i64 %1, 40
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = icmp eq i64 %25, 0
+  br i1 %26, label %27, label %285
+27:
+  %28 = load i64, ptr %8, align 8
+  %29 = and i64 %13, -4
+  %30 = add nsw i64 %29, 7
+  %31 = and i64 %30, -8
+  %32 = add nsw i64 %31, 8
+  %33 = add i64 %28, 416
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = icmp eq i64 %35, 0
+  br i1 %36, label %195, label %37
+37:
+  %38 = add i64 %28, 96
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = shl nuw nsw i64 %340, 7
+  %42 = or disjoint i64 %41, 8
+  %43 = add i64 %42, %40
+  %44 = add i64 %28, 104
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = inttoptr i64 %46 to ptr
+  %48 = tail call i64 %47(i64 %43)
+  %49 = add i64 %28, 120
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = add i64 %51, %341
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load atomic i64, ptr %53 acquire, align 8
+  %55 = add i64 %28, 80
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = add nsw i64 %54, -8
+  %59 = shl i64 %348, %58
+  %60 = add nsw i64 %59, %57
+  %61 = shl nsw i64 -1, %58
+  %62 = xor i64 %61, -1
+  %63 = and i64 %336, %62
+  %64 = shl nuw nsw i64 %63, 3
+  %65 = add i64 %64, %60
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load atomic i64, ptr %66 acquire, align 8
+  %68 = icmp eq i64 %67, 0
+  br i1 %68, label %69, label %228
+69:
+  %70 = load i64, ptr %8, align 8
+  %71 = icmp slt i64 %14, 1
+  br i1 %71, label %72, label %169
+72:
+  %73 = phi i64 [ %3, %69 ], [ %181, %169 ]
+  %74 = add i64 %1, 352
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = icmp eq i64 %3, 0
+  %78 = select i1 %77, i64 0, i64 8
+  %79 = and i64 %76, 8
+  %80 = xor i64 %79, %78
+  %81 = add nsw i64 %80, %76
+  %82 = add nsw i64 %81, %32
+  %83 = add i64 %1, 360
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = icmp sgt i64 %82, %85
+  br i1 %86, label %95, label %87
+87:
+  %88 = add i64 %1, 368
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load i64, ptr %89, align 8
+  %91 = add i64 %70, 128
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = icmp eq i64 %90, %93
+  br label %95
+95:
+  %96 = phi i1 [ %94, %87 ], [ false, %72 ]
+  %97 = icmp sgt i64 %31, 1023
+  br i1 %97, label %102, label %98
 98:
-  %99 = load i64, ptr %8, align 8
-  %100 = and i64 %13, -4
-  %101 = add nsw i64 %100, 7
-  %102 = and i64 %101, -8
-  %103 = add nsw i64 %102, 8
-  %104 = add i64 %99, 416
+  %99 = shl nsw i64 %73, 1
+  %100 = icmp sgt i64 %99, %81
+  %101 = select i1 %96, i1 %100, i1 false
+  br i1 %101, label %102, label %131
+102:
+  %103 = add nsw i64 %31, 16
+  %104 = add i64 %70, 512
   %105 = inttoptr i64 %104 to ptr
-  %106 = load i64, ptr %105, align 8
-  %107 = icmp eq i64 %106, 0
-  br i1 %107, label %266, label %108
-108:
-  %109 = add i64 %99, 96
-  %110 = inttoptr i64 %109 to ptr
-  %111 = load i64, ptr %110, align 8
-  %112 = shl nuw nsw i64 %73, 7
-  %113 = or disjoint i64 %112, 8
-  %114 = add i64 %113, %111
-  %115 = add i64 %99, 104
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = inttoptr i64 %117 to ptr
-  %119 = tail call i64 %118(i64 %114)
-  %120 = add i64 %99, 120
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = add i64 %122, %74
-  %124 = inttoptr i64 %123 to ptr
-  %125 = load atomic i64, ptr %124 acquire, align 8
-  %126 = add i64 %99, 80
-  %127 = inttoptr i64 %126 to ptr
-  %128 = load i64, ptr %127, align 8
-  %129 = add nsw i64 %125, -8
-  %130 = shl i64 %81, %129
-  %131 = add nsw i64 %130, %128
-  %132 = shl nsw i64 -1, %129
-  %133 = xor i64 %132, -1
-  %134 = and i64 %69, %133
-  %135 = shl nuw nsw i64 %134, 3
-  %136 = add i64 %135, %131
-  %137 = inttoptr i64 %136 to ptr
-  %138 = load atomic i64, ptr %137 acquire, align 8
-  %139 = icmp eq i64 %138, 0
-  br i1 %139, label %140, label %299
-140:
-  %141 = load i64, ptr %8, align 8
-  %142 = icmp slt i64 %14, 1
-  br i1 %142, label %143, label %240
-143:
-  %144 = phi i64 [ %3, %140 ], [ %252, %240 ]
-  %145 = add i64 %1, 352
-  %146 = inttoptr i64 %145 to ptr
-  %147 = load i64, ptr %146, align 8
-  %148 = icmp eq i64 %3, 0
-  %149 = select i1 %148, i64 0, i64 8
-  %150 = and i64 %147, 8
-  %151 = xor i64 %150, %149
-  %152 = add nsw i64 %151, %147
-  %153 = add nsw i64 %152, %103
-  %154 = add i64 %1, 360
-  %155 = inttoptr i64 %154 to ptr
-  %156 = load i64, ptr %155, align 8
-  %157 = icmp sgt i64 %153, %156
-  br i1 %157, label %166, label %158
-158:
-  %159 = add i64 %1, 368
-  %160 = inttoptr i64 %159 to ptr
-  %161 = load i64, ptr %160, align 8
-  %162 = add i64 %141, 128
-  %163 = inttoptr i64 %162 to ptr
-  %164 = load i64, ptr %163, align 8
-  %165 = icmp eq i64 %161, %164
+  %106 = load atomic i64, ptr %105 acquire, align 8
+  %107 = add nsw i64 %106, %103
+  %108 = add i64 %70, 88
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load atomic i64, ptr %109 acquire, align 8
+  %111 = shl i64 8, %110
+  %112 = add nsw i64 %107, %111
+  %113 = add i64 %70, 136
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i64, ptr %114, align 8
+  %116 = icmp sgt i64 %112, %115
+  br i1 %116, label %188, label %117
+117:
+  %118 = atomicrmw add ptr %105, i64 %103 acq_rel, align 8
+  %119 = freeze i64 %118
+  %120 = add nsw i64 %119, %103
+  %121 = load atomic i64, ptr %109 acquire, align 8
+  %122 = shl i64 8, %121
+  %123 = add nsw i64 %120, %122
+  %124 = load i64, ptr %114, align 8
+  %125 = icmp sgt i64 %123, %124
+  br i1 %125, label %188, label %126
+126:
+  %127 = icmp eq i64 %119, 0
+  %128 = and i64 %119, 8
+  %129 = xor i64 %128, %78
+  %130 = add nsw i64 %129, %119
+  br i1 %127, label %188, label %183
+131:
+  br i1 %96, label %166, label %132
+132:
+  %133 = add i64 %70, 512
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load atomic i64, ptr %134 acquire, align 8
+  %136 = add nsw i64 %135, 4096
+  %137 = add i64 %70, 88
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load atomic i64, ptr %138 acquire, align 8
+  %140 = shl i64 8, %139
+  %141 = add nsw i64 %136, %140
+  %142 = add i64 %70, 136
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load i64, ptr %143, align 8
+  %145 = icmp sgt i64 %141, %144
+  br i1 %145, label %188, label %146
+146:
+  %147 = atomicrmw add ptr %134, i64 4096 acq_rel, align 8
+  %148 = add nsw i64 %147, 4096
+  %149 = load atomic i64, ptr %138 acquire, align 8
+  %150 = shl i64 8, %149
+  %151 = add nsw i64 %150, %148
+  %152 = load i64, ptr %143, align 8
+  %153 = icmp sgt i64 %151, %152
+  %154 = icmp eq i64 %147, 0
+  %155 = or i1 %154, %153
+  br i1 %155, label %188, label %156
+156:
+  %157 = and i64 %147, 8
+  %158 = xor i64 %157, %78
+  %159 = add nsw i64 %158, %147
+  store i64 %148, ptr %84, align 8
+  %160 = add i64 %70, 128
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i64, ptr %161, align 8
+  %163 = add i64 %1, 368
+  %164 = inttoptr i64 %163 to ptr
+  store i64 %162, ptr %164, align 8
+  %165 = add nsw i64 %159, %32
   br label %166
 166:
-  %167 = phi i1 [ %165, %158 ], [ false, %143 ]
-  %168 = icmp sgt i64 %102, 1023
-  br i1 %168, label %173, label %169
+  %167 = phi i64 [ %165, %156 ], [ %82, %131 ]
+  %168 = phi i64 [ %159, %156 ], [ %81, %131 ]
+  store i64 %167, ptr %75, align 8
+  br label %183
 169:
-  %170 = shl nsw i64 %144, 1
-  %171 = icmp sgt i64 %170, %152
-  %172 = select i1 %167, i1 %171, i1 false
-  br i1 %172, label %173, label %202
-173:
-  %174 = add nsw i64 %102, 16
-  %175 = add i64 %141, 512
-  %176 = inttoptr i64 %175 to ptr
-  %177 = load atomic i64, ptr %176 acquire, align 8
-  %178 = add nsw i64 %177, %174
-  %179 = add i64 %141, 88
-  %180 = inttoptr i64 %179 to ptr
-  %181 = load atomic i64, ptr %180 acquire, align 8
-  %182 = shl i64 8, %181
-  %183 = add nsw i64 %178, %182
-  %184 = add i64 %141, 136
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i64, ptr %185, align 8
-  %187 = icmp sgt i64 %183, %186
-  br i1 %187, label %259, label %188
-188:
-  %189 = atomicrmw add ptr %176, i64 %174 acq_rel, align 8
-  %190 = freeze i64 %189
-  %191 = add nsw i64 %190, %174
-  %192 = load atomic i64, ptr %180 acquire, align 8
-  %193 = shl i64 8, %192
-  %194 = add nsw i64 %191, %193
-  %195 = load i64, ptr %185, align 8
-  %196 = icmp sgt i64 %194, %195
-  br i1 %196, label %259, label %197
-197:
-  %198 = icmp eq i64 %190, 0
-  %199 = and i64 %190, 8
-  %200 = xor i64 %199, %149
-  %201 = add nsw i64 %200, %190
-  br i1 %198, label %259, label %254
-202:
-  br i1 %167, label %237, label %203
-203:
-  %204 = add i64 %141, 512
-  %205 = inttoptr i64 %204 to ptr
-  %206 = load atomic i64, ptr %205 acquire, align 8
-  %207 = add nsw i64 %206, 4096
-  %208 = add i64 %141, 88
-  %209 = inttoptr i64 %208 to ptr
-  %210 = load atomic i64, ptr %209 acquire, align 8
-  %211 = shl i64 8, %210
-  %212 = add nsw i64 %207, %211
-  %213 = add i64 %141, 136
-  %214 = inttoptr i64 %213 to ptr
-  %215 = load i64, ptr %214, align 8
-  %216 = icmp sgt i64 %212, %215
-  br i1 %216, label %259, label %217
-217:
-  %218 = atomicrmw add ptr %205, i64 4096 acq_rel, align 8
-  %219 = add nsw i64 %218, 4096
-  %220 = load atomic i64, ptr %209 acquire, align 8
-  %221 = shl i64 8, %220
-  %222 = add nsw i64 %221, %219
-  %223 = load i64, ptr %214, align 8
-  %224 = icmp sgt i64 %222, %223
-  %225 = icmp eq i64 %218, 0
-  %226 = or i1 %225, %224
-  br i1 %226, label %259, label %227
-227:
-  %228 = and i64 %218, 8
-  %229 = xor i64 %228, %149
-  %230 = add nsw i64 %229, %218
-  store i64 %219, ptr %155, align 8
-  %231 = add i64 %141, 128
-  %232 = inttoptr i64 %231 to ptr
-  %233 = load i64, ptr %232, align 8
-  %234 = add i64 %1, 368
-  %235 = inttoptr i64 %234 to ptr
-  store i64 %233, ptr %235, align 8
-  %236 = add nsw i64 %230, %103
-  br label %237
-237:
-  %238 = phi i64 [ %236, %227 ], [ %153, %202 ]
-  %239 = phi i64 [ %230, %227 ], [ %152, %202 ]
-  store i64 %238, ptr %146, align 8
-  br label %254
-240:
-  %241 = phi i64 [ %252, %240 ], [ %3, %140 ]
-  %242 = phi i64 [ %243, %240 ], [ 0, %140 ]
-  %243 = add nuw nsw i64 %242, 1
-  %244 = shl i64 %242, 2
-  %245 = add i64 %244, %2
-  %246 = inttoptr i64 %245 to ptr
-  %247 = load i32, ptr %246, align 4
-  %248 = zext i32 %247 to i64
-  %249 = and i64 %248, 3
-  %250 = icmp eq i64 %249, 0
-  %251 = select i1 %250, i64 %248, i64 0
-  %252 = tail call i64 @llvm.smax.i64(i64 %251, i64 %241)
-  %253 = icmp eq i64 %14, %243
-  br i1 %253, label %143, label %240
-254:
-  %255 = phi i64 [ %201, %197 ], [ %239, %237 ]
-  %256 = icmp eq i64 %255, 0
-  br i1 %256, label %259, label %257
-257:
+  %170 = phi i64 [ %181, %169 ], [ %3, %69 ]
+  %171 = phi i64 [ %172, %169 ], [ 0, %69 ]
+  %172 = add nuw nsw i64 %171, 1
+  %173 = shl i64 %171, 2
+  %174 = add i64 %173, %2
+  %175 = inttoptr i64 %174 to ptr
+  %176 = load i32, ptr %175, align 4
+  %177 = zext i32 %176 to i64
+  %178 = and i64 %177, 3
+  %179 = icmp eq i64 %178, 0
+  %180 = select i1 %179, i64 %177, i64 0
+  %181 = tail call i64 @llvm.smax.i64(i64 %180, i64 %170)
+  %182 = icmp eq i64 %14, %172
+  br i1 %182, label %72, label %169
+183:
+  %184 = phi i64 [ %130, %126 ], [ %168, %166 ]
+  %185 = icmp eq i64 %184, 0
+  br i1 %185, label %188, label %186
+186:
   store i64 0, ptr %5, align 8
-  call fastcc void @12(ptr %5, i64 %99, i64 %255, i64 %2, i64 %14, i64 %3, i64 %69)
-  %258 = load i64, ptr %5, align 8
-  br label %259
-259:
-  %260 = phi i64 [ %258, %257 ], [ 0, %254 ], [ 0, %188 ], [ %305, %354 ], [ 0, %217 ], [ 0, %197 ], [ 0, %173 ], [ 0, %203 ]
-  %261 = add i64 %99, 112
-  %262 = inttoptr i64 %261 to ptr
-  %263 = load i64, ptr %262, align 8
-  %264 = inttoptr i64 %263 to ptr
-  %265 = tail call i64 %264(i64 %114)
-  br label %287
-266:
-  %267 = add i64 %99, 512
-  %268 = inttoptr i64 %267 to ptr
-  %269 = load i64, ptr %268, align 8
-  %270 = icmp eq i64 %3, 0
-  %271 = select i1 %270, i64 0, i64 8
-  %272 = and i64 %269, 8
-  %273 = xor i64 %272, %271
-  %274 = add nsw i64 %273, %269
-  %275 = add nsw i64 %274, %103
-  %276 = add i64 %99, 88
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load atomic i64, ptr %277 acquire, align 8
-  %279 = shl i64 8, %278
-  %280 = add nsw i64 %275, %279
-  %281 = add i64 %99, 136
-  %282 = inttoptr i64 %281 to ptr
-  %283 = load i64, ptr %282, align 8
-  %284 = icmp sgt i64 %280, %283
-  br i1 %284, label %290, label %285
-285:
+  call fastcc void @12(ptr %5, i64 %28, i64 %184, i64 %2, i64 %14, i64 %3, i64 %336)
+  %187 = load i64, ptr %5, align 8
+  br label %188
+188:
+  %189 = phi i64 [ %187, %186 ], [ 0, %183 ], [ 0, %117 ], [ %234, %283 ], [ 0, %146 ], [ 0, %126 ], [ 0, %102 ], [ 0, %132 ]
+  %190 = add i64 %28, 112
+  %191 = inttoptr i64 %190 to ptr
+  %192 = load i64, ptr %191, align 8
+  %193 = inttoptr i64 %192 to ptr
+  %194 = tail call i64 %193(i64 %43)
+  br label %216
+195:
+  %196 = add i64 %28, 512
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i64, ptr %197, align 8
+  %199 = icmp eq i64 %3, 0
+  %200 = select i1 %199, i64 0, i64 8
+  %201 = and i64 %198, 8
+  %202 = xor i64 %201, %200
+  %203 = add nsw i64 %202, %198
+  %204 = add nsw i64 %203, %32
+  %205 = add i64 %28, 88
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load atomic i64, ptr %206 acquire, align 8
+  %208 = shl i64 8, %207
+  %209 = add nsw i64 %204, %208
+  %210 = add i64 %28, 136
+  %211 = inttoptr i64 %210 to ptr
+  %212 = load i64, ptr %211, align 8
+  %213 = icmp sgt i64 %209, %212
+  br i1 %213, label %219, label %214
+214:
   store i64 0, ptr %6, align 8
-  call fastcc void @12(ptr %6, i64 %99, i64 %274, i64 %2, i64 %14, i64 %3, i64 %69)
-  %286 = load i64, ptr %6, align 8
-  store atomic i64 %275, ptr %268 release, align 8
+  call fastcc void @12(ptr %6, i64 %28, i64 %203, i64 %2, i64 %14, i64 %3, i64 %336)
+  %215 = load i64, ptr %6, align 8
+  store atomic i64 %204, ptr %197 release, align 8
+  br label %216
+216:
+  %217 = phi i64 [ %189, %188 ], [ %215, %214 ]
+  %218 = icmp eq i64 %217, 0
+  br i1 %218, label %219, label %285
+219:
+  %220 = add i64 %28, 144
+  %221 = inttoptr i64 %220 to ptr
+  store i64 1, ptr %221, align 8
+  %222 = add i64 %28, 64
+  %223 = inttoptr i64 %222 to ptr
+  store i64 1, ptr %223, align 8
+  %224 = add i64 %28, 72
+  %225 = inttoptr i64 %224 to ptr
+  %226 = load i64, ptr %225, align 8
+  %227 = inttoptr i64 %226 to ptr
+  store i64 1, ptr %227, align 8
+  store i64 2, ptr %24, align 8
+  br label %285
+228:
+  %229 = phi i64 [ %248, %242 ], [ %67, %37 ]
+  %230 = phi i64 [ %244, %242 ], [ %63, %37 ]
+  %231 = lshr i64 %229, 32
+  %232 = icmp eq i64 %231, %336
+  br i1 %232, label %233, label %242
+233:
+  %234 = and i64 %229, 4294967295
+  %235 = shl nuw nsw i64 %234, 1
+  %236 = add nsw i64 %235, %28
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load i32, ptr %237, align 4
+  %239 = lshr i32 %238, 1
+  %240 = zext nneg i32 %239 to i64
+  %241 = icmp eq i64 %14, %240
+  br i1 %241, label %250, label %242
+242:
+  %243 = add nuw nsw i64 %230, 1
+  %244 = and i64 %243, %62
+  %245 = shl i64 %244, 3
+  %246 = add i64 %245, %60
+  %247 = inttoptr i64 %246 to ptr
+  %248 = load atomic i64, ptr %247 acquire, align 8
+  %249 = icmp eq i64 %248, 0
+  br i1 %249, label %69, label %228
+250:
+  %251 = and i64 %229, 7
+  %252 = icmp eq i64 %251, 4
+  br i1 %252, label %253, label %258
+253:
+  %254 = add i64 %236, 4
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i32, ptr %255, align 4
+  %257 = zext i32 %256 to i64
+  br label %258
+258:
+  %259 = phi i64 [ %257, %253 ], [ 0, %250 ]
+  %260 = icmp eq i64 %259, %3
+  br i1 %260, label %261, label %242
+261:
+  %262 = add nsw i64 %236, 8
+  br label %263
+263:
+  %264 = phi i64 [ 0, %261 ], [ %281, %280 ]
+  %265 = shl nsw i64 %264, 2
+  %266 = add nsw i64 %262, %265
+  %267 = add nsw i64 %265, %2
+  %268 = inttoptr i64 %266 to ptr
+  %269 = load <8 x i32>, ptr %268, align 4
+  %270 = inttoptr i64 %267 to ptr
+  %271 = load <8 x i32>, ptr %270, align 4
+  %272 = icmp ne <8 x i32> %269, %271
+  %273 = bitcast <8 x i1> %272 to i8
+  %274 = icmp eq i8 %273, 0
+  br i1 %274, label %280, label %275
+275:
+  %276 = tail call i8 @llvm.cttz.i8(i8 %273, i1 true)
+  %277 = zext nneg i8 %276 to i64
+  %278 = or disjoint i64 %264, %277
+  %279 = icmp slt i64 %278, %14
+  br i1 %279, label %242, label %283
+280:
+  %281 = add nuw nsw i64 %264, 8
+  %282 = icmp slt i64 %281, %14
+  br i1 %282, label %263, label %283
+283:
+  %284 = icmp eq i64 %234, 0
+  br i1 %284, label %69, label %188
+285:
+  %286 = phi i64 [ 0, %22 ], [ 0, %219 ], [ %217, %216 ]
   br label %287
 287:
-  %288 = phi i64 [ %260, %259 ], [ %286, %285 ]
-  %289 = icmp eq i64 %288, 0
-  br i1 %289, label %290, label %356
-290:
-  %291 = add i64 %99, 144
-  %292 = inttoptr i64 %291 to ptr
-  store i64 1, ptr %292, align 8
-  %293 = add i64 %99, 64
+  %288 = phi i64 [ %366, %415 ], [ %286, %285 ]
+  store i64 %288, ptr %0, align 8
+  ret void
+289:
+  %290 = phi i64 [ %306, %289 ], [ %17, %19 ]
+  %291 = phi i64 [ %307, %289 ], [ 0, %19 ]
+  %292 = shl i64 %291, 2
+  %293 = add i64 %292, %2
   %294 = inttoptr i64 %293 to ptr
-  store i64 1, ptr %294, align 8
-  %295 = add i64 %99, 72
-  %296 = inttoptr i64 %295 to ptr
-  %297 = load i64, ptr %296, align 8
+  %295 = load i64, ptr %294, align 4
+  %296 = xor i64 %295, -6884282663029611473
+  %297 = add i64 %20, %292
   %298 = inttoptr i64 %297 to ptr
-  store i64 1, ptr %298, align 8
-  store i64 2, ptr %95, align 8
-  br label %356
-299:
-  %300 = phi i64 [ %352, %346 ], [ %138, %108 ]
-  %301 = phi i64 [ %348, %346 ], [ %134, %108 ]
-  %302 = lshr i64 %300, 32
-  %303 = icmp eq i64 %302, %69
-  br i1 %303, label %304, label %346
-304:
-  %305 = and i64 %300, 4294967295
-  %306 = shl nuw nsw i64 %305, 1
-  %307 = add nsw i64 %306, %99
-  %308 = inttoptr i64 %307 to ptr
-  %309 = load i32, ptr %308, align 4
-  %310 = lshr i32 %309, 1
-  %311 = zext nneg i32 %310 to i64
-  %312 = icmp eq i64 %14, %311
-  br i1 %312, label %313, label %346
+  %299 = load i64, ptr %298, align 4
+  %300 = xor i64 %299, %290
+  %301 = zext i64 %296 to i128
+  %302 = zext i64 %300 to i128
+  %303 = mul nuw i128 %302, %301
+  %304 = lshr i128 %303, 64
+  %305 = xor i128 %304, %303
+  %306 = trunc i128 %305 to i64
+  %307 = add nuw nsw i64 %291, 4
+  %308 = icmp sgt i64 %291, %21
+  br i1 %308, label %309, label %289
+309:
+  %310 = phi i64 [ %17, %4 ], [ %306, %289 ]
+  %311 = phi i64 [ 0, %4 ], [ %307, %289 ]
+  %312 = icmp slt i64 %311, %14
+  br i1 %312, label %313, label %329
 313:
-  %314 = and i64 %300, 7
-  %315 = icmp eq i64 %314, 4
-  br i1 %315, label %316, label %321
-316:
-  %317 = add i64 %307, 4
+  %314 = phi i64 [ %326, %313 ], [ %310, %309 ]
+  %315 = phi i64 [ %327, %313 ], [ %311, %309 ]
+  %316 = shl i64 %315, 2
+  %317 = add i64 %316, %2
   %318 = inttoptr i64 %317 to ptr
   %319 = load i32, ptr %318, align 4
   %320 = zext i32 %319 to i64
-  br label %321
-321:
-  %322 = phi i64 [ %320, %316 ], [ 0, %313 ]
-  %323 = icmp eq i64 %322, %3
-  br i1 %323, label %324, label %346
-324:
-  %325 = add nsw i64 %307, 8
-  br label %326
-326:
-  %327 = phi i64 [ 0, %324 ], [ %344, %343 ]
-  %328 = shl nsw i64 %327, 2
-  %329 = add nsw i64 %325, %328
-  %330 = add nsw i64 %328, %2
-  %331 = inttoptr i64 %329 to ptr
-  %332 = load <8 x i32>, ptr %331, align 4
-  %333 = inttoptr i64 %330 to ptr
-  %334 = load <8 x i32>, ptr %333, align 4
-  %335 = icmp ne <8 x i32> %332, %334
-  %336 = bitcast <8 x i1> %335 to i8
-  %337 = icmp eq i8 %336, 0
-  br i1 %337, label %343, label %338
-338:
-  %339 = tail call i8 @llvm.cttz.i8(i8 %336, i1 true)
-  %340 = zext nneg i8 %339 to i64
-  %341 = or disjoint i64 %327, %340
-  %342 = icmp slt i64 %341, %14
-  br i1 %342, label %346, label %354
-343:
-  %344 = add nuw nsw i64 %327, 8
-  %345 = icmp slt i64 %344, %14
-  br i1 %345, label %326, label %354
-346:
-  %347 = add nuw nsw i64 %301, 1
-  %348 = and i64 %347, %133
-  %349 = shl i64 %348, 3
-  %350 = add i64 %349, %131
-  %351 = inttoptr i64 %350 to ptr
-  %352 = load atomic i64, ptr %351 acquire, align 8
-  %353 = icmp eq i64 %352, 0
-  br i1 %353, label %140, label %299
-354:
-  %355 = icmp eq i64 %305, 0
-  br i1 %355, label %140, label %259
-356:
-  %357 = phi i64 [ 0, %93 ], [ 0, %290 ], [ %288, %287 ]
-  br label %358
-358:
-  %359 = phi i64 [ %366, %415 ], [ %357, %356 ]
-  store i64 %359, ptr %0, align 8
-  ret void
+  %321 = xor i64 %314, %320
+  %322 = zext i64 %321 to i128
+  %323 = mul nuw i128 %322, 15485907386658061715
+  %324 = lshr i128 %323, 64
+  %325 = xor i128 %324, %323
+  %326 = trunc i128 %325 to i64
+  %327 = add nuw nsw i64 %315, 1
+  %328 = icmp eq i64 %327, %14
+  br i1 %328, label %329, label %313
+329:
+  %330 = phi i64 [ %310, %309 ], [ %326, %313 ]
+  %331 = zext i64 %330 to i128
+  %332 = mul nuw i128 %331, 15485907386658061715
+  %333 = lshr i128 %332, 64
+  %334 = xor i128 %333, %332
+  %335 = trunc i128 %334 to i64
+  %336 = and i64 %335, 4294967295
+  %337 = add i64 %9, 120
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = lshr i64 %336, 24
+  %341 = shl nuw nsw i64 %340, 3
+  %342 = add i64 %341, %339
+  %343 = inttoptr i64 %342 to ptr
+  %344 = load atomic i64, ptr %343 acquire, align 8
+  %345 = add i64 %9, 80
+  %346 = inttoptr i64 %345 to ptr
+  %347 = load i64, ptr %346, align 8
+  %348 = or disjoint i64 %341, 2048
+  %349 = add nsw i64 %344, -8
+  %350 = shl i64 %348, %349
+  %351 = add nsw i64 %350, %347
+  %352 = shl nsw i64 -1, %349
+  %353 = xor i64 %352, -1
+  %354 = and i64 %336, %353
+  %355 = shl nuw nsw i64 %354, 3
+  %356 = add i64 %351, %355
+  %357 = inttoptr i64 %356 to ptr
+  %358 = load atomic i64, ptr %357 acquire, align 8
+  %359 = icmp eq i64 %358, 0
+  br i1 %359, label %22, label %360
 360:
-  %361 = phi i64 [ %413, %407 ], [ %91, %62 ]
-  %362 = phi i64 [ %409, %407 ], [ %87, %62 ]
+  %361 = phi i64 [ %380, %374 ], [ %358, %329 ]
+  %362 = phi i64 [ %376, %374 ], [ %354, %329 ]
   %363 = lshr i64 %361, 32
-  %364 = icmp eq i64 %363, %69
-  br i1 %364, label %365, label %407
+  %364 = icmp eq i64 %363, %336
+  br i1 %364, label %365, label %374
 365:
   %366 = and i64 %361, 4294967295
   %367 = shl nuw nsw i64 %366, 1
@@ -2404,352 +2402,352 @@ define internal fastcc void @11(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %371 = lshr i32 %370, 1
   %372 = zext nneg i32 %371 to i64
   %373 = icmp eq i64 %14, %372
-  br i1 %373, label %374, label %407
+  br i1 %373, label %382, label %374
 374:
-  %375 = and i64 %361, 7
-  %376 = icmp eq i64 %375, 4
-  br i1 %376, label %377, label %382
-377:
-  %378 = add i64 %368, 4
+  %375 = add nuw nsw i64 %362, 1
+  %376 = and i64 %375, %353
+  %377 = shl i64 %376, 3
+  %378 = add i64 %351, %377
   %379 = inttoptr i64 %378 to ptr
-  %380 = load i32, ptr %379, align 4
-  %381 = zext i32 %380 to i64
-  br label %382
+  %380 = load atomic i64, ptr %379 acquire, align 8
+  %381 = icmp eq i64 %380, 0
+  br i1 %381, label %22, label %360
 382:
-  %383 = phi i64 [ %381, %377 ], [ 0, %374 ]
-  %384 = icmp eq i64 %383, %3
-  br i1 %384, label %385, label %407
+  %383 = and i64 %361, 7
+  %384 = icmp eq i64 %383, 4
+  br i1 %384, label %385, label %390
 385:
-  %386 = add nsw i64 %368, 8
-  br label %387
-387:
-  %388 = phi i64 [ 0, %385 ], [ %405, %404 ]
-  %389 = shl nsw i64 %388, 2
-  %390 = add nsw i64 %386, %389
-  %391 = add nsw i64 %389, %2
-  %392 = inttoptr i64 %390 to ptr
-  %393 = load <8 x i32>, ptr %392, align 4
-  %394 = inttoptr i64 %391 to ptr
-  %395 = load <8 x i32>, ptr %394, align 4
-  %396 = icmp ne <8 x i32> %393, %395
-  %397 = bitcast <8 x i1> %396 to i8
-  %398 = icmp eq i8 %397, 0
-  br i1 %398, label %404, label %399
-399:
-  %400 = tail call i8 @llvm.cttz.i8(i8 %397, i1 true)
-  %401 = zext nneg i8 %400 to i64
-  %402 = or disjoint i64 %388, %401
-  %403 = icmp slt i64 %402, %14
-  br i1 %403, label %407, label %415
-404:
-  %405 = add nuw nsw i64 %388, 8
-  %406 = icmp slt i64 %405, %14
-  br i1 %406, label %387, label %415
+  %386 = add i64 %368, 4
+  %387 = inttoptr i64 %386 to ptr
+  %388 = load i32, ptr %387, align 4
+  %389 = zext i32 %388 to i64
+  br label %390
+390:
+  %391 = phi i64 [ %389, %385 ], [ 0, %382 ]
+  %392 = icmp eq i64 %391, %3
+  br i1 %392, label %393, label %374
+393:
+  %394 = add nsw i64 %368, 8
+  br label %395
+395:
+  %396 = phi i64 [ 0, %393 ], [ %413, %412 ]
+  %397 = shl nsw i64 %396, 2
+  %398 = add nsw i64 %394, %397
+  %399 = add nsw i64 %397, %2
+  %400 = inttoptr i64 %398 to ptr
+  %401 = load <8 x i32>, ptr %400, align 4
+  %402 = inttoptr i64 %399 to ptr
+  %403 = load <8 x i32>, ptr %402, align 4
+  %404 = icmp ne <8 x i32> %401, %403
+  %405 = bitcast <8 x i1> %404 to i8
+  %406 = icmp eq i8 %405, 0
+  br i1 %406, label %412, label %407
 407:
-  %408 = add nuw nsw i64 %362, 1
-  %409 = and i64 %408, %86
-  %410 = shl i64 %409, 3
-  %411 = add i64 %84, %410
-  %412 = inttoptr i64 %411 to ptr
-  %413 = load atomic i64, ptr %412 acquire, align 8
-  %414 = icmp eq i64 %413, 0
-  br i1 %414, label %93, label %360
+  %408 = tail call i8 @llvm.cttz.i8(i8 %405, i1 true)
+  %409 = zext nneg i8 %408 to i64
+  %410 = or disjoint i64 %396, %409
+  %411 = icmp slt i64 %410, %14
+  br i1 %411, label %374, label %415
+412:
+  %413 = add nuw nsw i64 %396, 8
+  %414 = icmp slt i64 %413, %14
+  br i1 %414, label %395, label %415
 415:
   %416 = icmp eq i64 %366, 0
-  br i1 %416, label %93, label %358
+  br i1 %416, label %22, label %287
 }
 define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
-  br i1 %9, label %17, label %10
+  br i1 %9, label %10, label %108
 10:
-  %11 = shl nsw i64 %5, 1
-  %12 = add nsw i64 %11, %1
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i32, ptr %13, align 4
-  %15 = and i32 %14, 1
-  %16 = zext nneg i32 %15 to i64
-  br label %72
-17:
-  %18 = icmp slt i64 %4, 1
-  br i1 %18, label %19, label %46
-19:
-  %20 = icmp eq i64 %4, 0
-  br i1 %20, label %21, label %25
-21:
-  %22 = inttoptr i64 %8 to ptr
-  store i32 1, ptr %22, align 4
-  %23 = add i64 %8, 4
-  %24 = inttoptr i64 %23 to ptr
-  store i32 14, ptr %24, align 4
-  br label %85
-25:
-  %26 = phi i64 [ 14, %19 ], [ %70, %46 ]
-  %27 = inttoptr i64 %3 to ptr
+  %11 = icmp slt i64 %4, 1
+  br i1 %11, label %12, label %39
+12:
+  %13 = icmp eq i64 %4, 0
+  br i1 %13, label %14, label %18
+14:
+  %15 = inttoptr i64 %8 to ptr
+  store i32 1, ptr %15, align 4
+  %16 = add i64 %8, 4
+  %17 = inttoptr i64 %16 to ptr
+  store i32 14, ptr %17, align 4
+  br label %78
+18:
+  %19 = phi i64 [ 14, %12 ], [ %63, %39 ]
+  %20 = inttoptr i64 %3 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = icmp eq i32 %21, 3
+  br i1 %22, label %23, label %34
+23:
+  %24 = shl nsw i64 %4, 2
+  %25 = add i64 %3, -4
+  %26 = add i64 %25, %24
+  %27 = inttoptr i64 %26 to ptr
   %28 = load i32, ptr %27, align 4
-  %29 = icmp eq i32 %28, 3
-  br i1 %29, label %30, label %41
-30:
-  %31 = shl nsw i64 %4, 2
-  %32 = add i64 %3, -4
-  %33 = add i64 %32, %31
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i32, ptr %34, align 4
-  %36 = zext i32 %35 to i64
-  %37 = shl nsw i64 %4, 1
-  %38 = and i64 %37, 4294967294
-  %39 = or disjoint i64 %38, 1
-  %40 = icmp eq i64 %39, %36
-  br label %41
-41:
-  %42 = phi i1 [ %40, %30 ], [ false, %25 ]
-  %43 = icmp eq i64 %26, 1
-  %44 = select i1 %42, i1 %43, i1 false
-  %45 = zext i1 %44 to i64
-  br label %72
-46:
-  %47 = phi i64 [ %70, %46 ], [ 14, %17 ]
-  %48 = phi i64 [ %49, %46 ], [ 0, %17 ]
-  %49 = add nuw nsw i64 %48, 1
-  %50 = shl i64 %48, 2
-  %51 = add i64 %50, %3
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load i32, ptr %52, align 4
-  %54 = zext i32 %53 to i64
-  %55 = and i64 %54, 1
-  %56 = icmp ne i64 %55, 0
-  %57 = and i64 %54, 255
-  %58 = icmp eq i64 %57, 10
-  %59 = or i1 %56, %58
-  %60 = and i64 %54, 2
-  %61 = icmp eq i64 %60, 0
-  %62 = select i1 %61, i64 4, i64 255
-  %63 = and i64 %62, %54
-  %64 = select i1 %59, i64 1, i64 %63
-  %65 = icmp eq i64 %64, %47
-  %66 = icmp eq i64 %64, 14
-  %67 = or i1 %65, %66
-  %68 = icmp eq i64 %47, 14
-  %69 = select i1 %68, i64 %64, i64 255
-  %70 = select i1 %67, i64 %47, i64 %69
-  %71 = icmp eq i64 %4, %49
-  br i1 %71, label %25, label %46
-72:
-  %73 = phi i64 [ %16, %10 ], [ %45, %41 ]
-  %74 = phi i64 [ %5, %10 ], [ %26, %41 ]
-  %75 = shl nsw i64 %4, 1
-  %76 = or i64 %73, %75
-  %77 = trunc i64 %76 to i32
-  %78 = inttoptr i64 %8 to ptr
-  store i32 %77, ptr %78, align 4
-  %79 = trunc i64 %74 to i32
-  %80 = add i64 %8, 4
-  %81 = inttoptr i64 %80 to ptr
-  store i32 %79, ptr %81, align 4
-  %82 = icmp slt i64 %4, 1
-  br i1 %82, label %85, label %83
-83:
-  %84 = add nsw i64 %8, 8
-  br label %244
-85:
-  %86 = add nsw i64 %8, 256
-  %87 = inttoptr i64 %86 to ptr
-  tail call void @llvm.prefetch.p0(ptr %87, i32 0, i32 3, i32 1)
-  %88 = ashr i64 %2, 1
-  %89 = lshr i64 %6, 24
-  %90 = add i64 %1, 120
+  %29 = zext i32 %28 to i64
+  %30 = shl nsw i64 %4, 1
+  %31 = and i64 %30, 4294967294
+  %32 = or disjoint i64 %31, 1
+  %33 = icmp eq i64 %32, %29
+  br label %34
+34:
+  %35 = phi i1 [ %33, %23 ], [ false, %18 ]
+  %36 = icmp eq i64 %19, 1
+  %37 = select i1 %35, i1 %36, i1 false
+  %38 = zext i1 %37 to i64
+  br label %65
+39:
+  %40 = phi i64 [ %63, %39 ], [ 14, %10 ]
+  %41 = phi i64 [ %42, %39 ], [ 0, %10 ]
+  %42 = add nuw nsw i64 %41, 1
+  %43 = shl i64 %41, 2
+  %44 = add i64 %43, %3
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i32, ptr %45, align 4
+  %47 = zext i32 %46 to i64
+  %48 = and i32 %46, 1
+  %49 = icmp ne i32 %48, 0
+  %50 = and i64 %47, 255
+  %51 = icmp eq i64 %50, 10
+  %52 = or i1 %49, %51
+  %53 = and i32 %46, 2
+  %54 = icmp eq i32 %53, 0
+  %55 = select i1 %54, i64 4, i64 255
+  %56 = and i64 %55, %47
+  %57 = select i1 %52, i64 1, i64 %56
+  %58 = icmp eq i64 %57, %40
+  %59 = icmp eq i64 %57, 14
+  %60 = or i1 %58, %59
+  %61 = icmp eq i64 %40, 14
+  %62 = select i1 %61, i64 %57, i64 255
+  %63 = select i1 %60, i64 %40, i64 %62
+  %64 = icmp eq i64 %4, %42
+  br i1 %64, label %18, label %39
+65:
+  %66 = phi i64 [ %114, %108 ], [ %38, %34 ]
+  %67 = phi i64 [ %5, %108 ], [ %19, %34 ]
+  %68 = shl nsw i64 %4, 1
+  %69 = or i64 %66, %68
+  %70 = trunc i64 %69 to i32
+  %71 = inttoptr i64 %8 to ptr
+  store i32 %70, ptr %71, align 4
+  %72 = trunc i64 %67 to i32
+  %73 = add i64 %8, 4
+  %74 = inttoptr i64 %73 to ptr
+  store i32 %72, ptr %74, align 4
+  %75 = icmp slt i64 %4, 1
+  br i1 %75, label %78, label %76
+76:
+  %77 = add nsw i64 %8, 8
+  br label %115
+78:
+  %79 = add nsw i64 %8, 256
+  %80 = inttoptr i64 %79 to ptr
+  tail call void @llvm.prefetch.p0(ptr %80, i32 0, i32 3, i32 1)
+  %81 = ashr i64 %2, 1
+  %82 = lshr i64 %6, 24
+  %83 = add i64 %1, 120
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = shl nuw nsw i64 %82, 3
+  %87 = add i64 %85, %86
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = add i64 %1, 96
   %91 = inttoptr i64 %90 to ptr
   %92 = load i64, ptr %91, align 8
-  %93 = shl nuw nsw i64 %89, 3
-  %94 = add i64 %92, %93
+  %93 = shl nuw nsw i64 %82, 7
+  %94 = add nsw i64 %92, %93
   %95 = inttoptr i64 %94 to ptr
   %96 = load i64, ptr %95, align 8
-  %97 = add i64 %1, 96
-  %98 = inttoptr i64 %97 to ptr
-  %99 = load i64, ptr %98, align 8
-  %100 = shl nuw nsw i64 %89, 7
-  %101 = add nsw i64 %99, %100
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load i64, ptr %102, align 8
-  %104 = add nsw i64 %103, 1
-  %105 = shl nsw i64 %104, 1
-  %106 = add nsw i64 %96, -8
-  %107 = shl nuw i64 1, %106
-  %108 = icmp sgt i64 %105, %107
-  br i1 %108, label %113, label %109
-109:
-  %110 = add i64 %1, 80
-  %111 = inttoptr i64 %110 to ptr
-  %112 = or disjoint i64 %93, 2048
-  br label %209
-113:
-  %114 = shl i64 16, %96
-  %115 = add i64 %1, 136
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = icmp sgt i64 %114, %117
-  br i1 %118, label %254, label %119
-119:
-  %120 = add i64 %1, 80
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = or disjoint i64 %93, 2048
-  %124 = shl i64 %123, %106
-  %125 = add nsw i64 %122, %124
-  %126 = icmp eq i64 %106, 63
-  %127 = select i1 %126, i64 0, i64 %107
-  %128 = icmp sgt i64 %127, 0
-  br i1 %128, label %129, label %150
-129:
-  %130 = add nsw i64 %96, -7
-  %131 = shl i64 %123, %130
-  %132 = shl nsw i64 -1, %130
-  %133 = xor i64 %132, -1
-  br label %173
-134:
-  %135 = load i64, ptr %121, align 8
-  %136 = add nsw i64 %135, %131
-  %137 = lshr i64 %179, 32
-  %138 = and i64 %137, %133
-  %139 = shl nuw nsw i64 %138, 3
-  %140 = add i64 %136, %139
-  %141 = inttoptr i64 %140 to ptr
-  %142 = load i64, ptr %141, align 8
-  %143 = icmp eq i64 %142, 0
-  br i1 %143, label %190, label %181
-144:
-  %145 = icmp eq i64 %175, %127
-  br i1 %145, label %146, label %173
-146:
-  %147 = load i64, ptr %91, align 8
-  %148 = add i64 %147, %93
-  %149 = inttoptr i64 %148 to ptr
-  br label %150
-150:
-  %151 = phi ptr [ %149, %146 ], [ %95, %119 ]
-  %152 = atomicrmw add ptr %151, i64 1 acq_rel, align 8
-  %153 = add nsw i64 %96, 1
-  br label %192
-154:
-  %155 = add i64 %1, 88
-  %156 = inttoptr i64 %155 to ptr
-  store atomic i64 %207, ptr %156 release, align 8
-  %157 = icmp sgt i64 %202, %96
-  %158 = icmp sgt i64 %96, 12
-  %159 = and i1 %158, %157
-  br i1 %159, label %160, label %209
-160:
-  %161 = load i64, ptr %121, align 8
-  %162 = shl i64 2048, %106
-  %163 = add nsw i64 %161, %162
-  %164 = add i64 %1, 152
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i64, ptr %165, align 8
-  %167 = shl i64 8, %96
-  %168 = add i64 %1, 160
-  %169 = inttoptr i64 %168 to ptr
-  %170 = load i64, ptr %169, align 8
-  %171 = inttoptr i64 %166 to ptr
-  %172 = tail call i64 %171(i64 %163, i64 %167, i64 %170)
-  br label %209
-173:
-  %174 = phi i64 [ 0, %129 ], [ %175, %144 ]
-  %175 = add nuw nsw i64 %174, 1
-  %176 = shl i64 %174, 3
-  %177 = add i64 %125, %176
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load i64, ptr %178, align 8
-  %180 = icmp eq i64 %179, 0
-  br i1 %180, label %144, label %134
-181:
-  %182 = phi i64 [ %184, %181 ], [ %138, %134 ]
-  %183 = add nuw nsw i64 %182, 1
-  %184 = and i64 %183, %133
-  %185 = shl i64 %184, 3
-  %186 = add i64 %185, %136
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i64, ptr %187, align 8
-  %189 = icmp eq i64 %188, 0
-  br i1 %189, label %190, label %181
-190:
-  %191 = phi ptr [ %141, %134 ], [ %187, %181 ]
-  store atomic i64 %179, ptr %191 release, align 8
-  br label %144
-192:
-  %193 = phi i64 [ %153, %150 ], [ %207, %192 ]
-  %194 = phi i64 [ %153, %150 ], [ %202, %192 ]
-  %195 = phi i64 [ 0, %150 ], [ %196, %192 ]
-  %196 = add nuw nsw i64 %195, 1
-  %197 = shl i64 %195, 3
-  %198 = load i64, ptr %91, align 8
-  %199 = add i64 %198, %197
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load atomic i64, ptr %200 acquire, align 8
-  %202 = tail call i64 @llvm.smin.i64(i64 %201, i64 %194)
-  %203 = load i64, ptr %91, align 8
-  %204 = add i64 %203, %197
-  %205 = inttoptr i64 %204 to ptr
-  %206 = load atomic i64, ptr %205 acquire, align 8
-  %207 = tail call i64 @llvm.smax.i64(i64 %206, i64 %193)
-  %208 = icmp eq i64 %196, 256
-  br i1 %208, label %154, label %192
-209:
-  %210 = phi i64 [ %112, %109 ], [ %123, %154 ], [ %123, %160 ]
-  %211 = phi ptr [ %111, %109 ], [ %121, %154 ], [ %121, %160 ]
-  %212 = phi i64 [ %96, %109 ], [ %153, %154 ], [ %153, %160 ]
-  %213 = load i64, ptr %98, align 8
-  %214 = add nsw i64 %213, %100
-  %215 = inttoptr i64 %214 to ptr
-  store i64 %104, ptr %215, align 8
-  %216 = load i64, ptr %211, align 8
-  %217 = add nsw i64 %212, -8
-  %218 = shl i64 %210, %217
-  %219 = add nsw i64 %216, %218
-  %220 = shl nuw i64 %6, 32
-  %221 = or i64 %220, %88
-  %222 = shl nsw i64 -1, %217
-  %223 = xor i64 %222, -1
-  %224 = lshr i64 %221, 32
-  %225 = and i64 %224, %223
-  %226 = shl nuw nsw i64 %225, 3
-  %227 = add i64 %219, %226
-  %228 = inttoptr i64 %227 to ptr
-  %229 = load i64, ptr %228, align 8
-  %230 = icmp eq i64 %229, 0
-  br i1 %230, label %240, label %231
-231:
-  %232 = phi i64 [ %234, %231 ], [ %225, %209 ]
-  %233 = add nuw nsw i64 %232, 1
-  %234 = and i64 %233, %223
-  %235 = shl i64 %234, 3
-  %236 = add i64 %235, %219
-  %237 = inttoptr i64 %236 to ptr
-  %238 = load i64, ptr %237, align 8
-  %239 = icmp eq i64 %238, 0
-  br i1 %239, label %240, label %231
-240:
-  %241 = phi ptr [ %228, %209 ], [ %237, %231 ]
-  store atomic i64 %221, ptr %241 release, align 8
-  br label %242
-242:
-  %243 = phi i64 [ %88, %240 ], [ 0, %254 ], [ 0, %258 ]
-  store i64 %243, ptr %0, align 8
+  %97 = add nsw i64 %96, 1
+  %98 = shl nsw i64 %97, 1
+  %99 = add nsw i64 %89, -8
+  %100 = shl nuw i64 1, %99
+  %101 = icmp sgt i64 %98, %100
+  br i1 %101, label %125, label %102
+102:
+  %103 = add i64 %1, 80
+  %104 = inttoptr i64 %103 to ptr
+  %105 = or disjoint i64 %86, 2048
+  br label %221
+106:
+  %107 = phi i64 [ %81, %252 ], [ 0, %254 ], [ 0, %258 ]
+  store i64 %107, ptr %0, align 8
   ret void
-244:
-  %245 = phi i64 [ 0, %83 ], [ %246, %244 ]
-  %246 = add nuw nsw i64 %245, 1
-  %247 = shl i64 %245, 2
-  %248 = add i64 %247, %3
+108:
+  %109 = shl nsw i64 %5, 1
+  %110 = add nsw i64 %109, %1
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i32, ptr %111, align 4
+  %113 = and i32 %112, 1
+  %114 = zext nneg i32 %113 to i64
+  br label %65
+115:
+  %116 = phi i64 [ 0, %76 ], [ %117, %115 ]
+  %117 = add nuw nsw i64 %116, 1
+  %118 = shl i64 %116, 2
+  %119 = add i64 %118, %3
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i32, ptr %120, align 4
+  %122 = add i64 %77, %118
+  %123 = inttoptr i64 %122 to ptr
+  store i32 %121, ptr %123, align 4
+  %124 = icmp eq i64 %117, %4
+  br i1 %124, label %78, label %115
+125:
+  %126 = shl i64 16, %89
+  %127 = add i64 %1, 136
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = icmp sgt i64 %126, %129
+  br i1 %130, label %254, label %131
+131:
+  %132 = add i64 %1, 80
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i64, ptr %133, align 8
+  %135 = or disjoint i64 %86, 2048
+  %136 = shl i64 %135, %99
+  %137 = add nsw i64 %134, %136
+  %138 = icmp eq i64 %99, 63
+  %139 = select i1 %138, i64 0, i64 %100
+  %140 = icmp sgt i64 %139, 0
+  br i1 %140, label %141, label %162
+141:
+  %142 = add nsw i64 %89, -7
+  %143 = shl i64 %135, %142
+  %144 = shl nsw i64 -1, %142
+  %145 = xor i64 %144, -1
+  br label %185
+146:
+  %147 = load i64, ptr %133, align 8
+  %148 = add nsw i64 %147, %143
+  %149 = lshr i64 %191, 32
+  %150 = and i64 %149, %145
+  %151 = shl nuw nsw i64 %150, 3
+  %152 = add i64 %148, %151
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = icmp eq i64 %154, 0
+  br i1 %155, label %202, label %193
+156:
+  %157 = icmp eq i64 %187, %139
+  br i1 %157, label %158, label %185
+158:
+  %159 = load i64, ptr %84, align 8
+  %160 = add i64 %159, %86
+  %161 = inttoptr i64 %160 to ptr
+  br label %162
+162:
+  %163 = phi ptr [ %161, %158 ], [ %88, %131 ]
+  %164 = atomicrmw add ptr %163, i64 1 acq_rel, align 8
+  %165 = add nsw i64 %89, 1
+  br label %204
+166:
+  %167 = add i64 %1, 88
+  %168 = inttoptr i64 %167 to ptr
+  store atomic i64 %219, ptr %168 release, align 8
+  %169 = icmp sgt i64 %214, %89
+  %170 = icmp sgt i64 %89, 12
+  %171 = and i1 %170, %169
+  br i1 %171, label %172, label %221
+172:
+  %173 = load i64, ptr %133, align 8
+  %174 = shl i64 2048, %99
+  %175 = add nsw i64 %173, %174
+  %176 = add i64 %1, 152
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i64, ptr %177, align 8
+  %179 = shl i64 8, %89
+  %180 = add i64 %1, 160
+  %181 = inttoptr i64 %180 to ptr
+  %182 = load i64, ptr %181, align 8
+  %183 = inttoptr i64 %178 to ptr
+  %184 = tail call i64 %183(i64 %175, i64 %179, i64 %182)
+  br label %221
+185:
+  %186 = phi i64 [ 0, %141 ], [ %187, %156 ]
+  %187 = add nuw nsw i64 %186, 1
+  %188 = shl i64 %186, 3
+  %189 = add i64 %137, %188
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = icmp eq i64 %191, 0
+  br i1 %192, label %156, label %146
+193:
+  %194 = phi i64 [ %196, %193 ], [ %150, %146 ]
+  %195 = add nuw nsw i64 %194, 1
+  %196 = and i64 %195, %145
+  %197 = shl i64 %196, 3
+  %198 = add i64 %197, %148
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i64, ptr %199, align 8
+  %201 = icmp eq i64 %200, 0
+  br i1 %201, label %202, label %193
+202:
+  %203 = phi ptr [ %153, %146 ], [ %199, %193 ]
+  store atomic i64 %191, ptr %203 release, align 8
+  br label %156
+204:
+  %205 = phi i64 [ %165, %162 ], [ %219, %204 ]
+  %206 = phi i64 [ %165, %162 ], [ %214, %204 ]
+  %207 = phi i64 [ 0, %162 ], [ %208, %204 ]
+  %208 = add nuw nsw i64 %207, 1
+  %209 = shl i64 %207, 3
+  %210 = load i64, ptr %84, align 8
+  %211 = add i64 %210, %209
+  %212 = inttoptr i64 %211 to ptr
+  %213 = load atomic i64, ptr %212 acquire, align 8
+  %214 = tail call i64 @llvm.smin.i64(i64 %213, i64 %206)
+  %215 = load i64, ptr %84, align 8
+  %216 = add i64 %215, %209
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load atomic i64, ptr %217 acquire, align 8
+  %219 = tail call i64 @llvm.smax.i64(i64 %218, i64 %205)
+  %220 = icmp eq i64 %208, 256
+  br i1 %220, label %166, label %204
+221:
+  %222 = phi i64 [ %105, %102 ], [ %135, %166 ], [ %135, %172 ]
+  %223 = phi ptr [ %104, %102 ], [ %133, %166 ], [ %133, %172 ]
+  %224 = phi i64 [ %89, %102 ], [ %165, %166 ], [ %165, %172 ]
+  %225 = load i64, ptr %91, align 8
+  %226 = add nsw i64 %225, %93
+  %227 = inttoptr i64 %226 to ptr
+  store i64 %97, ptr %227, align 8
+  %228 = load i64, ptr %223, align 8
+  %229 = add nsw i64 %224, -8
+  %230 = shl i64 %222, %229
+  %231 = add nsw i64 %228, %230
+  %232 = shl nuw i64 %6, 32
+  %233 = or i64 %232, %81
+  %234 = shl nsw i64 -1, %229
+  %235 = xor i64 %234, -1
+  %236 = lshr i64 %233, 32
+  %237 = and i64 %236, %235
+  %238 = shl nuw nsw i64 %237, 3
+  %239 = add i64 %231, %238
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = icmp eq i64 %241, 0
+  br i1 %242, label %252, label %243
+243:
+  %244 = phi i64 [ %246, %243 ], [ %237, %221 ]
+  %245 = add nuw nsw i64 %244, 1
+  %246 = and i64 %245, %235
+  %247 = shl i64 %246, 3
+  %248 = add i64 %247, %231
   %249 = inttoptr i64 %248 to ptr
-  %250 = load i32, ptr %249, align 4
-  %251 = add i64 %84, %247
-  %252 = inttoptr i64 %251 to ptr
-  store i32 %250, ptr %252, align 4
-  %253 = icmp eq i64 %246, %4
-  br i1 %253, label %85, label %244
+  %250 = load i64, ptr %249, align 8
+  %251 = icmp eq i64 %250, 0
+  br i1 %251, label %252, label %243
+252:
+  %253 = phi ptr [ %240, %221 ], [ %249, %243 ]
+  store atomic i64 %233, ptr %253 release, align 8
+  br label %106
 254:
   %255 = icmp sgt i64 %4, -2
-  br i1 %255, label %256, label %242
+  br i1 %255, label %256, label %106
 256:
   %257 = add nsw i64 %4, 2
   br label %258
@@ -2763,7 +2761,7 @@ define internal fastcc void @12(ptr noalias nonnull writeonly %0, i64 %1, i64 %2
   %265 = inttoptr i64 %264 to ptr
   store i32 0, ptr %265, align 4
   %266 = icmp samesign ugt i64 %259, 1
-  br i1 %266, label %258, label %242
+  br i1 %266, label %258, label %106
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define i64 @hash_value(i64 %0, i64 %1) nounwind {

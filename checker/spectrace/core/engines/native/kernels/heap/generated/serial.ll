@@ -1,4 +1,4 @@
-; made from 9fa031d16175bf20e865cbb3d35fa4e94162f0ba2ba0edf74af94d1c51c467b2
+; made from ceb8294fc73a1d0ce62afa5e22f8a32858711a312d491a02049e5ef124e2fa04
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @index_entries(i64 %0, i64 %1) nounwind {
   %3 = add i64 %0, 64
@@ -199,7 +199,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %14 = icmp sgt i64 %13, %10
   br i1 %14, label %15, label %17
 15:
-  %16 = phi i64 [ %6, %7 ], [ %5, %17 ], [ %464, %463 ], [ %461, %460 ]
+  %16 = phi i64 [ %6, %7 ], [ %5, %17 ], [ %475, %474 ], [ %472, %471 ]
   store i64 %16, ptr %0, align 8
   ret void
 17:
@@ -223,24 +223,24 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %34 = inttoptr i64 %2 to ptr
   %35 = add i64 %2, 8
   %36 = inttoptr i64 %35 to ptr
-  br label %463
+  br label %474
 37:
-  %38 = shl i64 %465, 2
+  %38 = shl i64 %476, 2
   %39 = add i64 %38, %3
   %40 = inttoptr i64 %39 to ptr
   %41 = load i32, ptr %40, align 4
   %42 = zext i32 %41 to i64
   %43 = and i64 %42, 3
-  %44 = icmp ne i64 %43, 0
-  %45 = icmp eq i32 %41, 0
-  %46 = or i1 %45, %44
-  br i1 %46, label %47, label %58
+  %44 = icmp eq i64 %43, 0
+  %45 = icmp ne i32 %41, 0
+  %46 = and i1 %45, %44
+  br i1 %46, label %58, label %47
 47:
   %48 = icmp ugt i32 %41, 127
-  br i1 %48, label %49, label %454
+  br i1 %48, label %49, label %465
 49:
   %50 = phi i64 [ %56, %49 ], [ %42, %47 ]
-  %51 = phi i64 [ %55, %49 ], [ %464, %47 ]
+  %51 = phi i64 [ %55, %49 ], [ %475, %47 ]
   %52 = trunc i64 %50 to i8
   %53 = or i8 %52, -128
   %54 = inttoptr i64 %51 to ptr
@@ -248,7 +248,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %55 = add nsw i64 %51, 1
   %56 = lshr i64 %50, 7
   %57 = icmp samesign ugt i64 %50, 16383
-  br i1 %57, label %49, label %454
+  br i1 %57, label %49, label %465
 58:
   %59 = lshr i64 %42, 3
   %60 = load i64, ptr %21, align 8
@@ -261,7 +261,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %67 = load atomic i64, ptr %66 acquire, align 8
   %68 = trunc i64 %67 to i32
   %69 = icmp eq i32 %41, %68
-  br i1 %69, label %468, label %70
+  br i1 %69, label %479, label %70
 70:
   %71 = load i64, ptr %25, align 8
   %72 = shl nuw nsw i64 %42, 1
@@ -270,20 +270,20 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %75 = load i32, ptr %74, align 4
   %76 = lshr i32 %75, 1
   %77 = zext nneg i32 %76 to i64
-  %78 = and i32 %41, 4
-  %79 = icmp eq i32 %78, 0
-  %80 = lshr exact i32 %78, 2
-  %81 = zext nneg i32 %80 to i64
+  %78 = and i64 %42, 4
+  %79 = icmp ne i64 %78, 0
+  %80 = sext i1 %79 to i64
+  %81 = lshr exact i64 %78, 2
   %82 = shl nuw nsw i64 %77, 4
-  %83 = shl nuw nsw i64 %81, 3
+  %83 = add nuw nsw i64 %78, 4
   %84 = or disjoint i64 %82, %83
-  %85 = or disjoint i64 %84, 4
+  %85 = or i64 %84, 4
   %86 = icmp ugt i32 %75, 15
-  br i1 %86, label %480, label %489
+  br i1 %86, label %491, label %500
 87:
-  %88 = sub nsw i64 %501, %464
+  %88 = sub nsw i64 %512, %475
   %89 = icmp slt i64 %88, 256
-  br i1 %89, label %90, label %460
+  br i1 %89, label %90, label %471
 90:
   %91 = load i64, ptr %25, align 8
   %92 = add nsw i64 %91, %72
@@ -291,7 +291,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %94 = load i32, ptr %93, align 4
   %95 = lshr i32 %94, 1
   %96 = zext nneg i32 %95 to i64
-  br i1 %79, label %108, label %97
+  br i1 %79, label %97, label %108
 97:
   %98 = add i64 %92, 4
   %99 = inttoptr i64 %98 to ptr
@@ -307,468 +307,469 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
 108:
   %109 = phi i64 [ %107, %97 ], [ -1, %90 ]
   %110 = icmp eq i32 %95, 0
-  br i1 %110, label %126, label %111
+  br i1 %110, label %121, label %111
 111:
   %112 = add nsw i64 %92, 8
   %113 = inttoptr i64 %112 to ptr
   %114 = load i32, ptr %113, align 4
   %115 = zext i32 %114 to i64
-  %116 = and i64 %115, 1
-  %117 = icmp ne i64 %116, 0
+  %116 = and i32 %114, 1
+  %117 = icmp ne i32 %116, 0
   %118 = and i64 %115, 255
   %119 = icmp eq i64 %118, 10
   %120 = or i1 %117, %119
-  %121 = and i64 %115, 2
-  %122 = icmp eq i64 %121, 0
-  %123 = select i1 %122, i64 4, i64 255
-  %124 = and i64 %123, %115
-  %125 = select i1 %120, i64 1, i64 %124
-  br label %126
-126:
-  %127 = phi i64 [ %125, %111 ], [ -1, %108 ]
-  %128 = icmp eq i64 %109, 6
-  %129 = select i1 %128, i64 %96, i64 %127
-  %130 = xor i64 %109, -7046029254386353131
-  %131 = zext i64 %130 to i128
-  %132 = xor i64 %129, -2960836687051489901
-  %133 = zext i64 %132 to i128
-  %134 = mul nuw i128 %133, %131
-  %135 = lshr i128 %134, 64
-  %136 = xor i128 %135, %134
-  %137 = trunc i128 %136 to i64
-  %138 = load i64, ptr %23, align 8
-  %139 = load i64, ptr %27, align 8
-  %140 = shl i64 %137, 3
-  %141 = and i64 %140, 32760
-  %142 = add i64 %141, %139
-  %143 = inttoptr i64 %142 to ptr
-  %144 = load atomic i64, ptr %143 acquire, align 8
-  %145 = shl nsw i64 %144, 4
-  %146 = icmp slt i64 %145, %138
-  br i1 %146, label %147, label %155
-147:
-  %148 = load atomic i64, ptr %29 acquire, align 8
-  %149 = icmp slt i64 %148, %138
-  br i1 %149, label %150, label %155
+  br i1 %120, label %121, label %449
+121:
+  %122 = phi i64 [ -1, %108 ], [ %453, %449 ], [ 1, %111 ]
+  %123 = icmp eq i64 %109, 6
+  %124 = select i1 %123, i64 %96, i64 %122
+  %125 = xor i64 %109, -7046029254386353131
+  %126 = zext i64 %125 to i128
+  %127 = xor i64 %124, -2960836687051489901
+  %128 = zext i64 %127 to i128
+  %129 = mul nuw i128 %128, %126
+  %130 = lshr i128 %129, 64
+  %131 = xor i128 %130, %129
+  %132 = trunc i128 %131 to i64
+  %133 = load i64, ptr %23, align 8
+  %134 = load i64, ptr %27, align 8
+  %135 = shl i64 %132, 3
+  %136 = and i64 %135, 32760
+  %137 = add i64 %136, %134
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load atomic i64, ptr %138 acquire, align 8
+  %140 = shl nsw i64 %139, 4
+  %141 = icmp slt i64 %140, %133
+  br i1 %141, label %142, label %150
+142:
+  %143 = load atomic i64, ptr %29 acquire, align 8
+  %144 = icmp slt i64 %143, %133
+  br i1 %144, label %145, label %150
+145:
+  %146 = load atomic i64, ptr %31 acquire, align 8
+  %147 = add nsw i64 %146, %88
+  %148 = mul nsw i64 %133, 24
+  %149 = icmp sge i64 %147, %148
+  br label %150
 150:
-  %151 = load atomic i64, ptr %31 acquire, align 8
-  %152 = add nsw i64 %151, %88
-  %153 = mul nsw i64 %138, 24
-  %154 = icmp sge i64 %152, %153
-  br label %155
-155:
-  %156 = phi i1 [ %154, %150 ], [ true, %147 ], [ true, %126 ]
-  %157 = xor i64 %88, -7046029254386353131
-  %158 = zext i64 %157 to i128
-  %159 = mul nuw i128 %158, 15485907386658061715
-  %160 = lshr i128 %159, 64
-  %161 = xor i128 %160, %159
-  %162 = trunc i128 %161 to i64
-  %163 = and i64 %88, -8
-  %164 = add nsw i64 %163, %464
-  %165 = tail call i64 @llvm.smax.i64(i64 %88, i64 7)
-  %166 = lshr i64 %165, 3
-  %167 = icmp eq i64 %166, 0
-  br i1 %167, label %326, label %365
-168:
-  %169 = load i64, ptr %25, align 8
-  %170 = add i64 %169, 96
-  %171 = inttoptr i64 %170 to ptr
-  %172 = load i64, ptr %171, align 8
-  %173 = add nsw i64 %172, 8
-  %174 = add i64 %169, 104
-  %175 = inttoptr i64 %174 to ptr
-  %176 = load i64, ptr %175, align 8
-  %177 = inttoptr i64 %176 to ptr
-  %178 = tail call i64 %177(i64 %173)
-  br i1 %167, label %179, label %213
-179:
-  %180 = phi i64 [ %162, %168 ], [ %226, %213 ]
-  %181 = load i64, ptr %328, align 1
-  %182 = and i64 %181, %333
-  %183 = xor i64 %182, %180
-  %184 = zext i64 %183 to i128
-  %185 = mul nuw i128 %184, 15485907386658061715
-  %186 = lshr i128 %185, 64
-  %187 = and i128 %185, 18446744073709551615
-  %188 = xor i128 %186, %187
-  %189 = mul nuw i128 %188, 15485907386658061715
-  %190 = lshr i128 %189, 64
-  %191 = xor i128 %190, %189
-  %192 = trunc i128 %191 to i64
-  %193 = lshr i64 %192, 2
-  %194 = load i64, ptr %33, align 8
-  %195 = load i64, ptr %23, align 8
-  %196 = shl nsw i64 %195, 1
-  %197 = add i64 %196, 4611686018427387903
-  %198 = and i64 %193, %197
-  %199 = shl nsw i64 %198, 3
-  %200 = add nsw i64 %199, %194
-  %201 = inttoptr i64 %200 to ptr
-  %202 = load atomic i64, ptr %201 acquire, align 8
-  %203 = icmp eq i64 %202, 0
-  br i1 %203, label %280, label %204
-204:
-  %205 = load i64, ptr %34, align 8
-  %206 = load i64, ptr %36, align 8
-  %207 = shl i64 %202, 2
-  %208 = add i64 %206, %207
-  %209 = inttoptr i64 %208 to ptr
-  %210 = load i32, ptr %209, align 4
-  %211 = zext i32 %210 to i64
-  %212 = add nsw i64 %205, %211
-  br label %228
-213:
-  %214 = phi i64 [ %226, %213 ], [ %162, %168 ]
-  %215 = phi i64 [ %217, %213 ], [ %166, %168 ]
-  %216 = phi i64 [ %218, %213 ], [ %464, %168 ]
-  %217 = add nsw i64 %215, -1
-  %218 = add i64 %216, 8
-  %219 = inttoptr i64 %216 to ptr
-  %220 = load i64, ptr %219, align 1
-  %221 = xor i64 %220, %214
-  %222 = zext i64 %221 to i128
-  %223 = mul nuw i128 %222, 15485907386658061715
-  %224 = lshr i128 %223, 64
-  %225 = xor i128 %224, %223
-  %226 = trunc i128 %225 to i64
-  %227 = icmp sgt i64 %215, 1
-  br i1 %227, label %213, label %179
-228:
-  %229 = phi i64 [ %278, %260 ], [ %212, %204 ]
-  %230 = phi i64 [ %270, %260 ], [ %202, %204 ]
-  %231 = phi i64 [ %261, %260 ], [ %193, %204 ]
-  %232 = inttoptr i64 %229 to ptr
-  %233 = load i8, ptr %232, align 1
-  %234 = zext i8 %233 to i64
-  %235 = icmp eq i64 %88, %234
-  br i1 %235, label %236, label %260
-236:
-  %237 = add nsw i64 %229, 1
-  br label %238
-238:
-  %239 = phi i64 [ 0, %236 ], [ %252, %250 ]
-  %240 = phi i64 [ %166, %236 ], [ %251, %250 ]
-  %241 = icmp sgt i64 %240, 0
-  br i1 %241, label %250, label %242
-242:
-  %243 = add nsw i64 %237, %163
-  %244 = inttoptr i64 %243 to ptr
-  %245 = load i64, ptr %244, align 1
-  %246 = load i64, ptr %328, align 1
-  %247 = xor i64 %246, %245
-  %248 = and i64 %247, %333
-  %249 = icmp eq i64 %248, 0
-  br i1 %249, label %319, label %260
-250:
-  %251 = add nsw i64 %240, -1
-  %252 = add nuw nsw i64 %239, 8
-  %253 = add nsw i64 %239, %237
-  %254 = inttoptr i64 %253 to ptr
-  %255 = load i64, ptr %254, align 1
-  %256 = add nsw i64 %239, %464
-  %257 = inttoptr i64 %256 to ptr
-  %258 = load i64, ptr %257, align 1
-  %259 = icmp eq i64 %255, %258
-  br i1 %259, label %238, label %260
-260:
-  %261 = add nuw nsw i64 %231, 1
-  %262 = load i64, ptr %33, align 8
-  %263 = load i64, ptr %23, align 8
-  %264 = shl nsw i64 %263, 1
-  %265 = add i64 %264, 9223372036854775807
-  %266 = and i64 %265, %261
-  %267 = shl nsw i64 %266, 3
-  %268 = add nsw i64 %267, %262
-  %269 = inttoptr i64 %268 to ptr
-  %270 = load atomic i64, ptr %269 acquire, align 8
-  %271 = load i64, ptr %34, align 8
-  %272 = load i64, ptr %36, align 8
-  %273 = shl i64 %270, 2
-  %274 = add i64 %272, %273
-  %275 = inttoptr i64 %274 to ptr
-  %276 = load i32, ptr %275, align 4
-  %277 = zext i32 %276 to i64
-  %278 = add nsw i64 %271, %277
-  %279 = icmp eq i64 %270, 0
-  br i1 %279, label %280, label %228
-280:
-  %281 = phi ptr [ %201, %179 ], [ %269, %260 ]
-  %282 = load i64, ptr %23, align 8
-  %283 = load i64, ptr %27, align 8
-  %284 = add i64 %283, %141
-  %285 = inttoptr i64 %284 to ptr
-  %286 = load atomic i64, ptr %285 acquire, align 8
-  %287 = shl nsw i64 %286, 4
-  %288 = icmp slt i64 %287, %282
-  br i1 %288, label %289, label %319
-289:
-  %290 = load atomic i64, ptr %29 acquire, align 8
-  %291 = icmp slt i64 %290, %282
-  br i1 %291, label %292, label %319
+  %151 = phi i1 [ %149, %145 ], [ true, %142 ], [ true, %121 ]
+  %152 = xor i64 %88, -7046029254386353131
+  %153 = zext i64 %152 to i128
+  %154 = mul nuw i128 %153, 15485907386658061715
+  %155 = lshr i128 %154, 64
+  %156 = xor i128 %155, %154
+  %157 = trunc i128 %156 to i64
+  %158 = and i64 %88, -8
+  %159 = add nsw i64 %158, %475
+  %160 = tail call i64 @llvm.smax.i64(i64 %88, i64 7)
+  %161 = lshr i64 %160, 3
+  %162 = icmp eq i64 %161, 0
+  br i1 %162, label %321, label %360
+163:
+  %164 = load i64, ptr %25, align 8
+  %165 = add i64 %164, 96
+  %166 = inttoptr i64 %165 to ptr
+  %167 = load i64, ptr %166, align 8
+  %168 = add nsw i64 %167, 8
+  %169 = add i64 %164, 104
+  %170 = inttoptr i64 %169 to ptr
+  %171 = load i64, ptr %170, align 8
+  %172 = inttoptr i64 %171 to ptr
+  %173 = tail call i64 %172(i64 %168)
+  br i1 %162, label %174, label %208
+174:
+  %175 = phi i64 [ %157, %163 ], [ %221, %208 ]
+  %176 = load i64, ptr %323, align 1
+  %177 = and i64 %176, %328
+  %178 = xor i64 %177, %175
+  %179 = zext i64 %178 to i128
+  %180 = mul nuw i128 %179, 15485907386658061715
+  %181 = lshr i128 %180, 64
+  %182 = and i128 %180, 18446744073709551615
+  %183 = xor i128 %181, %182
+  %184 = mul nuw i128 %183, 15485907386658061715
+  %185 = lshr i128 %184, 64
+  %186 = xor i128 %185, %184
+  %187 = trunc i128 %186 to i64
+  %188 = lshr i64 %187, 2
+  %189 = load i64, ptr %33, align 8
+  %190 = load i64, ptr %23, align 8
+  %191 = shl nsw i64 %190, 1
+  %192 = add i64 %191, 4611686018427387903
+  %193 = and i64 %188, %192
+  %194 = shl nsw i64 %193, 3
+  %195 = add nsw i64 %194, %189
+  %196 = inttoptr i64 %195 to ptr
+  %197 = load atomic i64, ptr %196 acquire, align 8
+  %198 = icmp eq i64 %197, 0
+  br i1 %198, label %275, label %199
+199:
+  %200 = load i64, ptr %34, align 8
+  %201 = load i64, ptr %36, align 8
+  %202 = shl i64 %197, 2
+  %203 = add i64 %201, %202
+  %204 = inttoptr i64 %203 to ptr
+  %205 = load i32, ptr %204, align 4
+  %206 = zext i32 %205 to i64
+  %207 = add nsw i64 %200, %206
+  br label %223
+208:
+  %209 = phi i64 [ %221, %208 ], [ %157, %163 ]
+  %210 = phi i64 [ %212, %208 ], [ %161, %163 ]
+  %211 = phi i64 [ %213, %208 ], [ %475, %163 ]
+  %212 = add nsw i64 %210, -1
+  %213 = add i64 %211, 8
+  %214 = inttoptr i64 %211 to ptr
+  %215 = load i64, ptr %214, align 1
+  %216 = xor i64 %215, %209
+  %217 = zext i64 %216 to i128
+  %218 = mul nuw i128 %217, 15485907386658061715
+  %219 = lshr i128 %218, 64
+  %220 = xor i128 %219, %218
+  %221 = trunc i128 %220 to i64
+  %222 = icmp sgt i64 %210, 1
+  br i1 %222, label %208, label %174
+223:
+  %224 = phi i64 [ %273, %255 ], [ %207, %199 ]
+  %225 = phi i64 [ %265, %255 ], [ %197, %199 ]
+  %226 = phi i64 [ %256, %255 ], [ %188, %199 ]
+  %227 = inttoptr i64 %224 to ptr
+  %228 = load i8, ptr %227, align 1
+  %229 = zext i8 %228 to i64
+  %230 = icmp eq i64 %88, %229
+  br i1 %230, label %231, label %255
+231:
+  %232 = add nsw i64 %224, 1
+  br label %233
+233:
+  %234 = phi i64 [ 0, %231 ], [ %247, %245 ]
+  %235 = phi i64 [ %161, %231 ], [ %246, %245 ]
+  %236 = icmp sgt i64 %235, 0
+  br i1 %236, label %245, label %237
+237:
+  %238 = add nsw i64 %232, %158
+  %239 = inttoptr i64 %238 to ptr
+  %240 = load i64, ptr %239, align 1
+  %241 = load i64, ptr %323, align 1
+  %242 = xor i64 %241, %240
+  %243 = and i64 %242, %328
+  %244 = icmp eq i64 %243, 0
+  br i1 %244, label %314, label %255
+245:
+  %246 = add nsw i64 %235, -1
+  %247 = add nuw nsw i64 %234, 8
+  %248 = add nsw i64 %234, %232
+  %249 = inttoptr i64 %248 to ptr
+  %250 = load i64, ptr %249, align 1
+  %251 = add nsw i64 %234, %475
+  %252 = inttoptr i64 %251 to ptr
+  %253 = load i64, ptr %252, align 1
+  %254 = icmp eq i64 %250, %253
+  br i1 %254, label %233, label %255
+255:
+  %256 = add nuw nsw i64 %226, 1
+  %257 = load i64, ptr %33, align 8
+  %258 = load i64, ptr %23, align 8
+  %259 = shl nsw i64 %258, 1
+  %260 = add i64 %259, 9223372036854775807
+  %261 = and i64 %260, %256
+  %262 = shl nsw i64 %261, 3
+  %263 = add nsw i64 %262, %257
+  %264 = inttoptr i64 %263 to ptr
+  %265 = load atomic i64, ptr %264 acquire, align 8
+  %266 = load i64, ptr %34, align 8
+  %267 = load i64, ptr %36, align 8
+  %268 = shl i64 %265, 2
+  %269 = add i64 %267, %268
+  %270 = inttoptr i64 %269 to ptr
+  %271 = load i32, ptr %270, align 4
+  %272 = zext i32 %271 to i64
+  %273 = add nsw i64 %266, %272
+  %274 = icmp eq i64 %265, 0
+  br i1 %274, label %275, label %223
+275:
+  %276 = phi ptr [ %196, %174 ], [ %264, %255 ]
+  %277 = load i64, ptr %23, align 8
+  %278 = load i64, ptr %27, align 8
+  %279 = add i64 %278, %136
+  %280 = inttoptr i64 %279 to ptr
+  %281 = load atomic i64, ptr %280 acquire, align 8
+  %282 = shl nsw i64 %281, 4
+  %283 = icmp slt i64 %282, %277
+  br i1 %283, label %284, label %314
+284:
+  %285 = load atomic i64, ptr %29 acquire, align 8
+  %286 = icmp slt i64 %285, %277
+  br i1 %286, label %287, label %314
+287:
+  %288 = load atomic i64, ptr %31 acquire, align 8
+  %289 = add nsw i64 %288, %88
+  %290 = mul nsw i64 %277, 24
+  %291 = icmp slt i64 %289, %290
+  br i1 %291, label %292, label %314
 292:
-  %293 = load atomic i64, ptr %31 acquire, align 8
-  %294 = add nsw i64 %293, %88
-  %295 = mul nsw i64 %282, 24
-  %296 = icmp slt i64 %294, %295
-  br i1 %296, label %297, label %319
-297:
-  %298 = load i64, ptr %34, align 8
-  %299 = add nsw i64 %298, %293
-  %300 = trunc i64 %88 to i8
-  %301 = inttoptr i64 %299 to ptr
-  store i8 %300, ptr %301, align 1
-  %302 = add nsw i64 %299, 1
-  %303 = add nuw nsw i64 %88, 7
-  %304 = lshr i64 %303, 3
-  %305 = icmp slt i64 %88, 1
-  %306 = icmp eq i64 %304, 0
-  %307 = select i1 %305, i1 true, i1 %306
-  br i1 %307, label %433, label %308
-308:
-  %309 = phi i64 [ %311, %308 ], [ %304, %297 ]
-  %310 = phi i64 [ %312, %308 ], [ 0, %297 ]
-  %311 = add nsw i64 %309, -1
-  %312 = add nuw i64 %310, 8
-  %313 = add nsw i64 %302, %310
-  %314 = add nsw i64 %310, %464
-  %315 = inttoptr i64 %314 to ptr
-  %316 = load i64, ptr %315, align 1
-  %317 = inttoptr i64 %313 to ptr
-  store i64 %316, ptr %317, align 1
-  %318 = icmp samesign ugt i64 %309, 1
-  br i1 %318, label %308, label %433
-319:
-  %320 = phi i64 [ %434, %433 ], [ 0, %292 ], [ 0, %289 ], [ 0, %280 ], [ %230, %242 ]
-  %321 = add i64 %169, 112
-  %322 = inttoptr i64 %321 to ptr
-  %323 = load i64, ptr %322, align 8
-  %324 = inttoptr i64 %323 to ptr
-  %325 = tail call i64 %324(i64 %173)
-  br label %450
-326:
-  %327 = phi i64 [ %162, %155 ], [ %378, %365 ]
-  %328 = inttoptr i64 %164 to ptr
-  %329 = load i64, ptr %328, align 1
-  %330 = shl i64 %88, 3
-  %331 = and i64 %330, 56
-  %332 = shl nsw i64 -1, %331
-  %333 = xor i64 %332, -1
-  %334 = and i64 %329, %333
-  %335 = xor i64 %334, %327
-  %336 = zext i64 %335 to i128
-  %337 = mul nuw i128 %336, 15485907386658061715
-  %338 = lshr i128 %337, 64
-  %339 = and i128 %337, 18446744073709551615
-  %340 = xor i128 %338, %339
-  %341 = mul nuw i128 %340, 15485907386658061715
-  %342 = lshr i128 %341, 64
-  %343 = xor i128 %342, %341
-  %344 = trunc i128 %343 to i64
-  %345 = lshr i64 %344, 2
-  %346 = load i64, ptr %33, align 8
-  %347 = load i64, ptr %23, align 8
-  %348 = shl nsw i64 %347, 1
-  %349 = add i64 %348, 4611686018427387903
-  %350 = and i64 %345, %349
-  %351 = shl nsw i64 %350, 3
-  %352 = add nsw i64 %351, %346
-  %353 = inttoptr i64 %352 to ptr
-  %354 = load atomic i64, ptr %353 acquire, align 8
-  %355 = icmp eq i64 %354, 0
-  br i1 %355, label %432, label %356
-356:
-  %357 = load i64, ptr %34, align 8
-  %358 = load i64, ptr %36, align 8
-  %359 = shl i64 %354, 2
-  %360 = add i64 %358, %359
-  %361 = inttoptr i64 %360 to ptr
-  %362 = load i32, ptr %361, align 4
-  %363 = zext i32 %362 to i64
-  %364 = add nsw i64 %357, %363
-  br label %380
-365:
-  %366 = phi i64 [ %378, %365 ], [ %162, %155 ]
-  %367 = phi i64 [ %369, %365 ], [ %166, %155 ]
-  %368 = phi i64 [ %370, %365 ], [ %464, %155 ]
-  %369 = add nsw i64 %367, -1
-  %370 = add i64 %368, 8
-  %371 = inttoptr i64 %368 to ptr
-  %372 = load i64, ptr %371, align 1
-  %373 = xor i64 %372, %366
-  %374 = zext i64 %373 to i128
-  %375 = mul nuw i128 %374, 15485907386658061715
-  %376 = lshr i128 %375, 64
-  %377 = xor i128 %376, %375
-  %378 = trunc i128 %377 to i64
-  %379 = icmp samesign ugt i64 %367, 1
-  br i1 %379, label %365, label %326
-380:
-  %381 = phi i64 [ %430, %412 ], [ %364, %356 ]
-  %382 = phi i64 [ %422, %412 ], [ %354, %356 ]
-  %383 = phi i64 [ %413, %412 ], [ %345, %356 ]
-  %384 = inttoptr i64 %381 to ptr
-  %385 = load i8, ptr %384, align 1
-  %386 = zext i8 %385 to i64
-  %387 = icmp eq i64 %88, %386
-  br i1 %387, label %388, label %412
-388:
-  %389 = add nsw i64 %381, 1
-  br label %390
-390:
-  %391 = phi i64 [ 0, %388 ], [ %404, %402 ]
-  %392 = phi i64 [ %166, %388 ], [ %403, %402 ]
-  %393 = icmp sgt i64 %392, 0
-  br i1 %393, label %402, label %394
-394:
-  %395 = add nsw i64 %389, %163
-  %396 = inttoptr i64 %395 to ptr
-  %397 = load i64, ptr %396, align 1
-  %398 = load i64, ptr %328, align 1
-  %399 = xor i64 %398, %397
-  %400 = and i64 %399, %333
-  %401 = icmp eq i64 %400, 0
-  br i1 %401, label %450, label %412
-402:
-  %403 = add nsw i64 %392, -1
-  %404 = add nuw nsw i64 %391, 8
-  %405 = add nsw i64 %391, %389
-  %406 = inttoptr i64 %405 to ptr
-  %407 = load i64, ptr %406, align 1
-  %408 = add nsw i64 %391, %464
-  %409 = inttoptr i64 %408 to ptr
-  %410 = load i64, ptr %409, align 1
-  %411 = icmp eq i64 %407, %410
-  br i1 %411, label %390, label %412
-412:
-  %413 = add nuw nsw i64 %383, 1
-  %414 = load i64, ptr %33, align 8
-  %415 = load i64, ptr %23, align 8
-  %416 = shl nsw i64 %415, 1
-  %417 = add i64 %416, 9223372036854775807
-  %418 = and i64 %417, %413
-  %419 = shl nsw i64 %418, 3
-  %420 = add nsw i64 %419, %414
-  %421 = inttoptr i64 %420 to ptr
-  %422 = load atomic i64, ptr %421 acquire, align 8
-  %423 = load i64, ptr %34, align 8
-  %424 = load i64, ptr %36, align 8
-  %425 = shl i64 %422, 2
-  %426 = add i64 %424, %425
-  %427 = inttoptr i64 %426 to ptr
-  %428 = load i32, ptr %427, align 4
-  %429 = zext i32 %428 to i64
-  %430 = add nsw i64 %423, %429
-  %431 = icmp eq i64 %422, 0
-  br i1 %431, label %432, label %380
-432:
-  br i1 %156, label %460, label %168
-433:
-  %434 = load i64, ptr %29, align 8
-  %435 = load i64, ptr %36, align 8
+  %293 = load i64, ptr %34, align 8
+  %294 = add nsw i64 %293, %288
+  %295 = trunc i64 %88 to i8
+  %296 = inttoptr i64 %294 to ptr
+  store i8 %295, ptr %296, align 1
+  %297 = add nsw i64 %294, 1
+  %298 = add nuw nsw i64 %88, 7
+  %299 = lshr i64 %298, 3
+  %300 = icmp slt i64 %88, 1
+  %301 = icmp eq i64 %299, 0
+  %302 = select i1 %300, i1 true, i1 %301
+  br i1 %302, label %428, label %303
+303:
+  %304 = phi i64 [ %306, %303 ], [ %299, %292 ]
+  %305 = phi i64 [ %307, %303 ], [ 0, %292 ]
+  %306 = add nsw i64 %304, -1
+  %307 = add nuw i64 %305, 8
+  %308 = add nsw i64 %297, %305
+  %309 = add nsw i64 %305, %475
+  %310 = inttoptr i64 %309 to ptr
+  %311 = load i64, ptr %310, align 1
+  %312 = inttoptr i64 %308 to ptr
+  store i64 %311, ptr %312, align 1
+  %313 = icmp samesign ugt i64 %304, 1
+  br i1 %313, label %303, label %428
+314:
+  %315 = phi i64 [ %429, %428 ], [ 0, %287 ], [ 0, %284 ], [ 0, %275 ], [ %225, %237 ]
+  %316 = add i64 %164, 112
+  %317 = inttoptr i64 %316 to ptr
+  %318 = load i64, ptr %317, align 8
+  %319 = inttoptr i64 %318 to ptr
+  %320 = tail call i64 %319(i64 %168)
+  br label %445
+321:
+  %322 = phi i64 [ %157, %150 ], [ %373, %360 ]
+  %323 = inttoptr i64 %159 to ptr
+  %324 = load i64, ptr %323, align 1
+  %325 = shl i64 %88, 3
+  %326 = and i64 %325, 56
+  %327 = shl nsw i64 -1, %326
+  %328 = xor i64 %327, -1
+  %329 = and i64 %324, %328
+  %330 = xor i64 %329, %322
+  %331 = zext i64 %330 to i128
+  %332 = mul nuw i128 %331, 15485907386658061715
+  %333 = lshr i128 %332, 64
+  %334 = and i128 %332, 18446744073709551615
+  %335 = xor i128 %333, %334
+  %336 = mul nuw i128 %335, 15485907386658061715
+  %337 = lshr i128 %336, 64
+  %338 = xor i128 %337, %336
+  %339 = trunc i128 %338 to i64
+  %340 = lshr i64 %339, 2
+  %341 = load i64, ptr %33, align 8
+  %342 = load i64, ptr %23, align 8
+  %343 = shl nsw i64 %342, 1
+  %344 = add i64 %343, 4611686018427387903
+  %345 = and i64 %340, %344
+  %346 = shl nsw i64 %345, 3
+  %347 = add nsw i64 %346, %341
+  %348 = inttoptr i64 %347 to ptr
+  %349 = load atomic i64, ptr %348 acquire, align 8
+  %350 = icmp eq i64 %349, 0
+  br i1 %350, label %427, label %351
+351:
+  %352 = load i64, ptr %34, align 8
+  %353 = load i64, ptr %36, align 8
+  %354 = shl i64 %349, 2
+  %355 = add i64 %353, %354
+  %356 = inttoptr i64 %355 to ptr
+  %357 = load i32, ptr %356, align 4
+  %358 = zext i32 %357 to i64
+  %359 = add nsw i64 %352, %358
+  br label %375
+360:
+  %361 = phi i64 [ %373, %360 ], [ %157, %150 ]
+  %362 = phi i64 [ %364, %360 ], [ %161, %150 ]
+  %363 = phi i64 [ %365, %360 ], [ %475, %150 ]
+  %364 = add nsw i64 %362, -1
+  %365 = add i64 %363, 8
+  %366 = inttoptr i64 %363 to ptr
+  %367 = load i64, ptr %366, align 1
+  %368 = xor i64 %367, %361
+  %369 = zext i64 %368 to i128
+  %370 = mul nuw i128 %369, 15485907386658061715
+  %371 = lshr i128 %370, 64
+  %372 = xor i128 %371, %370
+  %373 = trunc i128 %372 to i64
+  %374 = icmp samesign ugt i64 %362, 1
+  br i1 %374, label %360, label %321
+375:
+  %376 = phi i64 [ %425, %407 ], [ %359, %351 ]
+  %377 = phi i64 [ %417, %407 ], [ %349, %351 ]
+  %378 = phi i64 [ %408, %407 ], [ %340, %351 ]
+  %379 = inttoptr i64 %376 to ptr
+  %380 = load i8, ptr %379, align 1
+  %381 = zext i8 %380 to i64
+  %382 = icmp eq i64 %88, %381
+  br i1 %382, label %383, label %407
+383:
+  %384 = add nsw i64 %376, 1
+  br label %385
+385:
+  %386 = phi i64 [ 0, %383 ], [ %399, %397 ]
+  %387 = phi i64 [ %161, %383 ], [ %398, %397 ]
+  %388 = icmp sgt i64 %387, 0
+  br i1 %388, label %397, label %389
+389:
+  %390 = add nsw i64 %384, %158
+  %391 = inttoptr i64 %390 to ptr
+  %392 = load i64, ptr %391, align 1
+  %393 = load i64, ptr %323, align 1
+  %394 = xor i64 %393, %392
+  %395 = and i64 %394, %328
+  %396 = icmp eq i64 %395, 0
+  br i1 %396, label %445, label %407
+397:
+  %398 = add nsw i64 %387, -1
+  %399 = add nuw nsw i64 %386, 8
+  %400 = add nsw i64 %386, %384
+  %401 = inttoptr i64 %400 to ptr
+  %402 = load i64, ptr %401, align 1
+  %403 = add nsw i64 %386, %475
+  %404 = inttoptr i64 %403 to ptr
+  %405 = load i64, ptr %404, align 1
+  %406 = icmp eq i64 %402, %405
+  br i1 %406, label %385, label %407
+407:
+  %408 = add nuw nsw i64 %378, 1
+  %409 = load i64, ptr %33, align 8
+  %410 = load i64, ptr %23, align 8
+  %411 = shl nsw i64 %410, 1
+  %412 = add i64 %411, 9223372036854775807
+  %413 = and i64 %412, %408
+  %414 = shl nsw i64 %413, 3
+  %415 = add nsw i64 %414, %409
+  %416 = inttoptr i64 %415 to ptr
+  %417 = load atomic i64, ptr %416 acquire, align 8
+  %418 = load i64, ptr %34, align 8
+  %419 = load i64, ptr %36, align 8
+  %420 = shl i64 %417, 2
+  %421 = add i64 %419, %420
+  %422 = inttoptr i64 %421 to ptr
+  %423 = load i32, ptr %422, align 4
+  %424 = zext i32 %423 to i64
+  %425 = add nsw i64 %418, %424
+  %426 = icmp eq i64 %417, 0
+  br i1 %426, label %427, label %375
+427:
+  br i1 %151, label %471, label %163
+428:
+  %429 = load i64, ptr %29, align 8
+  %430 = load i64, ptr %36, align 8
+  %431 = load i64, ptr %31, align 8
+  %432 = trunc i64 %431 to i32
+  %433 = shl i64 %429, 2
+  %434 = add i64 %430, %433
+  %435 = inttoptr i64 %434 to ptr
+  store i32 %432, ptr %435, align 4
+  store atomic i64 %429, ptr %276 release, align 8
   %436 = load i64, ptr %31, align 8
-  %437 = trunc i64 %436 to i32
-  %438 = shl i64 %434, 2
-  %439 = add i64 %435, %438
-  %440 = inttoptr i64 %439 to ptr
-  store i32 %437, ptr %440, align 4
-  store atomic i64 %434, ptr %281 release, align 8
-  %441 = load i64, ptr %31, align 8
-  %442 = add nsw i64 %88, 1
-  %443 = add i64 %442, %441
-  store atomic i64 %443, ptr %31 release, align 8
-  %444 = add nsw i64 %434, 1
-  store atomic i64 %444, ptr %29 release, align 8
-  %445 = load i64, ptr %27, align 8
-  %446 = add i64 %445, %141
-  %447 = inttoptr i64 %446 to ptr
-  %448 = load i64, ptr %447, align 8
-  %449 = add nsw i64 %448, 1
-  store atomic i64 %449, ptr %447 release, align 8
-  br label %319
-450:
-  %451 = phi i64 [ %320, %319 ], [ %382, %394 ]
-  %452 = shl i64 %451, 3
-  %453 = icmp eq i64 %452, 0
-  br i1 %453, label %460, label %503
+  %437 = add nsw i64 %88, 1
+  %438 = add i64 %437, %436
+  store atomic i64 %438, ptr %31 release, align 8
+  %439 = add nsw i64 %429, 1
+  store atomic i64 %439, ptr %29 release, align 8
+  %440 = load i64, ptr %27, align 8
+  %441 = add i64 %440, %136
+  %442 = inttoptr i64 %441 to ptr
+  %443 = load i64, ptr %442, align 8
+  %444 = add nsw i64 %443, 1
+  store atomic i64 %444, ptr %442 release, align 8
+  br label %314
+445:
+  %446 = phi i64 [ %315, %314 ], [ %377, %389 ]
+  %447 = shl i64 %446, 3
+  %448 = icmp eq i64 %447, 0
+  br i1 %448, label %471, label %454
+449:
+  %450 = and i32 %114, 2
+  %451 = icmp eq i32 %450, 0
+  %452 = select i1 %451, i64 4, i64 254
+  %453 = and i64 %452, %115
+  br label %121
 454:
-  %455 = phi i64 [ %478, %471 ], [ %56, %49 ], [ %469, %468 ], [ %452, %503 ], [ %42, %47 ], [ %521, %514 ]
-  %456 = phi i64 [ %477, %471 ], [ %55, %49 ], [ %464, %468 ], [ %464, %503 ], [ %464, %47 ], [ %520, %514 ]
-  %457 = trunc i64 %455 to i8
-  %458 = inttoptr i64 %456 to ptr
-  store i8 %457, ptr %458, align 1
-  %459 = add nsw i64 %456, 1
-  br label %460
-460:
-  %461 = phi i64 [ %501, %87 ], [ %501, %489 ], [ %501, %432 ], [ %501, %450 ], [ %459, %454 ]
-  %462 = icmp eq i64 %466, %4
-  br i1 %462, label %15, label %463
-463:
-  %464 = phi i64 [ %5, %19 ], [ %461, %460 ]
-  %465 = phi i64 [ 0, %19 ], [ %466, %460 ]
-  %466 = add nuw nsw i64 %465, 1
-  %467 = icmp slt i64 %464, %6
-  br i1 %467, label %37, label %15
-468:
-  %469 = lshr i64 %67, 32
-  %470 = icmp ugt i64 %67, 549755813887
-  br i1 %470, label %471, label %454
+  %455 = load i64, ptr %21, align 8
+  %456 = load i64, ptr %23, align 8
+  %457 = add i64 %456, 536870911
+  %458 = and i64 %457, %59
+  %459 = shl nuw nsw i64 %458, 3
+  %460 = add nsw i64 %459, %455
+  %461 = shl i64 %446, 35
+  %462 = or disjoint i64 %461, %42
+  %463 = inttoptr i64 %460 to ptr
+  store atomic i64 %462, ptr %463 release, align 8
+  %464 = icmp sgt i64 %447, 127
+  br i1 %464, label %514, label %465
+465:
+  %466 = phi i64 [ %489, %482 ], [ %521, %514 ], [ %480, %479 ], [ %447, %454 ], [ %42, %47 ], [ %56, %49 ]
+  %467 = phi i64 [ %488, %482 ], [ %520, %514 ], [ %475, %479 ], [ %475, %454 ], [ %475, %47 ], [ %55, %49 ]
+  %468 = trunc i64 %466 to i8
+  %469 = inttoptr i64 %467 to ptr
+  store i8 %468, ptr %469, align 1
+  %470 = add nsw i64 %467, 1
+  br label %471
 471:
-  %472 = phi i64 [ %478, %471 ], [ %469, %468 ]
-  %473 = phi i64 [ %477, %471 ], [ %464, %468 ]
-  %474 = trunc i64 %472 to i8
-  %475 = or i8 %474, -128
-  %476 = inttoptr i64 %473 to ptr
-  store i8 %475, ptr %476, align 1
-  %477 = add nsw i64 %473, 1
-  %478 = lshr i64 %472, 7
-  %479 = icmp samesign ugt i64 %472, 16383
-  br i1 %479, label %471, label %454
-480:
-  %481 = phi i64 [ %487, %480 ], [ %85, %70 ]
-  %482 = phi i64 [ %486, %480 ], [ %464, %70 ]
-  %483 = trunc i64 %481 to i8
-  %484 = or i8 %483, -128
-  %485 = inttoptr i64 %482 to ptr
-  store i8 %484, ptr %485, align 1
-  %486 = add nsw i64 %482, 1
-  %487 = lshr i64 %481, 7
-  %488 = icmp samesign ugt i64 %481, 16383
-  br i1 %488, label %480, label %489
-489:
-  %490 = phi i64 [ %85, %70 ], [ %487, %480 ]
-  %491 = phi i64 [ %464, %70 ], [ %486, %480 ]
-  %492 = trunc nuw nsw i64 %490 to i8
-  %493 = inttoptr i64 %491 to ptr
-  store i8 %492, ptr %493, align 1
-  %494 = add nsw i64 %491, 1
-  %495 = load i64, ptr %25, align 8
-  %496 = add nuw nsw i64 %72, 8
-  %497 = shl nuw nsw i64 %81, 2
-  %498 = sub nuw nsw i64 %496, %497
-  %499 = add i64 %498, %495
-  %500 = add nuw nsw i64 %77, %81
+  %472 = phi i64 [ %512, %87 ], [ %512, %500 ], [ %512, %427 ], [ %512, %445 ], [ %470, %465 ]
+  %473 = icmp eq i64 %477, %4
+  br i1 %473, label %15, label %474
+474:
+  %475 = phi i64 [ %5, %19 ], [ %472, %471 ]
+  %476 = phi i64 [ 0, %19 ], [ %477, %471 ]
+  %477 = add nuw nsw i64 %476, 1
+  %478 = icmp slt i64 %475, %6
+  br i1 %478, label %37, label %15
+479:
+  %480 = lshr i64 %67, 32
+  %481 = icmp ugt i64 %67, 549755813887
+  br i1 %481, label %482, label %465
+482:
+  %483 = phi i64 [ %489, %482 ], [ %480, %479 ]
+  %484 = phi i64 [ %488, %482 ], [ %475, %479 ]
+  %485 = trunc i64 %483 to i8
+  %486 = or i8 %485, -128
+  %487 = inttoptr i64 %484 to ptr
+  store i8 %486, ptr %487, align 1
+  %488 = add nsw i64 %484, 1
+  %489 = lshr i64 %483, 7
+  %490 = icmp samesign ugt i64 %483, 16383
+  br i1 %490, label %482, label %465
+491:
+  %492 = phi i64 [ %498, %491 ], [ %85, %70 ]
+  %493 = phi i64 [ %497, %491 ], [ %475, %70 ]
+  %494 = trunc i64 %492 to i8
+  %495 = or i8 %494, -128
+  %496 = inttoptr i64 %493 to ptr
+  store i8 %495, ptr %496, align 1
+  %497 = add nsw i64 %493, 1
+  %498 = lshr i64 %492, 7
+  %499 = icmp samesign ugt i64 %492, 16383
+  br i1 %499, label %491, label %500
+500:
+  %501 = phi i64 [ %85, %70 ], [ %498, %491 ]
+  %502 = phi i64 [ %475, %70 ], [ %497, %491 ]
+  %503 = trunc nuw nsw i64 %501 to i8
+  %504 = inttoptr i64 %502 to ptr
+  store i8 %503, ptr %504, align 1
+  %505 = add nsw i64 %502, 1
+  %506 = load i64, ptr %25, align 8
+  %507 = shl nsw i64 %80, 2
+  %508 = add nuw nsw i64 %72, 8
+  %509 = add nsw i64 %508, %507
+  %510 = add i64 %509, %506
+  %511 = add nuw nsw i64 %81, %77
   store i64 0, ptr %8, align 8
-  call fastcc void @0(ptr %8, i64 %1, i64 %2, i64 %499, i64 %500, i64 %494, i64 %6)
-  %501 = load i64, ptr %8, align 8
-  %502 = icmp slt i64 %501, %6
-  br i1 %502, label %87, label %460
-503:
-  %504 = load i64, ptr %21, align 8
-  %505 = load i64, ptr %23, align 8
-  %506 = add i64 %505, 536870911
-  %507 = and i64 %506, %59
-  %508 = shl nuw nsw i64 %507, 3
-  %509 = add nsw i64 %508, %504
-  %510 = shl i64 %451, 35
-  %511 = or disjoint i64 %510, %42
-  %512 = inttoptr i64 %509 to ptr
-  store atomic i64 %511, ptr %512 release, align 8
-  %513 = icmp sgt i64 %452, 127
-  br i1 %513, label %514, label %454
+  call fastcc void @0(ptr %8, i64 %1, i64 %2, i64 %510, i64 %511, i64 %505, i64 %6)
+  %512 = load i64, ptr %8, align 8
+  %513 = icmp slt i64 %512, %6
+  br i1 %513, label %87, label %471
 514:
-  %515 = phi i64 [ %521, %514 ], [ %452, %503 ]
-  %516 = phi i64 [ %520, %514 ], [ %464, %503 ]
+  %515 = phi i64 [ %521, %514 ], [ %447, %454 ]
+  %516 = phi i64 [ %520, %514 ], [ %475, %454 ]
   %517 = trunc i64 %515 to i8
   %518 = or i8 %517, -128
   %519 = inttoptr i64 %516 to ptr
@@ -776,7 +777,7 @@ define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %520 = add nsw i64 %516, 1
   %521 = lshr i64 %515, 7
   %522 = icmp samesign ugt i64 %515, 16383
-  br i1 %522, label %514, label %454
+  br i1 %522, label %514, label %465
 }
 define i64 @write_rows(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6, ptr %7, i64 %8) nounwind {
   %10 = alloca i64, align 8
@@ -842,7 +843,7 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %9 = alloca i64, align 8
   store i64 0, ptr %9, align 8
   %10 = icmp slt i64 %4, 1
-  br i1 %10, label %511, label %11
+  br i1 %10, label %105, label %11
 11:
   %12 = add i64 %1, 48
   %13 = inttoptr i64 %12 to ptr
@@ -861,12 +862,12 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %26 = inttoptr i64 %2 to ptr
   %27 = add i64 %2, 8
   %28 = inttoptr i64 %27 to ptr
-  br label %516
+  br label %110
 29:
-  %30 = phi i8 [ %41, %29 ], [ %521, %516 ]
-  %31 = phi i64 [ %39, %29 ], [ %517, %516 ]
-  %32 = phi i64 [ %37, %29 ], [ 0, %516 ]
-  %33 = phi i64 [ %38, %29 ], [ 0, %516 ]
+  %30 = phi i8 [ %41, %29 ], [ %115, %110 ]
+  %31 = phi i64 [ %39, %29 ], [ %111, %110 ]
+  %32 = phi i64 [ %37, %29 ], [ 0, %110 ]
+  %33 = phi i64 [ %38, %29 ], [ 0, %110 ]
   %34 = and i8 %30, 127
   %35 = zext nneg i8 %34 to i64
   %36 = shl i64 %35, %33
@@ -878,31 +879,31 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %42 = icmp slt i8 %41, 0
   br i1 %42, label %29, label %43
 43:
-  %44 = phi i8 [ %521, %516 ], [ %41, %29 ]
-  %45 = phi i64 [ %517, %516 ], [ %39, %29 ]
-  %46 = phi i64 [ 0, %516 ], [ %37, %29 ]
-  %47 = phi i64 [ 0, %516 ], [ %38, %29 ]
+  %44 = phi i8 [ %115, %110 ], [ %41, %29 ]
+  %45 = phi i64 [ %111, %110 ], [ %39, %29 ]
+  %46 = phi i64 [ 0, %110 ], [ %37, %29 ]
+  %47 = phi i64 [ 0, %110 ], [ %38, %29 ]
   %48 = zext nneg i8 %44 to i64
   %49 = shl i64 %48, %47
   %50 = or i64 %49, %46
   %51 = add nsw i64 %45, 1
   %52 = load i64, ptr %13, align 8
   %53 = and i64 %50, 3
-  %54 = icmp ne i64 %53, 0
-  %55 = icmp eq i64 %50, 0
-  %56 = or i1 %55, %54
-  br i1 %56, label %57, label %61
+  %54 = icmp eq i64 %53, 0
+  %55 = icmp ne i64 %50, 0
+  %56 = and i1 %55, %54
+  br i1 %56, label %61, label %57
 57:
   %58 = trunc i64 %50 to i32
   %59 = inttoptr i64 %52 to ptr
   store i32 %58, ptr %59, align 4
   %60 = add nsw i64 %52, 4
   store i64 %60, ptr %13, align 8
-  br label %513
+  br label %107
 61:
   %62 = and i64 %50, 4
   %63 = icmp eq i64 %62, 0
-  br i1 %63, label %484, label %64
+  br i1 %63, label %78, label %64
 64:
   %65 = lshr i64 %50, 3
   %66 = and i64 %65, 1
@@ -913,836 +914,836 @@ define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %69 = load i64, ptr %8, align 8
   %70 = load i64, ptr %15, align 8
   %71 = icmp eq i64 %70, 0
-  br i1 %71, label %74, label %72
+  br i1 %71, label %117, label %72
 72:
   %73 = inttoptr i64 %52 to ptr
-  br label %480
+  br label %74
 74:
-  %75 = shl nuw nsw i64 %66, 2
-  %76 = add nsw i64 %75, %52
-  %77 = inttoptr i64 %52 to ptr
-  %78 = load i32, ptr %77, align 4
-  %79 = zext i32 %78 to i64
-  %80 = mul nuw nsw i64 %66, %79
-  %81 = load i64, ptr %17, align 8
-  %82 = load i64, ptr %13, align 8
-  %83 = sub nsw i64 %82, %76
-  %84 = ashr i64 %83, 2
-  store i64 %76, ptr %13, align 8
-  %85 = shl i64 %84, 32
-  %86 = or disjoint i64 %85, %80
-  %87 = xor i64 %86, -7046029254386353131
-  %88 = icmp sgt i64 %84, 3
-  br i1 %88, label %89, label %112
+  %75 = phi ptr [ %73, %72 ], [ %120, %520 ]
+  %76 = phi i32 [ 0, %72 ], [ %522, %520 ]
+  store i32 %76, ptr %75, align 4
+  %77 = add nsw i64 %52, 4
+  store i64 %77, ptr %13, align 8
+  br label %107
+78:
+  %79 = load i64, ptr %25, align 8
+  %80 = add i64 %79, %50
+  %81 = inttoptr i64 %80 to ptr
+  %82 = load atomic i64, ptr %81 acquire, align 8
+  %83 = icmp eq i64 %82, 0
+  br i1 %83, label %89, label %84
+84:
+  %85 = load i64, ptr %13, align 8
+  %86 = trunc i64 %82 to i32
+  %87 = inttoptr i64 %85 to ptr
+  store i32 %86, ptr %87, align 4
+  %88 = add nsw i64 %85, 4
+  store i64 %88, ptr %13, align 8
+  br label %107
 89:
-  %90 = add i64 %76, 8
-  %91 = add nsw i64 %84, -8
-  br label %92
-92:
-  %93 = phi i64 [ %109, %92 ], [ %87, %89 ]
-  %94 = phi i64 [ %110, %92 ], [ 0, %89 ]
-  %95 = shl i64 %94, 2
-  %96 = add i64 %95, %76
-  %97 = inttoptr i64 %96 to ptr
-  %98 = load i64, ptr %97, align 4
-  %99 = xor i64 %98, -6884282663029611473
-  %100 = add i64 %90, %95
-  %101 = inttoptr i64 %100 to ptr
-  %102 = load i64, ptr %101, align 4
-  %103 = xor i64 %102, %93
-  %104 = zext i64 %99 to i128
-  %105 = zext i64 %103 to i128
-  %106 = mul nuw i128 %105, %104
-  %107 = lshr i128 %106, 64
-  %108 = xor i128 %107, %106
-  %109 = trunc i128 %108 to i64
-  %110 = add nuw nsw i64 %94, 4
-  %111 = icmp sgt i64 %94, %91
-  br i1 %111, label %112, label %92
-112:
-  %113 = phi i64 [ %87, %74 ], [ %109, %92 ]
-  %114 = phi i64 [ 0, %74 ], [ %110, %92 ]
-  %115 = icmp slt i64 %114, %84
-  br i1 %115, label %116, label %133
-116:
-  %117 = phi i64 [ %130, %116 ], [ %113, %112 ]
-  %118 = phi i64 [ %131, %116 ], [ %114, %112 ]
-  %119 = add i64 %118, %66
-  %120 = shl i64 %119, 2
-  %121 = add i64 %120, %52
-  %122 = inttoptr i64 %121 to ptr
-  %123 = load i32, ptr %122, align 4
-  %124 = zext i32 %123 to i64
-  %125 = xor i64 %117, %124
-  %126 = zext i64 %125 to i128
-  %127 = mul nuw i128 %126, 15485907386658061715
-  %128 = lshr i128 %127, 64
-  %129 = xor i128 %128, %127
-  %130 = trunc i128 %129 to i64
-  %131 = add nuw nsw i64 %118, 1
-  %132 = icmp eq i64 %131, %84
-  br i1 %132, label %133, label %116
-133:
-  %134 = phi i64 [ %113, %112 ], [ %130, %116 ]
-  %135 = zext i64 %134 to i128
-  %136 = mul nuw i128 %135, 15485907386658061715
-  %137 = lshr i128 %136, 64
-  %138 = xor i128 %137, %136
-  %139 = trunc i128 %138 to i64
-  %140 = and i64 %139, 4294967295
-  %141 = add i64 %81, 120
-  %142 = inttoptr i64 %141 to ptr
-  %143 = load i64, ptr %142, align 8
-  %144 = lshr i64 %140, 24
-  %145 = shl nuw nsw i64 %144, 3
-  %146 = add i64 %145, %143
-  %147 = inttoptr i64 %146 to ptr
-  %148 = load atomic i64, ptr %147 acquire, align 8
-  %149 = add i64 %81, 80
-  %150 = inttoptr i64 %149 to ptr
-  %151 = load i64, ptr %150, align 8
-  %152 = or disjoint i64 %145, 2048
-  %153 = add nsw i64 %148, -8
-  %154 = shl i64 %152, %153
-  %155 = add nsw i64 %154, %151
-  %156 = shl nsw i64 -1, %153
-  %157 = xor i64 %156, -1
-  %158 = and i64 %140, %157
-  %159 = shl nuw nsw i64 %158, 3
-  %160 = add i64 %155, %159
-  %161 = inttoptr i64 %160 to ptr
-  %162 = load atomic i64, ptr %161 acquire, align 8
-  %163 = icmp eq i64 %162, 0
-  br i1 %163, label %164, label %420
-164:
+  %90 = load i64, ptr %26, align 8
+  %91 = load i64, ptr %28, align 8
+  %92 = ashr exact i64 %50, 1
+  %93 = add i64 %91, %92
+  %94 = inttoptr i64 %93 to ptr
+  %95 = load i32, ptr %94, align 4
+  %96 = zext i32 %95 to i64
+  %97 = add i64 %90, 1
+  %98 = add i64 %97, %96
+  store i64 0, ptr %9, align 8
+  call fastcc void @1(ptr %9, i64 %1, i64 %2, i64 %98, i64 1)
+  %99 = load i64, ptr %25, align 8
+  %100 = inttoptr i64 %52 to ptr
+  %101 = load i32, ptr %100, align 4
+  %102 = zext i32 %101 to i64
+  %103 = add i64 %99, %50
+  %104 = inttoptr i64 %103 to ptr
+  store atomic i64 %102, ptr %104 release, align 8
+  br label %107
+105:
+  %106 = phi i64 [ %3, %5 ], [ %108, %107 ]
+  store i64 %106, ptr %0, align 8
+  ret void
+107:
+  %108 = phi i64 [ %51, %57 ], [ %69, %74 ], [ %51, %84 ], [ %51, %89 ]
+  %109 = icmp sgt i64 %112, 1
+  br i1 %109, label %110, label %105
+110:
+  %111 = phi i64 [ %3, %11 ], [ %108, %107 ]
+  %112 = phi i64 [ %4, %11 ], [ %113, %107 ]
+  %113 = add nsw i64 %112, -1
+  %114 = inttoptr i64 %111 to ptr
+  %115 = load i8, ptr %114, align 1
+  %116 = icmp slt i8 %115, 0
+  br i1 %116, label %29, label %43
+117:
+  %118 = shl nuw nsw i64 %66, 2
+  %119 = add nsw i64 %118, %52
+  %120 = inttoptr i64 %52 to ptr
+  %121 = load i32, ptr %120, align 4
+  %122 = zext i32 %121 to i64
+  %123 = mul nuw nsw i64 %66, %122
+  %124 = load i64, ptr %17, align 8
+  %125 = load i64, ptr %13, align 8
+  %126 = sub nsw i64 %125, %119
+  %127 = ashr i64 %126, 2
+  store i64 %119, ptr %13, align 8
+  %128 = shl i64 %127, 32
+  %129 = or disjoint i64 %128, %123
+  %130 = xor i64 %129, -7046029254386353131
+  %131 = icmp sgt i64 %127, 3
+  br i1 %131, label %132, label %411
+132:
+  %133 = add i64 %119, 8
+  %134 = add nsw i64 %127, -8
+  br label %391
+135:
   store i64 0, ptr %6, align 8
   store i64 0, ptr %7, align 8
-  %165 = load i64, ptr %15, align 8
-  %166 = icmp eq i64 %165, 0
-  br i1 %166, label %167, label %418
-167:
-  %168 = load i64, ptr %17, align 8
-  %169 = and i64 %83, -4
-  %170 = add nsw i64 %169, 7
-  %171 = and i64 %170, -8
-  %172 = add nsw i64 %171, 8
-  %173 = add i64 %168, 416
-  %174 = inttoptr i64 %173 to ptr
-  %175 = load i64, ptr %174, align 8
-  %176 = icmp eq i64 %175, 0
-  br i1 %176, label %328, label %177
-177:
-  %178 = add i64 %168, 96
-  %179 = inttoptr i64 %178 to ptr
-  %180 = load i64, ptr %179, align 8
-  %181 = shl nuw nsw i64 %144, 7
-  %182 = or disjoint i64 %181, 8
-  %183 = add i64 %182, %180
-  %184 = add i64 %168, 104
-  %185 = inttoptr i64 %184 to ptr
-  %186 = load i64, ptr %185, align 8
-  %187 = inttoptr i64 %186 to ptr
-  %188 = tail call i64 %187(i64 %183)
-  %189 = add i64 %168, 120
-  %190 = inttoptr i64 %189 to ptr
-  %191 = load i64, ptr %190, align 8
-  %192 = add i64 %191, %145
-  %193 = inttoptr i64 %192 to ptr
-  %194 = load atomic i64, ptr %193 acquire, align 8
-  %195 = add i64 %168, 80
-  %196 = inttoptr i64 %195 to ptr
-  %197 = load i64, ptr %196, align 8
-  %198 = add nsw i64 %194, -8
-  %199 = shl i64 %152, %198
-  %200 = add nsw i64 %199, %197
-  %201 = shl nsw i64 -1, %198
-  %202 = xor i64 %201, -1
-  %203 = and i64 %140, %202
-  %204 = shl nuw nsw i64 %203, 3
-  %205 = add i64 %204, %200
-  %206 = inttoptr i64 %205 to ptr
-  %207 = load atomic i64, ptr %206 acquire, align 8
-  %208 = icmp eq i64 %207, 0
-  br i1 %208, label %209, label %361
-209:
-  %210 = load i64, ptr %17, align 8
-  %211 = icmp slt i64 %84, 1
-  br i1 %211, label %212, label %301
-212:
-  %213 = phi i64 [ %80, %209 ], [ %314, %301 ]
-  %214 = load i64, ptr %19, align 8
-  %215 = icmp eq i64 %80, 0
-  %216 = select i1 %215, i64 0, i64 8
-  %217 = and i64 %214, 8
-  %218 = xor i64 %217, %216
-  %219 = add nsw i64 %218, %214
-  %220 = add nsw i64 %219, %172
-  %221 = load i64, ptr %21, align 8
-  %222 = icmp sgt i64 %220, %221
-  br i1 %222, label %229, label %223
-223:
-  %224 = load i64, ptr %23, align 8
-  %225 = add i64 %210, 128
-  %226 = inttoptr i64 %225 to ptr
-  %227 = load i64, ptr %226, align 8
-  %228 = icmp eq i64 %224, %227
-  br label %229
-229:
-  %230 = phi i1 [ %228, %223 ], [ false, %212 ]
-  %231 = icmp sgt i64 %171, 1023
-  br i1 %231, label %236, label %232
-232:
-  %233 = shl nuw nsw i64 %213, 1
-  %234 = icmp sgt i64 %233, %219
-  %235 = select i1 %230, i1 %234, i1 false
-  br i1 %235, label %236, label %265
+  %136 = load i64, ptr %15, align 8
+  %137 = icmp eq i64 %136, 0
+  br i1 %137, label %138, label %389
+138:
+  %139 = load i64, ptr %17, align 8
+  %140 = and i64 %126, -4
+  %141 = add nsw i64 %140, 7
+  %142 = and i64 %141, -8
+  %143 = add nsw i64 %142, 8
+  %144 = add i64 %139, 416
+  %145 = inttoptr i64 %144 to ptr
+  %146 = load i64, ptr %145, align 8
+  %147 = icmp eq i64 %146, 0
+  br i1 %147, label %299, label %148
+148:
+  %149 = add i64 %139, 96
+  %150 = inttoptr i64 %149 to ptr
+  %151 = load i64, ptr %150, align 8
+  %152 = shl nuw nsw i64 %443, 7
+  %153 = or disjoint i64 %152, 8
+  %154 = add i64 %153, %151
+  %155 = add i64 %139, 104
+  %156 = inttoptr i64 %155 to ptr
+  %157 = load i64, ptr %156, align 8
+  %158 = inttoptr i64 %157 to ptr
+  %159 = tail call i64 %158(i64 %154)
+  %160 = add i64 %139, 120
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i64, ptr %161, align 8
+  %163 = add i64 %162, %444
+  %164 = inttoptr i64 %163 to ptr
+  %165 = load atomic i64, ptr %164 acquire, align 8
+  %166 = add i64 %139, 80
+  %167 = inttoptr i64 %166 to ptr
+  %168 = load i64, ptr %167, align 8
+  %169 = add nsw i64 %165, -8
+  %170 = shl i64 %451, %169
+  %171 = add nsw i64 %170, %168
+  %172 = shl nsw i64 -1, %169
+  %173 = xor i64 %172, -1
+  %174 = and i64 %439, %173
+  %175 = shl nuw nsw i64 %174, 3
+  %176 = add i64 %175, %171
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load atomic i64, ptr %177 acquire, align 8
+  %179 = icmp eq i64 %178, 0
+  br i1 %179, label %180, label %332
+180:
+  %181 = load i64, ptr %17, align 8
+  %182 = icmp slt i64 %127, 1
+  br i1 %182, label %183, label %272
+183:
+  %184 = phi i64 [ %123, %180 ], [ %285, %272 ]
+  %185 = load i64, ptr %19, align 8
+  %186 = icmp eq i64 %123, 0
+  %187 = select i1 %186, i64 0, i64 8
+  %188 = and i64 %185, 8
+  %189 = xor i64 %188, %187
+  %190 = add nsw i64 %189, %185
+  %191 = add nsw i64 %190, %143
+  %192 = load i64, ptr %21, align 8
+  %193 = icmp sgt i64 %191, %192
+  br i1 %193, label %200, label %194
+194:
+  %195 = load i64, ptr %23, align 8
+  %196 = add i64 %181, 128
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i64, ptr %197, align 8
+  %199 = icmp eq i64 %195, %198
+  br label %200
+200:
+  %201 = phi i1 [ %199, %194 ], [ false, %183 ]
+  %202 = icmp sgt i64 %142, 1023
+  br i1 %202, label %207, label %203
+203:
+  %204 = shl nuw nsw i64 %184, 1
+  %205 = icmp sgt i64 %204, %190
+  %206 = select i1 %201, i1 %205, i1 false
+  br i1 %206, label %207, label %236
+207:
+  %208 = add nsw i64 %142, 16
+  %209 = add i64 %181, 512
+  %210 = inttoptr i64 %209 to ptr
+  %211 = load atomic i64, ptr %210 acquire, align 8
+  %212 = add nsw i64 %211, %208
+  %213 = add i64 %181, 88
+  %214 = inttoptr i64 %213 to ptr
+  %215 = load atomic i64, ptr %214 acquire, align 8
+  %216 = shl i64 8, %215
+  %217 = add nsw i64 %212, %216
+  %218 = add i64 %181, 136
+  %219 = inttoptr i64 %218 to ptr
+  %220 = load i64, ptr %219, align 8
+  %221 = icmp sgt i64 %217, %220
+  br i1 %221, label %292, label %222
+222:
+  %223 = atomicrmw add ptr %210, i64 %208 acq_rel, align 8
+  %224 = freeze i64 %223
+  %225 = add nsw i64 %224, %208
+  %226 = load atomic i64, ptr %214 acquire, align 8
+  %227 = shl i64 8, %226
+  %228 = add nsw i64 %225, %227
+  %229 = load i64, ptr %219, align 8
+  %230 = icmp sgt i64 %228, %229
+  br i1 %230, label %292, label %231
+231:
+  %232 = icmp eq i64 %224, 0
+  %233 = and i64 %224, 8
+  %234 = xor i64 %233, %187
+  %235 = add nsw i64 %234, %224
+  br i1 %232, label %292, label %287
 236:
-  %237 = add nsw i64 %171, 16
-  %238 = add i64 %210, 512
+  br i1 %201, label %269, label %237
+237:
+  %238 = add i64 %181, 512
   %239 = inttoptr i64 %238 to ptr
   %240 = load atomic i64, ptr %239 acquire, align 8
-  %241 = add nsw i64 %240, %237
-  %242 = add i64 %210, 88
+  %241 = add nsw i64 %240, 4096
+  %242 = add i64 %181, 88
   %243 = inttoptr i64 %242 to ptr
   %244 = load atomic i64, ptr %243 acquire, align 8
   %245 = shl i64 8, %244
   %246 = add nsw i64 %241, %245
-  %247 = add i64 %210, 136
+  %247 = add i64 %181, 136
   %248 = inttoptr i64 %247 to ptr
   %249 = load i64, ptr %248, align 8
   %250 = icmp sgt i64 %246, %249
-  br i1 %250, label %321, label %251
+  br i1 %250, label %292, label %251
 251:
-  %252 = atomicrmw add ptr %239, i64 %237 acq_rel, align 8
-  %253 = freeze i64 %252
-  %254 = add nsw i64 %253, %237
-  %255 = load atomic i64, ptr %243 acquire, align 8
-  %256 = shl i64 8, %255
-  %257 = add nsw i64 %254, %256
-  %258 = load i64, ptr %248, align 8
-  %259 = icmp sgt i64 %257, %258
-  br i1 %259, label %321, label %260
-260:
-  %261 = icmp eq i64 %253, 0
-  %262 = and i64 %253, 8
-  %263 = xor i64 %262, %216
-  %264 = add nsw i64 %263, %253
-  br i1 %261, label %321, label %316
-265:
-  br i1 %230, label %298, label %266
-266:
-  %267 = add i64 %210, 512
-  %268 = inttoptr i64 %267 to ptr
-  %269 = load atomic i64, ptr %268 acquire, align 8
-  %270 = add nsw i64 %269, 4096
-  %271 = add i64 %210, 88
-  %272 = inttoptr i64 %271 to ptr
-  %273 = load atomic i64, ptr %272 acquire, align 8
-  %274 = shl i64 8, %273
-  %275 = add nsw i64 %270, %274
-  %276 = add i64 %210, 136
-  %277 = inttoptr i64 %276 to ptr
-  %278 = load i64, ptr %277, align 8
-  %279 = icmp sgt i64 %275, %278
-  br i1 %279, label %321, label %280
-280:
-  %281 = atomicrmw add ptr %268, i64 4096 acq_rel, align 8
-  %282 = add nsw i64 %281, 4096
-  %283 = load atomic i64, ptr %272 acquire, align 8
-  %284 = shl i64 8, %283
-  %285 = add nsw i64 %284, %282
-  %286 = load i64, ptr %277, align 8
-  %287 = icmp sgt i64 %285, %286
-  %288 = icmp eq i64 %281, 0
-  %289 = or i1 %288, %287
-  br i1 %289, label %321, label %290
+  %252 = atomicrmw add ptr %239, i64 4096 acq_rel, align 8
+  %253 = add nsw i64 %252, 4096
+  %254 = load atomic i64, ptr %243 acquire, align 8
+  %255 = shl i64 8, %254
+  %256 = add nsw i64 %255, %253
+  %257 = load i64, ptr %248, align 8
+  %258 = icmp sgt i64 %256, %257
+  %259 = icmp eq i64 %252, 0
+  %260 = or i1 %259, %258
+  br i1 %260, label %292, label %261
+261:
+  %262 = and i64 %252, 8
+  %263 = xor i64 %262, %187
+  %264 = add nsw i64 %263, %252
+  store i64 %253, ptr %21, align 8
+  %265 = add i64 %181, 128
+  %266 = inttoptr i64 %265 to ptr
+  %267 = load i64, ptr %266, align 8
+  store i64 %267, ptr %23, align 8
+  %268 = add nsw i64 %264, %143
+  br label %269
+269:
+  %270 = phi i64 [ %268, %261 ], [ %191, %236 ]
+  %271 = phi i64 [ %264, %261 ], [ %190, %236 ]
+  store i64 %270, ptr %19, align 8
+  br label %287
+272:
+  %273 = phi i64 [ %285, %272 ], [ %123, %180 ]
+  %274 = phi i64 [ %275, %272 ], [ 0, %180 ]
+  %275 = add nuw nsw i64 %274, 1
+  %276 = add nuw nsw i64 %274, %66
+  %277 = shl i64 %276, 2
+  %278 = add i64 %277, %52
+  %279 = inttoptr i64 %278 to ptr
+  %280 = load i32, ptr %279, align 4
+  %281 = zext i32 %280 to i64
+  %282 = and i64 %281, 3
+  %283 = icmp eq i64 %282, 0
+  %284 = tail call i64 @llvm.smax.i64(i64 %281, i64 %273)
+  %285 = select i1 %283, i64 %284, i64 %273
+  %286 = icmp eq i64 %127, %275
+  br i1 %286, label %183, label %272
+287:
+  %288 = phi i64 [ %235, %231 ], [ %271, %269 ]
+  %289 = icmp eq i64 %288, 0
+  br i1 %289, label %292, label %290
 290:
-  %291 = and i64 %281, 8
-  %292 = xor i64 %291, %216
-  %293 = add nsw i64 %292, %281
-  store i64 %282, ptr %21, align 8
-  %294 = add i64 %210, 128
+  store i64 0, ptr %6, align 8
+  call fastcc void @2(ptr %6, i64 %139, i64 %288, i64 %119, i64 %127, i64 %123, i64 %439)
+  %291 = load i64, ptr %6, align 8
+  br label %292
+292:
+  %293 = phi i64 [ %291, %290 ], [ 0, %287 ], [ 0, %222 ], [ %338, %387 ], [ 0, %251 ], [ 0, %231 ], [ 0, %207 ], [ 0, %237 ]
+  %294 = add i64 %139, 112
   %295 = inttoptr i64 %294 to ptr
   %296 = load i64, ptr %295, align 8
-  store i64 %296, ptr %23, align 8
-  %297 = add nsw i64 %293, %172
-  br label %298
-298:
-  %299 = phi i64 [ %297, %290 ], [ %220, %265 ]
-  %300 = phi i64 [ %293, %290 ], [ %219, %265 ]
-  store i64 %299, ptr %19, align 8
-  br label %316
-301:
-  %302 = phi i64 [ %314, %301 ], [ %80, %209 ]
-  %303 = phi i64 [ %304, %301 ], [ 0, %209 ]
-  %304 = add nuw nsw i64 %303, 1
-  %305 = add nuw nsw i64 %303, %66
-  %306 = shl i64 %305, 2
-  %307 = add i64 %306, %52
-  %308 = inttoptr i64 %307 to ptr
-  %309 = load i32, ptr %308, align 4
-  %310 = zext i32 %309 to i64
-  %311 = and i64 %310, 3
-  %312 = icmp eq i64 %311, 0
-  %313 = tail call i64 @llvm.smax.i64(i64 %310, i64 %302)
-  %314 = select i1 %312, i64 %313, i64 %302
-  %315 = icmp eq i64 %84, %304
-  br i1 %315, label %212, label %301
-316:
-  %317 = phi i64 [ %264, %260 ], [ %300, %298 ]
-  %318 = icmp eq i64 %317, 0
-  br i1 %318, label %321, label %319
-319:
-  store i64 0, ptr %6, align 8
-  call fastcc void @2(ptr %6, i64 %168, i64 %317, i64 %76, i64 %84, i64 %80, i64 %140)
-  %320 = load i64, ptr %6, align 8
-  br label %321
-321:
-  %322 = phi i64 [ %320, %319 ], [ 0, %316 ], [ 0, %251 ], [ %367, %416 ], [ 0, %280 ], [ 0, %260 ], [ 0, %236 ], [ 0, %266 ]
-  %323 = add i64 %168, 112
-  %324 = inttoptr i64 %323 to ptr
-  %325 = load i64, ptr %324, align 8
-  %326 = inttoptr i64 %325 to ptr
-  %327 = tail call i64 %326(i64 %183)
-  br label %349
-328:
-  %329 = add i64 %168, 512
-  %330 = inttoptr i64 %329 to ptr
-  %331 = load i64, ptr %330, align 8
-  %332 = icmp eq i64 %80, 0
-  %333 = select i1 %332, i64 0, i64 8
-  %334 = and i64 %331, 8
-  %335 = xor i64 %334, %333
-  %336 = add nsw i64 %335, %331
-  %337 = add nsw i64 %336, %172
-  %338 = add i64 %168, 88
-  %339 = inttoptr i64 %338 to ptr
-  %340 = load atomic i64, ptr %339 acquire, align 8
-  %341 = shl i64 8, %340
-  %342 = add nsw i64 %337, %341
-  %343 = add i64 %168, 136
-  %344 = inttoptr i64 %343 to ptr
-  %345 = load i64, ptr %344, align 8
-  %346 = icmp sgt i64 %342, %345
-  br i1 %346, label %352, label %347
-347:
+  %297 = inttoptr i64 %296 to ptr
+  %298 = tail call i64 %297(i64 %154)
+  br label %320
+299:
+  %300 = add i64 %139, 512
+  %301 = inttoptr i64 %300 to ptr
+  %302 = load i64, ptr %301, align 8
+  %303 = icmp eq i64 %123, 0
+  %304 = select i1 %303, i64 0, i64 8
+  %305 = and i64 %302, 8
+  %306 = xor i64 %305, %304
+  %307 = add nsw i64 %306, %302
+  %308 = add nsw i64 %307, %143
+  %309 = add i64 %139, 88
+  %310 = inttoptr i64 %309 to ptr
+  %311 = load atomic i64, ptr %310 acquire, align 8
+  %312 = shl i64 8, %311
+  %313 = add nsw i64 %308, %312
+  %314 = add i64 %139, 136
+  %315 = inttoptr i64 %314 to ptr
+  %316 = load i64, ptr %315, align 8
+  %317 = icmp sgt i64 %313, %316
+  br i1 %317, label %323, label %318
+318:
   store i64 0, ptr %7, align 8
-  call fastcc void @2(ptr %7, i64 %168, i64 %336, i64 %76, i64 %84, i64 %80, i64 %140)
-  %348 = load i64, ptr %7, align 8
-  store atomic i64 %337, ptr %330 release, align 8
-  br label %349
-349:
-  %350 = phi i64 [ %322, %321 ], [ %348, %347 ]
-  %351 = icmp eq i64 %350, 0
-  br i1 %351, label %352, label %418
-352:
-  %353 = add i64 %168, 144
-  %354 = inttoptr i64 %353 to ptr
-  store i64 1, ptr %354, align 8
-  %355 = add i64 %168, 64
-  %356 = inttoptr i64 %355 to ptr
-  store i64 1, ptr %356, align 8
-  %357 = add i64 %168, 72
-  %358 = inttoptr i64 %357 to ptr
-  %359 = load i64, ptr %358, align 8
-  %360 = inttoptr i64 %359 to ptr
-  store i64 1, ptr %360, align 8
+  call fastcc void @2(ptr %7, i64 %139, i64 %307, i64 %119, i64 %127, i64 %123, i64 %439)
+  %319 = load i64, ptr %7, align 8
+  store atomic i64 %308, ptr %301 release, align 8
+  br label %320
+320:
+  %321 = phi i64 [ %293, %292 ], [ %319, %318 ]
+  %322 = icmp eq i64 %321, 0
+  br i1 %322, label %323, label %389
+323:
+  %324 = add i64 %139, 144
+  %325 = inttoptr i64 %324 to ptr
+  store i64 1, ptr %325, align 8
+  %326 = add i64 %139, 64
+  %327 = inttoptr i64 %326 to ptr
+  store i64 1, ptr %327, align 8
+  %328 = add i64 %139, 72
+  %329 = inttoptr i64 %328 to ptr
+  %330 = load i64, ptr %329, align 8
+  %331 = inttoptr i64 %330 to ptr
+  store i64 1, ptr %331, align 8
   store i64 2, ptr %15, align 8
-  br label %418
-361:
-  %362 = phi i64 [ %414, %408 ], [ %207, %177 ]
-  %363 = phi i64 [ %410, %408 ], [ %203, %177 ]
-  %364 = lshr i64 %362, 32
-  %365 = icmp eq i64 %364, %140
-  br i1 %365, label %366, label %408
-366:
-  %367 = and i64 %362, 4294967295
-  %368 = shl nuw nsw i64 %367, 1
-  %369 = add nsw i64 %368, %168
-  %370 = inttoptr i64 %369 to ptr
-  %371 = load i32, ptr %370, align 4
-  %372 = lshr i32 %371, 1
-  %373 = zext nneg i32 %372 to i64
-  %374 = icmp eq i64 %84, %373
-  br i1 %374, label %375, label %408
-375:
-  %376 = and i64 %362, 7
-  %377 = icmp eq i64 %376, 4
-  br i1 %377, label %378, label %383
-378:
-  %379 = add i64 %369, 4
-  %380 = inttoptr i64 %379 to ptr
-  %381 = load i32, ptr %380, align 4
-  %382 = zext i32 %381 to i64
-  br label %383
-383:
-  %384 = phi i64 [ %382, %378 ], [ 0, %375 ]
-  %385 = icmp eq i64 %384, %80
-  br i1 %385, label %386, label %408
-386:
-  %387 = add nsw i64 %369, 8
-  br label %388
-388:
-  %389 = phi i64 [ 0, %386 ], [ %406, %405 ]
-  %390 = shl nsw i64 %389, 2
-  %391 = add nsw i64 %387, %390
-  %392 = add nsw i64 %390, %76
-  %393 = inttoptr i64 %391 to ptr
-  %394 = load <8 x i32>, ptr %393, align 4
-  %395 = inttoptr i64 %392 to ptr
-  %396 = load <8 x i32>, ptr %395, align 4
-  %397 = icmp ne <8 x i32> %394, %396
-  %398 = bitcast <8 x i1> %397 to i8
-  %399 = icmp eq i8 %398, 0
-  br i1 %399, label %405, label %400
-400:
-  %401 = tail call i8 @llvm.cttz.i8(i8 %398, i1 true)
-  %402 = zext nneg i8 %401 to i64
-  %403 = or disjoint i64 %389, %402
-  %404 = icmp slt i64 %403, %84
-  br i1 %404, label %408, label %416
-405:
-  %406 = add nuw nsw i64 %389, 8
-  %407 = icmp slt i64 %406, %84
-  br i1 %407, label %388, label %416
-408:
-  %409 = add nuw nsw i64 %363, 1
-  %410 = and i64 %409, %202
-  %411 = shl i64 %410, 3
-  %412 = add i64 %411, %200
-  %413 = inttoptr i64 %412 to ptr
-  %414 = load atomic i64, ptr %413 acquire, align 8
-  %415 = icmp eq i64 %414, 0
-  br i1 %415, label %209, label %361
-416:
-  %417 = icmp eq i64 %367, 0
-  br i1 %417, label %209, label %321
-418:
-  %419 = phi i64 [ 0, %164 ], [ 0, %352 ], [ %350, %349 ]
-  br label %477
-420:
-  %421 = phi i64 [ %473, %467 ], [ %162, %133 ]
-  %422 = phi i64 [ %469, %467 ], [ %158, %133 ]
-  %423 = lshr i64 %421, 32
-  %424 = icmp eq i64 %423, %140
-  br i1 %424, label %425, label %467
-425:
-  %426 = and i64 %421, 4294967295
-  %427 = shl nuw nsw i64 %426, 1
-  %428 = add nsw i64 %427, %81
-  %429 = inttoptr i64 %428 to ptr
-  %430 = load i32, ptr %429, align 4
-  %431 = lshr i32 %430, 1
-  %432 = zext nneg i32 %431 to i64
-  %433 = icmp eq i64 %84, %432
-  br i1 %433, label %434, label %467
-434:
-  %435 = and i64 %421, 7
-  %436 = icmp eq i64 %435, 4
-  br i1 %436, label %437, label %442
-437:
-  %438 = add i64 %428, 4
-  %439 = inttoptr i64 %438 to ptr
-  %440 = load i32, ptr %439, align 4
-  %441 = zext i32 %440 to i64
-  br label %442
-442:
-  %443 = phi i64 [ %441, %437 ], [ 0, %434 ]
-  %444 = icmp eq i64 %443, %80
-  br i1 %444, label %445, label %467
-445:
-  %446 = add nsw i64 %428, 8
-  br label %447
-447:
-  %448 = phi i64 [ 0, %445 ], [ %465, %464 ]
-  %449 = shl nsw i64 %448, 2
-  %450 = add nsw i64 %446, %449
-  %451 = add nsw i64 %449, %76
-  %452 = inttoptr i64 %450 to ptr
-  %453 = load <8 x i32>, ptr %452, align 4
-  %454 = inttoptr i64 %451 to ptr
-  %455 = load <8 x i32>, ptr %454, align 4
-  %456 = icmp ne <8 x i32> %453, %455
-  %457 = bitcast <8 x i1> %456 to i8
-  %458 = icmp eq i8 %457, 0
-  br i1 %458, label %464, label %459
-459:
-  %460 = tail call i8 @llvm.cttz.i8(i8 %457, i1 true)
-  %461 = zext nneg i8 %460 to i64
-  %462 = or disjoint i64 %448, %461
-  %463 = icmp slt i64 %462, %84
-  br i1 %463, label %467, label %475
-464:
-  %465 = add nuw nsw i64 %448, 8
-  %466 = icmp slt i64 %465, %84
-  br i1 %466, label %447, label %475
-467:
-  %468 = add nuw nsw i64 %422, 1
-  %469 = and i64 %468, %157
-  %470 = shl i64 %469, 3
-  %471 = add i64 %470, %155
+  br label %389
+332:
+  %333 = phi i64 [ %352, %346 ], [ %178, %148 ]
+  %334 = phi i64 [ %348, %346 ], [ %174, %148 ]
+  %335 = lshr i64 %333, 32
+  %336 = icmp eq i64 %335, %439
+  br i1 %336, label %337, label %346
+337:
+  %338 = and i64 %333, 4294967295
+  %339 = shl nuw nsw i64 %338, 1
+  %340 = add nsw i64 %339, %139
+  %341 = inttoptr i64 %340 to ptr
+  %342 = load i32, ptr %341, align 4
+  %343 = lshr i32 %342, 1
+  %344 = zext nneg i32 %343 to i64
+  %345 = icmp eq i64 %127, %344
+  br i1 %345, label %354, label %346
+346:
+  %347 = add nuw nsw i64 %334, 1
+  %348 = and i64 %347, %173
+  %349 = shl i64 %348, 3
+  %350 = add i64 %349, %171
+  %351 = inttoptr i64 %350 to ptr
+  %352 = load atomic i64, ptr %351 acquire, align 8
+  %353 = icmp eq i64 %352, 0
+  br i1 %353, label %180, label %332
+354:
+  %355 = and i64 %333, 7
+  %356 = icmp eq i64 %355, 4
+  br i1 %356, label %357, label %362
+357:
+  %358 = add i64 %340, 4
+  %359 = inttoptr i64 %358 to ptr
+  %360 = load i32, ptr %359, align 4
+  %361 = zext i32 %360 to i64
+  br label %362
+362:
+  %363 = phi i64 [ %361, %357 ], [ 0, %354 ]
+  %364 = icmp eq i64 %363, %123
+  br i1 %364, label %365, label %346
+365:
+  %366 = add nsw i64 %340, 8
+  br label %367
+367:
+  %368 = phi i64 [ 0, %365 ], [ %385, %384 ]
+  %369 = shl nsw i64 %368, 2
+  %370 = add nsw i64 %366, %369
+  %371 = add nsw i64 %369, %119
+  %372 = inttoptr i64 %370 to ptr
+  %373 = load <8 x i32>, ptr %372, align 4
+  %374 = inttoptr i64 %371 to ptr
+  %375 = load <8 x i32>, ptr %374, align 4
+  %376 = icmp ne <8 x i32> %373, %375
+  %377 = bitcast <8 x i1> %376 to i8
+  %378 = icmp eq i8 %377, 0
+  br i1 %378, label %384, label %379
+379:
+  %380 = tail call i8 @llvm.cttz.i8(i8 %377, i1 true)
+  %381 = zext nneg i8 %380 to i64
+  %382 = or disjoint i64 %368, %381
+  %383 = icmp slt i64 %382, %127
+  br i1 %383, label %346, label %387
+384:
+  %385 = add nuw nsw i64 %368, 8
+  %386 = icmp slt i64 %385, %127
+  br i1 %386, label %367, label %387
+387:
+  %388 = icmp eq i64 %338, 0
+  br i1 %388, label %180, label %292
+389:
+  %390 = phi i64 [ 0, %135 ], [ 0, %323 ], [ %321, %320 ]
+  br label %520
+391:
+  %392 = phi i64 [ %408, %391 ], [ %130, %132 ]
+  %393 = phi i64 [ %409, %391 ], [ 0, %132 ]
+  %394 = shl i64 %393, 2
+  %395 = add i64 %394, %119
+  %396 = inttoptr i64 %395 to ptr
+  %397 = load i64, ptr %396, align 4
+  %398 = xor i64 %397, -6884282663029611473
+  %399 = add i64 %133, %394
+  %400 = inttoptr i64 %399 to ptr
+  %401 = load i64, ptr %400, align 4
+  %402 = xor i64 %401, %392
+  %403 = zext i64 %398 to i128
+  %404 = zext i64 %402 to i128
+  %405 = mul nuw i128 %404, %403
+  %406 = lshr i128 %405, 64
+  %407 = xor i128 %406, %405
+  %408 = trunc i128 %407 to i64
+  %409 = add nuw nsw i64 %393, 4
+  %410 = icmp sgt i64 %393, %134
+  br i1 %410, label %411, label %391
+411:
+  %412 = phi i64 [ %130, %117 ], [ %408, %391 ]
+  %413 = phi i64 [ 0, %117 ], [ %409, %391 ]
+  %414 = icmp slt i64 %413, %127
+  br i1 %414, label %415, label %432
+415:
+  %416 = phi i64 [ %429, %415 ], [ %412, %411 ]
+  %417 = phi i64 [ %430, %415 ], [ %413, %411 ]
+  %418 = add i64 %417, %66
+  %419 = shl i64 %418, 2
+  %420 = add i64 %419, %52
+  %421 = inttoptr i64 %420 to ptr
+  %422 = load i32, ptr %421, align 4
+  %423 = zext i32 %422 to i64
+  %424 = xor i64 %416, %423
+  %425 = zext i64 %424 to i128
+  %426 = mul nuw i128 %425, 15485907386658061715
+  %427 = lshr i128 %426, 64
+  %428 = xor i128 %427, %426
+  %429 = trunc i128 %428 to i64
+  %430 = add nuw nsw i64 %417, 1
+  %431 = icmp eq i64 %430, %127
+  br i1 %431, label %432, label %415
+432:
+  %433 = phi i64 [ %412, %411 ], [ %429, %415 ]
+  %434 = zext i64 %433 to i128
+  %435 = mul nuw i128 %434, 15485907386658061715
+  %436 = lshr i128 %435, 64
+  %437 = xor i128 %436, %435
+  %438 = trunc i128 %437 to i64
+  %439 = and i64 %438, 4294967295
+  %440 = add i64 %124, 120
+  %441 = inttoptr i64 %440 to ptr
+  %442 = load i64, ptr %441, align 8
+  %443 = lshr i64 %439, 24
+  %444 = shl nuw nsw i64 %443, 3
+  %445 = add i64 %444, %442
+  %446 = inttoptr i64 %445 to ptr
+  %447 = load atomic i64, ptr %446 acquire, align 8
+  %448 = add i64 %124, 80
+  %449 = inttoptr i64 %448 to ptr
+  %450 = load i64, ptr %449, align 8
+  %451 = or disjoint i64 %444, 2048
+  %452 = add nsw i64 %447, -8
+  %453 = shl i64 %451, %452
+  %454 = add nsw i64 %453, %450
+  %455 = shl nsw i64 -1, %452
+  %456 = xor i64 %455, -1
+  %457 = and i64 %439, %456
+  %458 = shl nuw nsw i64 %457, 3
+  %459 = add i64 %454, %458
+  %460 = inttoptr i64 %459 to ptr
+  %461 = load atomic i64, ptr %460 acquire, align 8
+  %462 = icmp eq i64 %461, 0
+  br i1 %462, label %135, label %463
+463:
+  %464 = phi i64 [ %483, %477 ], [ %461, %432 ]
+  %465 = phi i64 [ %479, %477 ], [ %457, %432 ]
+  %466 = lshr i64 %464, 32
+  %467 = icmp eq i64 %466, %439
+  br i1 %467, label %468, label %477
+468:
+  %469 = and i64 %464, 4294967295
+  %470 = shl nuw nsw i64 %469, 1
+  %471 = add nsw i64 %470, %124
   %472 = inttoptr i64 %471 to ptr
-  %473 = load atomic i64, ptr %472 acquire, align 8
-  %474 = icmp eq i64 %473, 0
-  br i1 %474, label %164, label %420
-475:
-  %476 = icmp eq i64 %426, 0
-  br i1 %476, label %164, label %477
+  %473 = load i32, ptr %472, align 4
+  %474 = lshr i32 %473, 1
+  %475 = zext nneg i32 %474 to i64
+  %476 = icmp eq i64 %127, %475
+  br i1 %476, label %485, label %477
 477:
-  %478 = phi i64 [ %426, %475 ], [ %419, %418 ]
-  %479 = trunc i64 %478 to i32
-  br label %480
-480:
-  %481 = phi ptr [ %73, %72 ], [ %77, %477 ]
-  %482 = phi i32 [ 0, %72 ], [ %479, %477 ]
-  store i32 %482, ptr %481, align 4
-  %483 = add nsw i64 %52, 4
-  store i64 %483, ptr %13, align 8
-  br label %513
-484:
-  %485 = load i64, ptr %25, align 8
-  %486 = add i64 %485, %50
-  %487 = inttoptr i64 %486 to ptr
-  %488 = load atomic i64, ptr %487 acquire, align 8
-  %489 = icmp eq i64 %488, 0
-  br i1 %489, label %495, label %490
-490:
-  %491 = load i64, ptr %13, align 8
-  %492 = trunc i64 %488 to i32
-  %493 = inttoptr i64 %491 to ptr
-  store i32 %492, ptr %493, align 4
-  %494 = add nsw i64 %491, 4
-  store i64 %494, ptr %13, align 8
-  br label %513
-495:
-  %496 = load i64, ptr %26, align 8
-  %497 = load i64, ptr %28, align 8
-  %498 = ashr exact i64 %50, 1
-  %499 = add i64 %497, %498
-  %500 = inttoptr i64 %499 to ptr
-  %501 = load i32, ptr %500, align 4
-  %502 = zext i32 %501 to i64
-  %503 = add i64 %496, 1
-  %504 = add i64 %503, %502
-  store i64 0, ptr %9, align 8
-  call fastcc void @1(ptr %9, i64 %1, i64 %2, i64 %504, i64 1)
-  %505 = load i64, ptr %25, align 8
-  %506 = inttoptr i64 %52 to ptr
-  %507 = load i32, ptr %506, align 4
-  %508 = zext i32 %507 to i64
-  %509 = add i64 %505, %50
-  %510 = inttoptr i64 %509 to ptr
-  store atomic i64 %508, ptr %510 release, align 8
-  br label %513
-511:
-  %512 = phi i64 [ %3, %5 ], [ %514, %513 ]
-  store i64 %512, ptr %0, align 8
-  ret void
-513:
-  %514 = phi i64 [ %51, %57 ], [ %69, %480 ], [ %51, %490 ], [ %51, %495 ]
-  %515 = icmp sgt i64 %518, 1
-  br i1 %515, label %516, label %511
-516:
-  %517 = phi i64 [ %3, %11 ], [ %514, %513 ]
-  %518 = phi i64 [ %4, %11 ], [ %519, %513 ]
-  %519 = add nsw i64 %518, -1
-  %520 = inttoptr i64 %517 to ptr
-  %521 = load i8, ptr %520, align 1
-  %522 = icmp slt i8 %521, 0
-  br i1 %522, label %29, label %43
+  %478 = add nuw nsw i64 %465, 1
+  %479 = and i64 %478, %456
+  %480 = shl i64 %479, 3
+  %481 = add i64 %480, %454
+  %482 = inttoptr i64 %481 to ptr
+  %483 = load atomic i64, ptr %482 acquire, align 8
+  %484 = icmp eq i64 %483, 0
+  br i1 %484, label %135, label %463
+485:
+  %486 = and i64 %464, 7
+  %487 = icmp eq i64 %486, 4
+  br i1 %487, label %488, label %493
+488:
+  %489 = add i64 %471, 4
+  %490 = inttoptr i64 %489 to ptr
+  %491 = load i32, ptr %490, align 4
+  %492 = zext i32 %491 to i64
+  br label %493
+493:
+  %494 = phi i64 [ %492, %488 ], [ 0, %485 ]
+  %495 = icmp eq i64 %494, %123
+  br i1 %495, label %496, label %477
+496:
+  %497 = add nsw i64 %471, 8
+  br label %498
+498:
+  %499 = phi i64 [ 0, %496 ], [ %516, %515 ]
+  %500 = shl nsw i64 %499, 2
+  %501 = add nsw i64 %497, %500
+  %502 = add nsw i64 %500, %119
+  %503 = inttoptr i64 %501 to ptr
+  %504 = load <8 x i32>, ptr %503, align 4
+  %505 = inttoptr i64 %502 to ptr
+  %506 = load <8 x i32>, ptr %505, align 4
+  %507 = icmp ne <8 x i32> %504, %506
+  %508 = bitcast <8 x i1> %507 to i8
+  %509 = icmp eq i8 %508, 0
+  br i1 %509, label %515, label %510
+510:
+  %511 = tail call i8 @llvm.cttz.i8(i8 %508, i1 true)
+  %512 = zext nneg i8 %511 to i64
+  %513 = or disjoint i64 %499, %512
+  %514 = icmp slt i64 %513, %127
+  br i1 %514, label %477, label %518
+515:
+  %516 = add nuw nsw i64 %499, 8
+  %517 = icmp slt i64 %516, %127
+  br i1 %517, label %498, label %518
+518:
+  %519 = icmp eq i64 %469, 0
+  br i1 %519, label %135, label %520
+520:
+  %521 = phi i64 [ %469, %518 ], [ %390, %389 ]
+  %522 = trunc i64 %521 to i32
+  br label %74
 }
 define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
   %8 = add nsw i64 %2, %1
   %9 = icmp eq i64 %5, 0
-  br i1 %9, label %17, label %10
+  br i1 %9, label %10, label %108
 10:
-  %11 = shl nuw nsw i64 %5, 1
-  %12 = add nsw i64 %11, %1
-  %13 = inttoptr i64 %12 to ptr
-  %14 = load i32, ptr %13, align 4
-  %15 = and i32 %14, 1
-  %16 = zext nneg i32 %15 to i64
-  br label %72
-17:
-  %18 = icmp slt i64 %4, 1
-  br i1 %18, label %19, label %46
-19:
-  %20 = icmp eq i64 %4, 0
-  br i1 %20, label %21, label %25
-21:
-  %22 = inttoptr i64 %8 to ptr
-  store i32 1, ptr %22, align 4
-  %23 = add i64 %8, 4
-  %24 = inttoptr i64 %23 to ptr
-  store i32 14, ptr %24, align 4
-  br label %85
-25:
-  %26 = phi i64 [ 14, %19 ], [ %70, %46 ]
-  %27 = inttoptr i64 %3 to ptr
+  %11 = icmp slt i64 %4, 1
+  br i1 %11, label %12, label %39
+12:
+  %13 = icmp eq i64 %4, 0
+  br i1 %13, label %14, label %18
+14:
+  %15 = inttoptr i64 %8 to ptr
+  store i32 1, ptr %15, align 4
+  %16 = add i64 %8, 4
+  %17 = inttoptr i64 %16 to ptr
+  store i32 14, ptr %17, align 4
+  br label %78
+18:
+  %19 = phi i64 [ 14, %12 ], [ %63, %39 ]
+  %20 = inttoptr i64 %3 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = icmp eq i32 %21, 3
+  br i1 %22, label %23, label %34
+23:
+  %24 = shl nsw i64 %4, 2
+  %25 = add i64 %3, -4
+  %26 = add i64 %25, %24
+  %27 = inttoptr i64 %26 to ptr
   %28 = load i32, ptr %27, align 4
-  %29 = icmp eq i32 %28, 3
-  br i1 %29, label %30, label %41
-30:
-  %31 = shl nsw i64 %4, 2
-  %32 = add i64 %3, -4
-  %33 = add i64 %32, %31
-  %34 = inttoptr i64 %33 to ptr
-  %35 = load i32, ptr %34, align 4
-  %36 = zext i32 %35 to i64
-  %37 = shl nsw i64 %4, 1
-  %38 = and i64 %37, 4294967294
-  %39 = or disjoint i64 %38, 1
-  %40 = icmp eq i64 %39, %36
-  br label %41
-41:
-  %42 = phi i1 [ %40, %30 ], [ false, %25 ]
-  %43 = icmp eq i64 %26, 1
-  %44 = select i1 %42, i1 %43, i1 false
-  %45 = zext i1 %44 to i64
-  br label %72
-46:
-  %47 = phi i64 [ %70, %46 ], [ 14, %17 ]
-  %48 = phi i64 [ %49, %46 ], [ 0, %17 ]
-  %49 = add nuw nsw i64 %48, 1
-  %50 = shl i64 %48, 2
-  %51 = add i64 %50, %3
-  %52 = inttoptr i64 %51 to ptr
-  %53 = load i32, ptr %52, align 4
-  %54 = zext i32 %53 to i64
-  %55 = and i64 %54, 1
-  %56 = icmp ne i64 %55, 0
-  %57 = and i64 %54, 255
-  %58 = icmp eq i64 %57, 10
-  %59 = or i1 %56, %58
-  %60 = and i64 %54, 2
-  %61 = icmp eq i64 %60, 0
-  %62 = select i1 %61, i64 4, i64 255
-  %63 = and i64 %62, %54
-  %64 = select i1 %59, i64 1, i64 %63
-  %65 = icmp eq i64 %64, %47
-  %66 = icmp eq i64 %64, 14
-  %67 = or i1 %65, %66
-  %68 = icmp eq i64 %47, 14
-  %69 = select i1 %68, i64 %64, i64 255
-  %70 = select i1 %67, i64 %47, i64 %69
-  %71 = icmp eq i64 %4, %49
-  br i1 %71, label %25, label %46
-72:
-  %73 = phi i64 [ %16, %10 ], [ %45, %41 ]
-  %74 = phi i64 [ %5, %10 ], [ %26, %41 ]
-  %75 = shl nsw i64 %4, 1
-  %76 = or i64 %73, %75
-  %77 = trunc i64 %76 to i32
-  %78 = inttoptr i64 %8 to ptr
-  store i32 %77, ptr %78, align 4
-  %79 = trunc nuw i64 %74 to i32
-  %80 = add i64 %8, 4
-  %81 = inttoptr i64 %80 to ptr
-  store i32 %79, ptr %81, align 4
-  %82 = icmp slt i64 %4, 1
-  br i1 %82, label %85, label %83
-83:
-  %84 = add nsw i64 %8, 8
-  br label %244
-85:
-  %86 = add nsw i64 %8, 256
-  %87 = inttoptr i64 %86 to ptr
-  tail call void @llvm.prefetch.p0(ptr %87, i32 0, i32 3, i32 1)
-  %88 = ashr i64 %2, 1
-  %89 = lshr i64 %6, 24
-  %90 = add i64 %1, 120
+  %29 = zext i32 %28 to i64
+  %30 = shl nsw i64 %4, 1
+  %31 = and i64 %30, 4294967294
+  %32 = or disjoint i64 %31, 1
+  %33 = icmp eq i64 %32, %29
+  br label %34
+34:
+  %35 = phi i1 [ %33, %23 ], [ false, %18 ]
+  %36 = icmp eq i64 %19, 1
+  %37 = select i1 %35, i1 %36, i1 false
+  %38 = zext i1 %37 to i64
+  br label %65
+39:
+  %40 = phi i64 [ %63, %39 ], [ 14, %10 ]
+  %41 = phi i64 [ %42, %39 ], [ 0, %10 ]
+  %42 = add nuw nsw i64 %41, 1
+  %43 = shl i64 %41, 2
+  %44 = add i64 %43, %3
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i32, ptr %45, align 4
+  %47 = zext i32 %46 to i64
+  %48 = and i32 %46, 1
+  %49 = icmp ne i32 %48, 0
+  %50 = and i64 %47, 255
+  %51 = icmp eq i64 %50, 10
+  %52 = or i1 %49, %51
+  %53 = and i32 %46, 2
+  %54 = icmp eq i32 %53, 0
+  %55 = select i1 %54, i64 4, i64 255
+  %56 = and i64 %55, %47
+  %57 = select i1 %52, i64 1, i64 %56
+  %58 = icmp eq i64 %57, %40
+  %59 = icmp eq i64 %57, 14
+  %60 = or i1 %58, %59
+  %61 = icmp eq i64 %40, 14
+  %62 = select i1 %61, i64 %57, i64 255
+  %63 = select i1 %60, i64 %40, i64 %62
+  %64 = icmp eq i64 %4, %42
+  br i1 %64, label %18, label %39
+65:
+  %66 = phi i64 [ %114, %108 ], [ %38, %34 ]
+  %67 = phi i64 [ %5, %108 ], [ %19, %34 ]
+  %68 = shl nsw i64 %4, 1
+  %69 = or i64 %66, %68
+  %70 = trunc i64 %69 to i32
+  %71 = inttoptr i64 %8 to ptr
+  store i32 %70, ptr %71, align 4
+  %72 = trunc nuw i64 %67 to i32
+  %73 = add i64 %8, 4
+  %74 = inttoptr i64 %73 to ptr
+  store i32 %72, ptr %74, align 4
+  %75 = icmp slt i64 %4, 1
+  br i1 %75, label %78, label %76
+76:
+  %77 = add nsw i64 %8, 8
+  br label %115
+78:
+  %79 = add nsw i64 %8, 256
+  %80 = inttoptr i64 %79 to ptr
+  tail call void @llvm.prefetch.p0(ptr %80, i32 0, i32 3, i32 1)
+  %81 = ashr i64 %2, 1
+  %82 = lshr i64 %6, 24
+  %83 = add i64 %1, 120
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = shl nuw nsw i64 %82, 3
+  %87 = add i64 %85, %86
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = add i64 %1, 96
   %91 = inttoptr i64 %90 to ptr
   %92 = load i64, ptr %91, align 8
-  %93 = shl nuw nsw i64 %89, 3
-  %94 = add i64 %92, %93
+  %93 = shl nuw nsw i64 %82, 7
+  %94 = add nsw i64 %92, %93
   %95 = inttoptr i64 %94 to ptr
   %96 = load i64, ptr %95, align 8
-  %97 = add i64 %1, 96
-  %98 = inttoptr i64 %97 to ptr
-  %99 = load i64, ptr %98, align 8
-  %100 = shl nuw nsw i64 %89, 7
-  %101 = add nsw i64 %99, %100
-  %102 = inttoptr i64 %101 to ptr
-  %103 = load i64, ptr %102, align 8
-  %104 = add nsw i64 %103, 1
-  %105 = shl nsw i64 %104, 1
-  %106 = add nsw i64 %96, -8
-  %107 = shl nuw i64 1, %106
-  %108 = icmp sgt i64 %105, %107
-  br i1 %108, label %113, label %109
-109:
-  %110 = add i64 %1, 80
-  %111 = inttoptr i64 %110 to ptr
-  %112 = or disjoint i64 %93, 2048
-  br label %209
-113:
-  %114 = shl i64 16, %96
-  %115 = add i64 %1, 136
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = icmp sgt i64 %114, %117
-  br i1 %118, label %254, label %119
-119:
-  %120 = add i64 %1, 80
-  %121 = inttoptr i64 %120 to ptr
-  %122 = load i64, ptr %121, align 8
-  %123 = or disjoint i64 %93, 2048
-  %124 = shl i64 %123, %106
-  %125 = add nsw i64 %122, %124
-  %126 = icmp eq i64 %106, 63
-  %127 = select i1 %126, i64 0, i64 %107
-  %128 = icmp sgt i64 %127, 0
-  br i1 %128, label %129, label %150
-129:
-  %130 = add nsw i64 %96, -7
-  %131 = shl i64 %123, %130
-  %132 = shl nsw i64 -1, %130
-  %133 = xor i64 %132, -1
-  br label %173
-134:
-  %135 = load i64, ptr %121, align 8
-  %136 = add nsw i64 %135, %131
-  %137 = lshr i64 %179, 32
-  %138 = and i64 %137, %133
-  %139 = shl nuw nsw i64 %138, 3
-  %140 = add i64 %136, %139
-  %141 = inttoptr i64 %140 to ptr
-  %142 = load i64, ptr %141, align 8
-  %143 = icmp eq i64 %142, 0
-  br i1 %143, label %190, label %181
-144:
-  %145 = icmp eq i64 %175, %127
-  br i1 %145, label %146, label %173
-146:
-  %147 = load i64, ptr %91, align 8
-  %148 = add i64 %147, %93
-  %149 = inttoptr i64 %148 to ptr
-  br label %150
-150:
-  %151 = phi ptr [ %149, %146 ], [ %95, %119 ]
-  %152 = atomicrmw add ptr %151, i64 1 acq_rel, align 8
-  %153 = add nsw i64 %96, 1
-  br label %192
-154:
-  %155 = add i64 %1, 88
-  %156 = inttoptr i64 %155 to ptr
-  store atomic i64 %207, ptr %156 release, align 8
-  %157 = icmp sgt i64 %202, %96
-  %158 = icmp sgt i64 %96, 12
-  %159 = and i1 %158, %157
-  br i1 %159, label %160, label %209
-160:
-  %161 = load i64, ptr %121, align 8
-  %162 = shl i64 2048, %106
-  %163 = add nsw i64 %161, %162
-  %164 = add i64 %1, 152
-  %165 = inttoptr i64 %164 to ptr
-  %166 = load i64, ptr %165, align 8
-  %167 = shl i64 8, %96
-  %168 = add i64 %1, 160
-  %169 = inttoptr i64 %168 to ptr
-  %170 = load i64, ptr %169, align 8
-  %171 = inttoptr i64 %166 to ptr
-  %172 = tail call i64 %171(i64 %163, i64 %167, i64 %170)
-  br label %209
-173:
-  %174 = phi i64 [ 0, %129 ], [ %175, %144 ]
-  %175 = add nuw nsw i64 %174, 1
-  %176 = shl i64 %174, 3
-  %177 = add i64 %125, %176
-  %178 = inttoptr i64 %177 to ptr
-  %179 = load i64, ptr %178, align 8
-  %180 = icmp eq i64 %179, 0
-  br i1 %180, label %144, label %134
-181:
-  %182 = phi i64 [ %184, %181 ], [ %138, %134 ]
-  %183 = add nuw nsw i64 %182, 1
-  %184 = and i64 %183, %133
-  %185 = shl i64 %184, 3
-  %186 = add i64 %185, %136
-  %187 = inttoptr i64 %186 to ptr
-  %188 = load i64, ptr %187, align 8
-  %189 = icmp eq i64 %188, 0
-  br i1 %189, label %190, label %181
-190:
-  %191 = phi ptr [ %141, %134 ], [ %187, %181 ]
-  store atomic i64 %179, ptr %191 release, align 8
-  br label %144
-192:
-  %193 = phi i64 [ %153, %150 ], [ %207, %192 ]
-  %194 = phi i64 [ %153, %150 ], [ %202, %192 ]
-  %195 = phi i64 [ 0, %150 ], [ %196, %192 ]
-  %196 = add nuw nsw i64 %195, 1
-  %197 = shl i64 %195, 3
-  %198 = load i64, ptr %91, align 8
-  %199 = add i64 %198, %197
-  %200 = inttoptr i64 %199 to ptr
-  %201 = load atomic i64, ptr %200 acquire, align 8
-  %202 = tail call i64 @llvm.smin.i64(i64 %201, i64 %194)
-  %203 = load i64, ptr %91, align 8
-  %204 = add i64 %203, %197
-  %205 = inttoptr i64 %204 to ptr
-  %206 = load atomic i64, ptr %205 acquire, align 8
-  %207 = tail call i64 @llvm.smax.i64(i64 %206, i64 %193)
-  %208 = icmp eq i64 %196, 256
-  br i1 %208, label %154, label %192
-209:
-  %210 = phi i64 [ %112, %109 ], [ %123, %154 ], [ %123, %160 ]
-  %211 = phi ptr [ %111, %109 ], [ %121, %154 ], [ %121, %160 ]
-  %212 = phi i64 [ %96, %109 ], [ %153, %154 ], [ %153, %160 ]
-  %213 = load i64, ptr %98, align 8
-  %214 = add nsw i64 %213, %100
-  %215 = inttoptr i64 %214 to ptr
-  store i64 %104, ptr %215, align 8
-  %216 = load i64, ptr %211, align 8
-  %217 = add nsw i64 %212, -8
-  %218 = shl i64 %210, %217
-  %219 = add nsw i64 %216, %218
-  %220 = shl nuw i64 %6, 32
-  %221 = or i64 %220, %88
-  %222 = shl nsw i64 -1, %217
-  %223 = xor i64 %222, -1
-  %224 = lshr i64 %221, 32
-  %225 = and i64 %224, %223
-  %226 = shl nuw nsw i64 %225, 3
-  %227 = add i64 %219, %226
-  %228 = inttoptr i64 %227 to ptr
-  %229 = load i64, ptr %228, align 8
-  %230 = icmp eq i64 %229, 0
-  br i1 %230, label %240, label %231
-231:
-  %232 = phi i64 [ %234, %231 ], [ %225, %209 ]
-  %233 = add nuw nsw i64 %232, 1
-  %234 = and i64 %233, %223
-  %235 = shl i64 %234, 3
-  %236 = add i64 %235, %219
-  %237 = inttoptr i64 %236 to ptr
-  %238 = load i64, ptr %237, align 8
-  %239 = icmp eq i64 %238, 0
-  br i1 %239, label %240, label %231
-240:
-  %241 = phi ptr [ %228, %209 ], [ %237, %231 ]
-  store atomic i64 %221, ptr %241 release, align 8
-  br label %242
-242:
-  %243 = phi i64 [ %88, %240 ], [ 0, %254 ], [ 0, %258 ]
-  store i64 %243, ptr %0, align 8
+  %97 = add nsw i64 %96, 1
+  %98 = shl nsw i64 %97, 1
+  %99 = add nsw i64 %89, -8
+  %100 = shl nuw i64 1, %99
+  %101 = icmp sgt i64 %98, %100
+  br i1 %101, label %125, label %102
+102:
+  %103 = add i64 %1, 80
+  %104 = inttoptr i64 %103 to ptr
+  %105 = or disjoint i64 %86, 2048
+  br label %221
+106:
+  %107 = phi i64 [ %81, %252 ], [ 0, %254 ], [ 0, %258 ]
+  store i64 %107, ptr %0, align 8
   ret void
-244:
-  %245 = phi i64 [ 0, %83 ], [ %246, %244 ]
-  %246 = add nuw nsw i64 %245, 1
-  %247 = shl i64 %245, 2
-  %248 = add i64 %247, %3
+108:
+  %109 = shl nuw nsw i64 %5, 1
+  %110 = add nsw i64 %109, %1
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i32, ptr %111, align 4
+  %113 = and i32 %112, 1
+  %114 = zext nneg i32 %113 to i64
+  br label %65
+115:
+  %116 = phi i64 [ 0, %76 ], [ %117, %115 ]
+  %117 = add nuw nsw i64 %116, 1
+  %118 = shl i64 %116, 2
+  %119 = add i64 %118, %3
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i32, ptr %120, align 4
+  %122 = add i64 %77, %118
+  %123 = inttoptr i64 %122 to ptr
+  store i32 %121, ptr %123, align 4
+  %124 = icmp eq i64 %117, %4
+  br i1 %124, label %78, label %115
+125:
+  %126 = shl i64 16, %89
+  %127 = add i64 %1, 136
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = icmp sgt i64 %126, %129
+  br i1 %130, label %254, label %131
+131:
+  %132 = add i64 %1, 80
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i64, ptr %133, align 8
+  %135 = or disjoint i64 %86, 2048
+  %136 = shl i64 %135, %99
+  %137 = add nsw i64 %134, %136
+  %138 = icmp eq i64 %99, 63
+  %139 = select i1 %138, i64 0, i64 %100
+  %140 = icmp sgt i64 %139, 0
+  br i1 %140, label %141, label %162
+141:
+  %142 = add nsw i64 %89, -7
+  %143 = shl i64 %135, %142
+  %144 = shl nsw i64 -1, %142
+  %145 = xor i64 %144, -1
+  br label %185
+146:
+  %147 = load i64, ptr %133, align 8
+  %148 = add nsw i64 %147, %143
+  %149 = lshr i64 %191, 32
+  %150 = and i64 %149, %145
+  %151 = shl nuw nsw i64 %150, 3
+  %152 = add i64 %148, %151
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = icmp eq i64 %154, 0
+  br i1 %155, label %202, label %193
+156:
+  %157 = icmp eq i64 %187, %139
+  br i1 %157, label %158, label %185
+158:
+  %159 = load i64, ptr %84, align 8
+  %160 = add i64 %159, %86
+  %161 = inttoptr i64 %160 to ptr
+  br label %162
+162:
+  %163 = phi ptr [ %161, %158 ], [ %88, %131 ]
+  %164 = atomicrmw add ptr %163, i64 1 acq_rel, align 8
+  %165 = add nsw i64 %89, 1
+  br label %204
+166:
+  %167 = add i64 %1, 88
+  %168 = inttoptr i64 %167 to ptr
+  store atomic i64 %219, ptr %168 release, align 8
+  %169 = icmp sgt i64 %214, %89
+  %170 = icmp sgt i64 %89, 12
+  %171 = and i1 %170, %169
+  br i1 %171, label %172, label %221
+172:
+  %173 = load i64, ptr %133, align 8
+  %174 = shl i64 2048, %99
+  %175 = add nsw i64 %173, %174
+  %176 = add i64 %1, 152
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i64, ptr %177, align 8
+  %179 = shl i64 8, %89
+  %180 = add i64 %1, 160
+  %181 = inttoptr i64 %180 to ptr
+  %182 = load i64, ptr %181, align 8
+  %183 = inttoptr i64 %178 to ptr
+  %184 = tail call i64 %183(i64 %175, i64 %179, i64 %182)
+  br label %221
+185:
+  %186 = phi i64 [ 0, %141 ], [ %187, %156 ]
+  %187 = add nuw nsw i64 %186, 1
+  %188 = shl i64 %186, 3
+  %189 = add i64 %137, %188
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = icmp eq i64 %191, 0
+  br i1 %192, label %156, label %146
+193:
+  %194 = phi i64 [ %196, %193 ], [ %150, %146 ]
+  %195 = add nuw nsw i64 %194, 1
+  %196 = and i64 %195, %145
+  %197 = shl i64 %196, 3
+  %198 = add i64 %197, %148
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i64, ptr %199, align 8
+  %201 = icmp eq i64 %200, 0
+  br i1 %201, label %202, label %193
+202:
+  %203 = phi ptr [ %153, %146 ], [ %199, %193 ]
+  store atomic i64 %191, ptr %203 release, align 8
+  br label %156
+204:
+  %205 = phi i64 [ %165, %162 ], [ %219, %204 ]
+  %206 = phi i64 [ %165, %162 ], [ %214, %204 ]
+  %207 = phi i64 [ 0, %162 ], [ %208, %204 ]
+  %208 = add nuw nsw i64 %207, 1
+  %209 = shl i64 %207, 3
+  %210 = load i64, ptr %84, align 8
+  %211 = add i64 %210, %209
+  %212 = inttoptr i64 %211 to ptr
+  %213 = load atomic i64, ptr %212 acquire, align 8
+  %214 = tail call i64 @llvm.smin.i64(i64 %213, i64 %206)
+  %215 = load i64, ptr %84, align 8
+  %216 = add i64 %215, %209
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load atomic i64, ptr %217 acquire, align 8
+  %219 = tail call i64 @llvm.smax.i64(i64 %218, i64 %205)
+  %220 = icmp eq i64 %208, 256
+  br i1 %220, label %166, label %204
+221:
+  %222 = phi i64 [ %105, %102 ], [ %135, %166 ], [ %135, %172 ]
+  %223 = phi ptr [ %104, %102 ], [ %133, %166 ], [ %133, %172 ]
+  %224 = phi i64 [ %89, %102 ], [ %165, %166 ], [ %165, %172 ]
+  %225 = load i64, ptr %91, align 8
+  %226 = add nsw i64 %225, %93
+  %227 = inttoptr i64 %226 to ptr
+  store i64 %97, ptr %227, align 8
+  %228 = load i64, ptr %223, align 8
+  %229 = add nsw i64 %224, -8
+  %230 = shl i64 %222, %229
+  %231 = add nsw i64 %228, %230
+  %232 = shl nuw i64 %6, 32
+  %233 = or i64 %232, %81
+  %234 = shl nsw i64 -1, %229
+  %235 = xor i64 %234, -1
+  %236 = lshr i64 %233, 32
+  %237 = and i64 %236, %235
+  %238 = shl nuw nsw i64 %237, 3
+  %239 = add i64 %231, %238
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = icmp eq i64 %241, 0
+  br i1 %242, label %252, label %243
+243:
+  %244 = phi i64 [ %246, %243 ], [ %237, %221 ]
+  %245 = add nuw nsw i64 %244, 1
+  %246 = and i64 %245, %235
+  %247 = shl i64 %246, 3
+  %248 = add i64 %247, %231
   %249 = inttoptr i64 %248 to ptr
-  %250 = load i32, ptr %249, align 4
-  %251 = add i64 %84, %247
-  %252 = inttoptr i64 %251 to ptr
-  store i32 %250, ptr %252, align 4
-  %253 = icmp eq i64 %246, %4
-  br i1 %253, label %85, label %244
+  %250 = load i64, ptr %249, align 8
+  %251 = icmp eq i64 %250, 0
+  br i1 %251, label %252, label %243
+252:
+  %253 = phi ptr [ %240, %221 ], [ %249, %243 ]
+  store atomic i64 %233, ptr %253 release, align 8
+  br label %106
 254:
   %255 = icmp sgt i64 %4, -2
-  br i1 %255, label %256, label %242
+  br i1 %255, label %256, label %106
 256:
   %257 = add nsw i64 %4, 2
   br label %258
@@ -1756,7 +1757,7 @@ define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2,
   %265 = inttoptr i64 %264 to ptr
   store i32 0, ptr %265, align 4
   %266 = icmp samesign ugt i64 %259, 1
-  br i1 %266, label %258, label %242
+  br i1 %266, label %258, label %106
 }
 declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
 define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) nounwind {
@@ -1861,7 +1862,7 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
 95:
   %96 = phi i64 [ %79, %78 ], [ %54, %66 ]
   %97 = icmp eq i64 %73, 0
-  br i1 %97, label %112, label %98
+  br i1 %97, label %108, label %98
 98:
   %99 = load i64, ptr %46, align 8
   store i64 %96, ptr %48, align 8
@@ -1872,40 +1873,40 @@ define i64 @read_rows(i64 %0, i64 %1, i64 %2, ptr %3, i64 %4, i64 %5, i64 %6) no
   %103 = tail call i64 %102(i64 %0, i64 %73)
   %104 = load i64, ptr %10, align 8
   %105 = icmp eq i64 %104, 0
-  br i1 %105, label %106, label %110
+  br i1 %105, label %119, label %106
 106:
-  %107 = load i64, ptr %15, align 8
-  %108 = sub nsw i64 %107, %100
-  %109 = ashr i64 %108, 2
-  br label %110
-110:
-  %111 = phi i64 [ %109, %106 ], [ 0, %98 ]
+  %107 = phi i64 [ %122, %119 ], [ 0, %98 ]
   store i64 %100, ptr %15, align 8
-  br label %112
-112:
-  %113 = phi i64 [ %100, %110 ], [ %96, %95 ]
-  %114 = phi i64 [ %111, %110 ], [ %70, %95 ]
-  %115 = add i64 %67, 336
-  %116 = inttoptr i64 %115 to ptr
-  %117 = load i64, ptr %116, align 8
-  %118 = shl i64 %117, 3
-  %119 = add i64 %140, -8
-  %120 = add i64 %119, %118
-  %121 = inttoptr i64 %120 to ptr
-  store i64 0, ptr %121, align 8
-  %122 = icmp slt i64 %114, 1
-  br i1 %122, label %133, label %123
+  br label %108
+108:
+  %109 = phi i64 [ %100, %106 ], [ %96, %95 ]
+  %110 = phi i64 [ %107, %106 ], [ %70, %95 ]
+  %111 = add i64 %67, 336
+  %112 = inttoptr i64 %111 to ptr
+  %113 = load i64, ptr %112, align 8
+  %114 = shl i64 %113, 3
+  %115 = add i64 %140, -8
+  %116 = add i64 %115, %114
+  %117 = inttoptr i64 %116 to ptr
+  store i64 0, ptr %117, align 8
+  %118 = icmp slt i64 %110, 1
+  br i1 %118, label %133, label %123
+119:
+  %120 = load i64, ptr %15, align 8
+  %121 = sub nsw i64 %120, %100
+  %122 = ashr i64 %121, 2
+  br label %106
 123:
-  %124 = phi i64 [ %125, %123 ], [ 0, %112 ]
+  %124 = phi i64 [ %125, %123 ], [ 0, %108 ]
   %125 = add nuw nsw i64 %124, 1
   %126 = shl i64 %124, 2
-  %127 = add i64 %126, %113
+  %127 = add i64 %126, %109
   %128 = inttoptr i64 %127 to ptr
   %129 = load i32, ptr %128, align 4
   %130 = add i64 %126, %140
   %131 = inttoptr i64 %130 to ptr
   store i32 %129, ptr %131, align 4
-  %132 = icmp eq i64 %114, %125
+  %132 = icmp eq i64 %110, %125
   br i1 %132, label %133, label %123
 133:
   %134 = icmp eq i64 %138, %4

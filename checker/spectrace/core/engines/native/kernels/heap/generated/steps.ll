@@ -1,4 +1,4 @@
-; made from c55c0929679140d4f3d37b08a5403108729fcc6561877032af8be528dd3a93b8
+; made from 437df728fd6cac0d70c4ed11b4120cfb07662ca30448b8e9ffd3170db53f42fb
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 declare ptr @llvm.frameaddress.p0(i32 immarg)
 define i64 @run(i64 %0, i64 %1) nounwind {
@@ -168,9 +168,9 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %89 = xor i64 %4, -2960836687051489901
   %90 = zext i64 %89 to i128
   %91 = mul nuw i128 %90, %88
-  br i1 %86, label %533, label %544
+  br i1 %86, label %515, label %526
 92:
-  %93 = phi i64 [ %547, %544 ], [ %543, %533 ]
+  %93 = phi i64 [ %529, %526 ], [ %525, %515 ]
   %94 = add i64 %0, 336
   %95 = inttoptr i64 %94 to ptr
   %96 = load i64, ptr %95, align 8
@@ -184,11 +184,11 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %103 = and i64 %93, 139611588448485376
   %104 = icmp eq i64 %103, 0
   %105 = select i1 %102, i1 true, i1 %104
-  br i1 %105, label %548, label %155
+  br i1 %105, label %530, label %155
 106:
-  %107 = inttoptr i64 %564 to ptr
+  %107 = inttoptr i64 %546 to ptr
   %108 = load atomic i64, ptr %107 acquire, align 8
-  %109 = add i64 %564, 32
+  %109 = add i64 %546, 32
   %110 = inttoptr i64 %109 to ptr
   %111 = load atomic i64, ptr %110 acquire, align 8
   %112 = and i64 %108, 524287
@@ -196,17 +196,17 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %114 = and i64 %111, 4294967295
   %115 = xor i64 %114, %6
   %116 = or i64 %115, %113
-  %117 = add i64 %564, 8
+  %117 = add i64 %546, 8
   %118 = inttoptr i64 %117 to ptr
   %119 = load atomic i64, ptr %118 acquire, align 8
   %120 = xor i64 %119, %3
   %121 = or i64 %116, %120
-  %122 = add i64 %564, 16
+  %122 = add i64 %546, 16
   %123 = inttoptr i64 %122 to ptr
   %124 = load atomic i64, ptr %123 acquire, align 8
   %125 = xor i64 %124, %4
   %126 = or i64 %121, %125
-  %127 = add i64 %564, 24
+  %127 = add i64 %546, 24
   %128 = inttoptr i64 %127 to ptr
   %129 = load atomic i64, ptr %128 acquire, align 8
   %130 = xor i64 %129, %5
@@ -240,8 +240,8 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %154 = inttoptr i64 %153 to ptr
   br label %211
 155:
-  %156 = phi i1 [ true, %92 ], [ false, %147 ], [ true, %548 ], [ true, %98 ]
-  %157 = phi i64 [ 0, %92 ], [ %564, %147 ], [ 0, %548 ], [ 0, %98 ]
+  %156 = phi i1 [ true, %92 ], [ false, %147 ], [ true, %530 ], [ true, %98 ]
+  %157 = phi i64 [ 0, %92 ], [ %546, %147 ], [ 0, %530 ], [ 0, %98 ]
   %158 = add i64 %0, 40
   %159 = inttoptr i64 %158 to ptr
   %160 = load i64, ptr %159, align 8
@@ -311,7 +311,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
 211:
   %212 = phi ptr [ %159, %205 ], [ %154, %152 ]
   %213 = phi i1 [ %156, %205 ], [ false, %152 ]
-  %214 = phi i64 [ %157, %205 ], [ %564, %152 ]
+  %214 = phi i64 [ %157, %205 ], [ %546, %152 ]
   %215 = phi i1 [ true, %205 ], [ false, %152 ]
   %216 = phi i64 [ %210, %205 ], [ %149, %152 ]
   %217 = load i64, ptr %212, align 8
@@ -355,7 +355,7 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %252 = load i64, ptr %251, align 8
   %253 = add nsw i64 %249, %252
   store i64 %253, ptr %251, align 8
-  br i1 %222, label %566, label %278
+  br i1 %222, label %548, label %278
 254:
   %255 = xor i1 %222, true
   %256 = or i1 %220, %255
@@ -679,82 +679,82 @@ define i64 @remember(i64 %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nou
   %512 = add nsw i64 %511, %0
   %513 = and i64 %510, %93
   %514 = add nsw i64 %512, %513
-  br i1 %86, label %515, label %521
+  br i1 %86, label %557, label %563
 515:
-  %516 = add i64 %514, 8
-  %517 = inttoptr i64 %516 to ptr
-  store i64 %4, ptr %517, align 8
-  %518 = add i64 %514, 16
-  %519 = inttoptr i64 %518 to ptr
-  store i64 %5, ptr %519, align 8
-  %520 = add i64 %514, 24
-  br label %524
-521:
-  %522 = add i64 %281, -8
-  %523 = add i64 %522, %514
-  br label %524
-524:
-  %525 = phi i64 [ %523, %521 ], [ %520, %515 ]
-  %526 = phi i64 [ %4, %521 ], [ %6, %515 ]
-  %527 = inttoptr i64 %525 to ptr
-  store i64 %526, ptr %527, align 8
-  %528 = inttoptr i64 %514 to ptr
-  store i64 %3, ptr %528, align 8
-  %529 = trunc i64 %223 to i32
-  %530 = add i64 %281, -4
-  %531 = add i64 %530, %514
-  %532 = inttoptr i64 %531 to ptr
-  store i32 %529, ptr %532, align 4
-  br label %575
-533:
-  %534 = xor i64 %5, -6884282663029611473
-  %535 = zext i64 %534 to i128
-  %536 = xor i64 %6, -7046029254386353131
-  %537 = zext i64 %536 to i128
-  %538 = mul nuw i128 %537, %535
-  %539 = xor i128 %538, %91
-  %540 = lshr i128 %539, 64
-  %541 = xor i128 %91, %540
-  %542 = xor i128 %541, %538
-  %543 = trunc i128 %542 to i64
+  %516 = xor i64 %5, -6884282663029611473
+  %517 = zext i64 %516 to i128
+  %518 = xor i64 %6, -7046029254386353131
+  %519 = zext i64 %518 to i128
+  %520 = mul nuw i128 %519, %517
+  %521 = xor i128 %520, %91
+  %522 = lshr i128 %521, 64
+  %523 = xor i128 %91, %522
+  %524 = xor i128 %523, %520
+  %525 = trunc i128 %524 to i64
   br label %92
-544:
-  %545 = lshr i128 %91, 64
-  %546 = xor i128 %545, %91
-  %547 = trunc i128 %546 to i64
+526:
+  %527 = lshr i128 %91, 64
+  %528 = xor i128 %527, %91
+  %529 = trunc i128 %528 to i64
   br label %92
+530:
+  %531 = xor i64 %93, -7046029254386353131
+  %532 = xor i64 %1, -2960836687051489901
+  %533 = zext i64 %531 to i128
+  %534 = zext i64 %532 to i128
+  %535 = mul nuw i128 %533, %534
+  %536 = lshr i128 %535, 64
+  %537 = xor i128 %536, %535
+  %538 = trunc i128 %537 to i64
+  %539 = and i64 %538, 4294967295
+  %540 = mul nsw i64 %539, %96
+  %541 = ashr i64 %540, 32
+  %542 = add i64 %0, 328
+  %543 = inttoptr i64 %542 to ptr
+  %544 = load i64, ptr %543, align 8
+  %545 = mul nsw i64 %541, 40
+  %546 = add nsw i64 %544, %545
+  %547 = icmp eq i64 %546, 0
+  br i1 %547, label %155, label %106
 548:
-  %549 = xor i64 %93, -7046029254386353131
-  %550 = xor i64 %1, -2960836687051489901
-  %551 = zext i64 %549 to i128
-  %552 = zext i64 %550 to i128
-  %553 = mul nuw i128 %551, %552
-  %554 = lshr i128 %553, 64
-  %555 = xor i128 %554, %553
-  %556 = trunc i128 %555 to i64
-  %557 = and i64 %556, 4294967295
-  %558 = mul nsw i64 %557, %96
-  %559 = ashr i64 %558, 32
-  %560 = add i64 %0, 328
-  %561 = inttoptr i64 %560 to ptr
-  %562 = load i64, ptr %561, align 8
-  %563 = mul nsw i64 %559, 40
-  %564 = add nsw i64 %562, %563
-  %565 = icmp eq i64 %564, 0
-  br i1 %565, label %155, label %106
-566:
-  %567 = add i64 %41, 72
-  %568 = inttoptr i64 %567 to ptr
-  %569 = load i64, ptr %568, align 8
-  %570 = icmp eq i64 %569, 0
-  %571 = select i1 %570, i64 %249, i64 %569
-  %572 = mul nsw i64 %571, 3
-  %573 = add nsw i64 %572, %249
-  %574 = ashr i64 %573, 2
-  store i64 %574, ptr %568, align 8
+  %549 = add i64 %41, 72
+  %550 = inttoptr i64 %549 to ptr
+  %551 = load i64, ptr %550, align 8
+  %552 = icmp eq i64 %551, 0
+  %553 = select i1 %552, i64 %249, i64 %551
+  %554 = mul nsw i64 %553, 3
+  %555 = add nsw i64 %554, %249
+  %556 = ashr i64 %555, 2
+  store i64 %556, ptr %550, align 8
   br label %254
+557:
+  %558 = add i64 %514, 8
+  %559 = inttoptr i64 %558 to ptr
+  store i64 %4, ptr %559, align 8
+  %560 = add i64 %514, 16
+  %561 = inttoptr i64 %560 to ptr
+  store i64 %5, ptr %561, align 8
+  %562 = add i64 %514, 24
+  br label %566
+563:
+  %564 = add i64 %281, -8
+  %565 = add i64 %564, %514
+  br label %566
+566:
+  %567 = phi i64 [ %565, %563 ], [ %562, %557 ]
+  %568 = phi i64 [ %4, %563 ], [ %6, %557 ]
+  %569 = inttoptr i64 %567 to ptr
+  store i64 %568, ptr %569, align 8
+  %570 = inttoptr i64 %514 to ptr
+  store i64 %3, ptr %570, align 8
+  %571 = trunc i64 %223 to i32
+  %572 = add i64 %281, -4
+  %573 = add i64 %572, %514
+  %574 = inttoptr i64 %573 to ptr
+  store i32 %571, ptr %574, align 4
+  br label %575
 575:
-  %576 = phi i64 [ %223, %464 ], [ %223, %524 ], [ 0, %218 ], [ 0, %170 ], [ 0, %155 ], [ %33, %32 ], [ 0, %21 ]
+  %576 = phi i64 [ %223, %566 ], [ %223, %464 ], [ 0, %218 ], [ 0, %170 ], [ 0, %155 ], [ %33, %32 ], [ 0, %21 ]
   ret i64 %576
 }
 define noundef i64 @emit(i64 %0) nounwind {

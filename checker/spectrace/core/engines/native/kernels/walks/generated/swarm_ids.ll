@@ -1,4 +1,4 @@
-; made from c3013ab284362f43e86244b66319aa1e1bb9978c875fba574420a9356ab17587
+; made from 6394ec1ff8a70e7390abd894bee26a1041162ea07bcc1d644794895afe4a7fc3
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @expand_ids(ptr %0, i64 %1, i64 %2) nounwind {
   %4 = getelementptr i8, ptr %0, i64 192

@@ -1,4 +1,4 @@
-; made from fbecc19082d956bc2847eb6dcdb92429e53ddf6b5827a329fb52d44e89a630f8
+; made from 572ebccb6573757bce27e3d3212e6e29397b901b6af5984316fc61ab3a649baf
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
