@@ -87,7 +87,7 @@ class Diagnoser:
             self._last_events(),
             self.reasons.list_related(),
             [r[0] for r in remedies],
-            next((n.what[0].property.name for n in broken), None),
+            next((n.what.violation.property.name for n in broken), None),
         )
 
     def _reasons(self) -> tuple[list[RejectionNote], list[RejectionNote]]:

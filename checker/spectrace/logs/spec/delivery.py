@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.spec import Env, Rec, State, Value, sort_elements
@@ -37,6 +37,38 @@ from spectrace.logs.validation.plans import ActionCall
 from spectrace.logs.validation.rules import DecodedEvent, calls_in
 
 
+class MissingMessage(NamedTuple):
+    """The details of a note "received"."""
+
+    line: ReceivedLine | None
+    known: Rec | None  # the message in flight with the id of the line
+    receiver: Value = None
+
+
+class WrongEndpoints(NamedTuple):
+    """The details of a note "astray". An end that fits is None."""
+
+    line: ReceivedLine
+    message: AddressedMessage
+    to: Identities  # as the sending line gives them
+    sender: Identities  # as the receiving line gives it
+
+
+class ReusedId(NamedTuple):
+    """The details of a note "twice"."""
+
+    id: Any
+    in_flight: Rec
+    sent: Rec
+
+
+class UnmatchedSends(NamedTuple):
+    """The details of a note "sent"."""
+
+    lines: list[SentLine]
+    sent: dict[Rec, int]
+
+
 class Delivery:
     """The network of one search.
 
@@ -66,13 +98,13 @@ class Delivery:
         r = decoded.received
         receiver = decoded.env.get("self")
         assert r
-        if r.open or r.id is MISSING:
+        if r.open or r.id is MISSING:  # it names no message, so `receivable` has to search
             return True
         m = config.in_flight.get(r.id)
         if self.machine.network_outside and (
             m is None or not fits_any(r.patterns, m) or _is_consumed(config, m)
         ):
-            self.note("received", config, (r, m, None))
+            self.note("received", config, MissingMessage(r, m))
             return False
         if m is None and self.inferred:
             m = config.in_flight.get(Delivered("id", r.id))
@@ -86,7 +118,7 @@ class Delivery:
             self.rules.reader.note_skipped(decoded.event.data, str(binding.receive.sender), why)
         sender = r.sender if is_other_sender else None
         if to or sender:
-            self.note("astray", config, (r, m, to, sender))
+            self.note("astray", config, WrongEndpoints(r, m, to, sender))
         return not (to or sender)
 
     def wanted_by(
@@ -124,7 +156,8 @@ class Delivery:
                         yield from ((m, with_copy) for with_copy in states)
         if not candidates:
             known = None if message_id is MISSING else config.in_flight.get(message_id)
-            self.note("received", config, (line, known, wanted.receiver), state, call)
+            missing = MissingMessage(line, known, wanted.receiver)
+            self.note("received", config, missing, state, call)
 
     def with_traffic(self, messages: MessagesInFlight, progress: EventProgress) -> MessagesInFlight:
         """Remembers the messages that steps discarded, and those that may arrive again."""
@@ -164,8 +197,10 @@ class Delivery:
             if message_id is MISSING:
                 return dict.fromkeys(m for _, m in config.in_flight.items())
             return [] if known is None else [known]
-        if message_id is not MISSING and self.rules.messages.paired and known is None:
+        is_unknown_id = message_id is not MISSING and self.rules.messages.paired and known is None
+        if is_unknown_id:
             return []
+        # If all fields are known, a lookup suffices: these networks deliver in any order.
         whole = known or wanted.whole()
         if whole is not None and self.instance.network in ("set", "bag"):
             return [whole] if whole in state[wanted.kind.var] else []
@@ -264,9 +299,10 @@ class Delivery:
         if self.inferred and gone is not MISSING and (received := messages.get(gone)) is not None:
             messages = messages.changed({Delivered("id", gone): received})
         leaves = gone is not MISSING and gone not in add and messages.get(gone) is not None
-        if self.set_network or self.duplicates:
+        if self.set_network or self.duplicates:  # the id may be received again, so it stays
             return messages.changed(add) if add else messages
         if leaves and messages.has_copies and messages.get(ExtraCopy(gone, 0)) is not None:
+            # Copies are equal, so the last one leaves, and their numbers keep having no gaps.
             gone = ExtraCopy(gone, messages.unused_copy(gone).number - 1)
         add = {
             messages.unused_copy(i) if i != gone and messages.get(i) == m else i: m
@@ -297,13 +333,15 @@ class Delivery:
             if self.rules.messages.with_addresses:
                 add = self._with_addresses(config, decoded, add)
             for i, m in add.items():
-                if i != gone and self._with_id(config, i) not in (None, m):
-                    self.note("twice", config, (i, config.in_flight.get(i), m), progress.state)
+                names_another = i != gone and self._with_id(config, i) not in (None, m)
+                if names_another:
+                    reused = ReusedId(i, config.in_flight.get(i), m)
+                    self.note("twice", config, reused, progress.state)
                     break
             else:
                 yield self.update(config.in_flight, add, gone)
         if not is_matched:
-            self.note("sent", config, (decoded.sent, progress.sent), progress.state)
+            self.note("sent", config, UnmatchedSends(decoded.sent, progress.sent), progress.state)
 
 
 def _select(config: Config, wanted: WantedMessage, messages: Iterable[Rec]) -> list[Rec]:

@@ -1,7 +1,8 @@
 """A shortcut for the ordinary event: one step, whose parameters and message the line gives.
 
 It returns what `PlanRunner` would, several times faster. It never rejects: whatever is unusual or
-does not match is left to the general search.
+does not match is left to the general search. So each `return None` is safe, and each result needs a
+reason why the general search would have found this configuration and no other.
 """
 
 from __future__ import annotations
@@ -65,17 +66,23 @@ class DirectSteps:
         self.calls = {id(rule): self._find_calls(rule) for rule in self.rules.kinds}
 
     def _find_calls(self, rule: EventRule) -> dict[str | None, DirectCall]:
-        if rule.sets or self.machine.discarding or len(rule.plans) != 1 or len(rule.plans[0]) != 1:
+        """The calls that are the only step of the rule, once the received message is known."""
+        has_one_item = len(rule.plans) == 1 and len(rule.plans[0]) == 1
+        # A receiver that discards messages could also explain a line without a step.
+        if rule.sets or self.machine.discarding or not has_one_item:
             return {}
         (item,) = rule.plans[0]
         messages = [x.message if (x := c.action.origin.receive) else None for c in item.calls]
-        if item.kind or (None in messages and len(messages) > 1):
+        # The message tells handlers apart. Nothing tells another action from its alternatives.
+        has_free_choice = None in messages and len(messages) > 1
+        if has_free_choice or not item.is_once:
             return {}
         calls = {}
         for message, call in zip(messages, item.calls, strict=True):
             action = call.action.origin
             step = self.machine.code[id(action)]
-            if step.chooses or messages.count(message) > 1:
+            may_have_several_results = step.chooses or messages.count(message) > 1
+            if may_have_several_results:
                 continue
             receiver_at = None
             if message is not None:
@@ -88,6 +95,7 @@ class DirectSteps:
 
     def take(self, config: Config, decoded: DecodedEvent) -> Config | None:
         """The configuration after an event; None if the shortcut does not apply."""
+        # The records of steps that left no line are neither read nor kept here.
         if config.killed or config.consumed:
             return None
         if self.rules.unlogged and self.rules.is_restart(decoded.event):
@@ -110,7 +118,10 @@ class DirectSteps:
         """The message in flight that the event receives."""
         received = decoded.received
         assert received is not None
-        if received.open or received.id is MISSING or not self.machine.network_outside:
+        # Only an id names a single message. With the network outside the state there is no
+        # duplication, so the step need not be remembered for a later copy.
+        is_named = not received.open and received.id is not MISSING
+        if not (is_named and self.machine.network_outside):
             return None
         return config.in_flight.get(received.id) if self.delivery.fits(config, decoded) else None
 
@@ -128,7 +139,7 @@ class DirectSteps:
             fields = message.values[: len(action.receive.fields)]
             sender = message.values[-1] if action.receive.sender else None
             result = direct.run(before, params, fields, sender, None)
-        if type(result) is int:
+        if type(result) is int:  # it has no successor
             return None
         after, sent, branches = result
         if self.machine.has_large_maps:
@@ -144,7 +155,7 @@ class DirectSteps:
             comparison.seen += 1
         self.statistics.actions[action.name] = self.statistics.actions.get(action.name, 0) + 1
         covered = config.covered | direct.bit | branches
-        return Config(after, in_flight, config.used, (), (), (), covered)
+        return Config(after, in_flight, config.used, covered=covered)
 
     def _find_params(
         self, decoded: DecodedEvent, direct: DirectCall, message: Rec | None
@@ -206,7 +217,10 @@ class DirectSteps:
     def _match_in_order(
         self, config: Config, decoded: DecodedEvent, lines: list[SentLine], sent: list[Rec]
     ) -> MessagesById | None:
-        """The messages by their ids, if each line has a new id and fits only its own message."""
+        """The messages by their ids, if each line has a new id and fits only its own message.
+
+        Then `find_matchings` has no other way to pair them, and no id can be used twice.
+        """
         if len(lines) != len(sent) or len(sent) > MAX_MATCHED:
             return None
         added: MessagesById = {}

@@ -108,8 +108,9 @@ class SpecReasons(Reasons):
     def _describe_note(self, n: RejectionNote) -> Iterator[str]:
         match n.kind:
             case "blocked" if n.call and n.state:
+                arguments, message = n.what
                 with suppress(EvaluationError):
-                    yield from self._describe_blocked(n.call, n.what[0], n.what[1], n.state)
+                    yield from self._describe_blocked(n.call, arguments, message, n.state)
             case "received":
                 yield from self._describe_missing_message(n)
             case "astray":
@@ -117,10 +118,9 @@ class SpecReasons(Reasons):
             case "sent":
                 yield self._describe_sent(n)
             case "twice":
-                mid = n.what[0]
-                one, other = map(self.display.sent, n.what[1:])
+                one, other = map(self.display.sent, (n.what.in_flight, n.what.sent))
                 yield (
-                    f"the id {mid} belongs to {one}, which is in flight, "
+                    f"the id {n.what.id} belongs to {one}, which is in flight, "
                     f"so it cannot also belong to {other}"
                 )
             case _:
@@ -131,11 +131,12 @@ class SpecReasons(Reasons):
     def _contrast(self, comparison: StateComparison, n: RejectionNote) -> str:
         if not isinstance(comparison.expr.origin, Const):
             return super()._contrast(comparison, n)
-        log, spec = (self.value(x, comparison.expr.type) for x in n.what[1:])
+        log, spec = (self.value(x, comparison.expr.type) for x in (n.what.want, n.what.got))
         return f"`{comparison.field}` is {log}, and has to be {spec}"
 
     def _record_difference(self, n: RejectionNote) -> dict[str, Any] | None:
-        return None if isinstance(n.what[0].expr.origin, Const) else super()._record_difference(n)
+        is_constant = isinstance(n.what.comparison.expr.origin, Const)
+        return None if is_constant else super()._record_difference(n)
 
     def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
         env = self.search.rules.phrase_reader.env(self.event)

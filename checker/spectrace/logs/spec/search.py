@@ -18,7 +18,13 @@ from spectrace.logs.spec.in_flight import MessagesInFlight
 from spectrace.logs.spec.messages import WantedMessage, fits_any
 from spectrace.logs.spec.rules import SpecRules
 from spectrace.logs.spec.unlogged import after_unlogged_send, with_restart
-from spectrace.logs.validation.configs import Attempt, Config, EventProgress, KilledProcess
+from spectrace.logs.validation.configs import (
+    Attempt,
+    Config,
+    EventProgress,
+    KilledProcess,
+    TriedCall,
+)
 from spectrace.logs.validation.footprints import Footprints
 from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.plans import ActionCall
@@ -43,21 +49,16 @@ class SpecSearch(LogSearch):
 
     def look_ahead(self, lookahead: Lookahead, growing: bool, unexplained: set[int]) -> None:
         super().look_ahead(lookahead, growing, unexplained)
+        # An id that some line sends is taken to come from that line. So if the lines send all that
+        # is received, no receipt needs a step that left no line. In a bag, each needs its own copy.
         if self.delivery.set_network:
             are_all_sent = lookahead.receipts.keys() <= lookahead.sends.keys()
         else:
             are_all_sent = lookahead.receipts <= lookahead.sends
         self.expects_unsent_ids &= growing or not are_all_sent
 
-    def _take_directly(self, config: Config, decoded: DecodedEvent) -> list[Config] | None:
-        if self.thorough or self.start_violates or self.notes is not None or config.waiting:
-            return None
-        after = self.direct.take(config, decoded)
-        if after is None:
-            return None
-        if self.reorders:
-            self.failures.note_success((), self.position)
-        return [after]
+    def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
+        return self.direct.take(config, decoded)
 
     # ── the steps of an event ──
 
@@ -116,13 +117,16 @@ class SpecSearch(LogSearch):
                 before = progress if state is progress.state else replace(progress, state=state)
                 given = delivery.with_receiver(args, message)
                 steps = self.machine.steps(state, call.action, given, message=message)
-                for after in self._take(config, before, call, steps, (given, message)):
+                for after in self._take(config, before, call, steps, TriedCall(given, message)):
                     is_handled = True
                     yield after
+        # In another order of the events, a discarded message might still be there.
         may_be_gone = self.lookahead and self.machine.discarding
         if may_be_gone and delivery.wants_discarded(attempt, progress.state, call, args, wanted):
             self._note_order_sensitivity()
-        if line is None or progress.taken or (is_handled and line.id is not MISSING):
+        if line is None or progress.taken:
+            return
+        if is_handled and line.id is not MISSING:  # an id names one message, and that was handled
             return
         if delivery.discarded_message(config, progress.state, call, args, line) is not None:
             yield replace(progress, taken=True)
@@ -160,9 +164,7 @@ class SpecSearch(LogSearch):
             killed = KilledProcess.at(config, restart, stepped=progress.state)
         else:  # only its messages, as the states would keep more configurations apart
             sent = self._with_all_ids(progress.sent) if self.expects_unsent_ids else ()
-            killed = KilledProcess(
-                restart.event.node, {}, MessagesInFlight(), (), restart, sent=sent
-            )
+            killed = KilledProcess.without_states(restart, sent)
         after = self._after_hidden_step(config, progress)
         after.killed += (killed,)
         if self.machine.network_outside and not self.delivery.set_network:
@@ -170,6 +172,7 @@ class SpecSearch(LogSearch):
         return after
 
     def _keeps_last_states(self) -> bool:
+        """Must a last step be found later, from the line that receives its message?"""
         if not self.expects_unsent_ids or self.rules.unlogged is None:
             return False
         return self.rules.unlogged.reads_fields or not self.can_start_again

@@ -33,7 +33,7 @@ class DirectSteps:
     def take(self, state: State, decoded: DecodedEvent, expected: Expected) -> Step | None:
         """The step of an event; None if the shortcut does not apply."""
         match decoded.kind.plans:
-            case [[item]] if len(item.calls) == 1 and not (item.kind or item.calls[0].where):
+            case [[item]] if len(item.calls) == 1 and item.is_once and not item.calls[0].where:
                 call = item.calls[0]
             case _:
                 return None
@@ -43,6 +43,7 @@ class DirectSteps:
             arguments = self._rules.arguments(decoded, call, 0)
             self._rules.note_taken(call, arguments, decoded.event)
             if self._misses < MAX_MISSES:
+                # All that `steps` and `_agrees` read. None separates the arguments from the names.
                 logged = [(id(comparison), value) for comparison, value in decoded.after]
                 key = call, *state.values(), *arguments.items(), None, *decoded.env.items(), *logged
                 if step := self._known.get(key):
@@ -53,10 +54,11 @@ class DirectSteps:
             steps = [x for x in found if x.state is None or _agrees(decoded, state, x.state)]
         except (ModelError, ForeignValue, TooManyOpenValues, UnreadableValue):
             return None
+        # Several steps need several configurations, and an error or violation needs its note.
         after = steps[0].state if len(steps) == 1 else None
         if after is None or machine.find_violation(state, after):
             return None
-        if key:
+        if key:  # only a step that has passed all checks is kept, so a hit repeats none
             self._known[key] = steps[0]
         return steps[0]
 

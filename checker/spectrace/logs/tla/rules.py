@@ -237,6 +237,7 @@ class DefaultRules(TlaRules):
         if (name, has_node) not in self._variables:
             whole = self._variables[name, has_node] = compare(name)
             whole.expr = whole.expr._replace(evaluate=lambda state, *_: state[name])  # faster
+            whole.variable = name
             whole.otherwise = compare(f"{name}[{NODE}]") if has_node else None
         return self._variables[name, has_node]
 

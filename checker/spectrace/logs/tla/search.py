@@ -34,7 +34,15 @@ from spectrace.logs.events.expressions import MISSING, Fields
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.tla.direct import DirectSteps
 from spectrace.logs.tla.rules import NODE
-from spectrace.logs.validation.configs import Attempt, Config, EventProgress, RejectionNote
+from spectrace.logs.validation.configs import (
+    Attempt,
+    BrokenProperty,
+    Config,
+    Difference,
+    EventProgress,
+    RejectionNote,
+    TriedCall,
+)
 from spectrace.logs.validation.plan_runner import TooManyInstances
 from spectrace.logs.validation.plans import ActionCall
 from spectrace.logs.validation.reasons import Reasons
@@ -61,9 +69,8 @@ class TlaSearch(LogSearch):
         self.applied: dict[str, Fields] = {}
         self.error = ""  # the first evaluation error
 
-    def _take_directly(self, config: Config, decoded: DecodedEvent) -> list[Config] | None:
-        if self.thorough or self.start_violates or self.notes is not None or config.waiting:
-            return None
+    def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
+        # `DirectSteps` compares no state before the step, sets none, and records no restart.
         if decoded.before or decoded.kind.is_initial or self.rules.unlogged:
             return None
         expected = partial(self.list_expected, config.state, decoded, decoded.after)
@@ -74,9 +81,8 @@ class TlaSearch(LogSearch):
             comparison.seen += 1
         counts = self.statistics.actions
         counts[step.action.name] = counts.get(step.action.name, 0) + 1
-        if self.reorders:
-            self.failures.note_success((), self.position)
-        return [Config(step.state, None, config.used, covered=config.covered | step.covered)]
+        covered = config.covered | step.covered
+        return Config(step.state, in_flight=None, used=config.used, covered=covered)
 
     def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
         try:
@@ -108,6 +114,7 @@ class TlaSearch(LogSearch):
                 return iter(())  # like any condition on a missing field, it is false
             self.rules.require_names(decoded.event, names, decoded.env)
             selection["where"] = call.where, {name: decoded.env[name] for name in names}
+        # Only after the last step must the state have the logged values, so only it is narrowed.
         if decoded.after and call in decoded.kind.last_calls:
             selection["expected"] = self.list_expected(progress.state, decoded, decoded.after)
         try:
@@ -115,7 +122,7 @@ class TlaSearch(LogSearch):
         except TooManyOpenValues as error:
             hint = f"log it as `{error.name}`, or give it in the binding"
             raise TooManyInstances(f"{decoded.event.place}: {error}", hint) from None
-        return self._take(attempt.config, progress, call, steps, (args, selection))
+        return self._take(attempt.config, progress, call, steps, TriedCall(args, selection))
 
     def list_expected(
         self, state: State, decoded: DecodedEvent, wanted: list[tuple[StateComparison, Value]]
@@ -123,9 +130,10 @@ class TlaSearch(LogSearch):
         """Logged values that can resolve a wide choice, such as `x' \\in Nat`."""
         expected = []
         for comparison, want in wanted:
-            if comparison.want and want is not MISSING and not comparison.reads_next:
+            is_logged_value = comparison.want and want is not MISSING
+            if is_logged_value and not comparison.reads_next:
                 if comparison.otherwise and state:
-                    function = state[comparison.text]
+                    function = state[comparison.variable]
                     want = self.machine.as_whole_or_entry(function, decoded.env[NODE], want)
                 expected.append((comparison.expr, decoded.env, want))
         return expected
@@ -137,7 +145,7 @@ class TlaSearch(LogSearch):
             self.error = self.error or self.statistics.cut
 
     def _note_order_sensitivity(self) -> None:
-        """All orders are tried anyway."""
+        """All orders are tried anyway, since all events of a TLA+ module conflict."""
 
 
 def find_meant(comparison: StateComparison, want: Pattern, value: Value) -> StateComparison | None:
@@ -188,14 +196,14 @@ class TlaReasons(Reasons):
     def _explain(self, n: RejectionNote) -> Iterator[str]:
         explain_false = self.presenter.explain_false
         match n.kind, n.what:
-            case "blocked", (args, selection) if n.call and n.state:
+            case "blocked", TriedCall(args, selection) if n.call and n.state:
                 yield from self.presenter.explain_disabled(
                     n.state, n.call.action, args, **selection
                 )
-            case "property", (Violation(prop, None), before) if n.state:
-                is_step = prop.kind == "step"
-                yield from explain_false(prop, before if is_step else n.state, n.state)
-            case "before" | "after", (StateComparison(want=None) as condition, _, _) if n.state:
+            case "property", BrokenProperty(Violation(prop, None), before) if n.state:
+                state = before if prop.kind == "step" and before is not None else n.state
+                yield from explain_false(prop, state, n.state)
+            case "before" | "after", Difference(StateComparison(want=None) as condition) if n.state:
                 state = n.config.state if condition.reads_next else n.state
                 yield from explain_false(condition.expr, state, n.state, self._env)
 
@@ -214,7 +222,7 @@ class TlaReasons(Reasons):
                 )
                 has_parts = isinstance(value, Function | tuple | frozenset)
                 if find_meant(comparison, want, got) is entry or (has_parts and not is_whole):
-                    return replace(n, what=(entry, want, value))
+                    return replace(n, what=Difference(entry, want, value))
         return n
 
     def _record_difference(self, n: RejectionNote) -> dict[str, Any] | None:

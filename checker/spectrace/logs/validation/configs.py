@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from dataclasses import field
 from functools import cached_property
-from typing import Any
+from typing import Any, NamedTuple
 
-from spectrace.core.interface.machine import State, Value
+from spectrace.core.interface.machine import ModelError, State, Value, Violation
 from spectrace.core.interface.runtime import dataclass
 from spectrace.logs.validation.footprints import Footprint
 from spectrace.logs.validation.plans import ActionCall
-from spectrace.logs.validation.rules import DecodedEvent
+from spectrace.logs.validation.rules import DecodedEvent, StateComparison
 
 
 @dataclass(eq=False, slots=True)
@@ -50,6 +50,12 @@ class KilledProcess:
         """The process of a restart, killed in a configuration."""
         node = restart.event.node
         return KilledProcess(node, config.state, config.in_flight, config.used, restart, **fields)
+
+    @staticmethod
+    def without_states(restart: DecodedEvent, sent: tuple[Value, ...] | None) -> KilledProcess:
+        """A record that the last step was taken, which keeps few configurations apart."""
+        node = restart.event.node
+        return KilledProcess(node, state={}, in_flight=None, used=(), restart=restart, sent=sent)
 
     @cached_property
     def key(self) -> Any:
@@ -98,6 +104,35 @@ class EventProgress:
     covered: int = 0  # as in `Config`
 
 
+class Difference(NamedTuple):
+    """The details of a note "before" or "after"."""
+
+    comparison: StateComparison
+    want: Value  # MISSING: the log says that it did not change
+    got: Value  # or the `ModelError` that its evaluation raised
+
+
+class TriedCall(NamedTuple):
+    """The details of a note "blocked"."""
+
+    arguments: dict[str, Value]
+    selection: Any = None  # what else selected the steps: a message, or keywords of `steps`
+
+
+class FaultyCall(NamedTuple):
+    """The details of a note "fault"."""
+
+    arguments: dict[str, Value]
+    error: ModelError
+
+
+class BrokenProperty(NamedTuple):
+    """The details of a note "property"."""
+
+    violation: Violation
+    before: State | None  # None in an initial state
+
+
 @dataclass
 class RejectionNote:
     """Why a step does not explain an event. Only kept for a diagnosis."""
@@ -105,7 +140,7 @@ class RejectionNote:
     # before, blocked, fault, after, sent, twice, property, received, astray, early, late, foreign
     kind: str
     config: Config
-    what: Any = None  # details, which depend on the kind: see `Reasons`
+    what: Any = None  # details, which depend on the kind: see above, and spec/delivery.py
     state: State | None = None  # after the step, or where it was tried
     call: ActionCall | None = None
 

@@ -41,13 +41,14 @@ class EventFailures:
     def note_failure(
         self, decoded: DecodedEvent, configs: list[Config], position: int, due: bool
     ) -> None:
-        if decoded.event.seq < self.first_open:
+        if decoded.event.seq < self.first_open:  # another order has explained it
             return
         waiting = configs[0].waiting
         is_first = not waiting or waiting[0].decoded.event.seq > decoded.event.seq
         known = self.by_position.get(decoded.event.seq)
         due = due or (known is not None and known.due)
-        if known is None or (is_first and not known.is_first):
+        is_clearer = known is not None and is_first and not known.is_first
+        if known is None or is_clearer:
             self.by_position[decoded.event.seq] = EventFailure(
                 decoded, configs, position, is_first, due
             )

@@ -65,6 +65,11 @@ class Footprints:
 
     WHOLE_STATE = frozenset([Access(("state",), ANY, Mode.WRITE)])
 
+    @property
+    def all_conflict(self) -> bool:
+        """Is there no analysis of the spec?"""
+        return type(self) is Footprints
+
     def of_event(self, decoded: DecodedEvent) -> Footprint:
         return self.WHOLE_STATE
 

@@ -33,6 +33,7 @@ from spectrace.logs.validation.footprints import (
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 
 Chains = dict[Any, list[LogEvent]]  # the events of each node, which cannot overtake one another
+# Every event has this access. It is also the key under which all cells of a variable are listed.
 EVERYTHING = Access(("everything",), ANY, Mode.WRITE)
 VISIBLE = Access(("properties",), ANY, Mode.WRITE)  # the event changes what a property reads
 
@@ -100,7 +101,7 @@ class Lookahead:
             self.receipts[message_id] += 1
 
     def _add(self, e: LogEvent, footprint: Footprint) -> None:
-        light = replace(e, lines=[], data={})
+        light = replace(e, lines=[], data={})  # `may_wait` reads neither
         chain = (e.source,) if e.node is None else e.node
         for access in (*footprint, EVERYTHING):
             by_key = self.index[access.target, access.mode]
@@ -139,6 +140,8 @@ class Lookahead:
             for key in (ANY, EVERYTHING if access.key is ANY else access.key):
                 for chain in by_key.get(key, {}).values():
                     # If one event of a chain cannot overtake e, the later ones cannot either.
+                    # `may_wait` may not see that. Bisection still never ends before the first such
+                    # event, and a horizon that is too late only keeps more orders.
                     start = bisect_right(chain, e.seq, key=lambda f: f.seq)
                     end = bisect_left(
                         chain, True, start, key=lambda f: not self.order.may_wait(e, f)

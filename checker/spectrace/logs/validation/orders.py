@@ -65,7 +65,10 @@ class Orders:
     def _happen(
         self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool
     ) -> list[Config]:
-        """The configurations after an event, in which the `rest` waits."""
+        """The configurations after an event, in which the `rest` waits.
+
+        `due`: no later event could help it. That only affects which failure is reported.
+        """
         before = [c if c.waiting is rest else replace(c, waiting=rest) for c in configs]
         after = self.steps.happen(before, event.decoded)
         if after:
@@ -76,7 +79,11 @@ class Orders:
 
 
 class GreedyOrder(Orders):
-    """All configurations have the same waiting events."""
+    """All configurations have the same waiting events.
+
+    It may give up at any point: only its success is a verdict, as every order that it follows is
+    one that the log allows.
+    """
 
     def __init__(self, steps: EventStepper) -> None:
         super().__init__(steps)
@@ -84,20 +91,20 @@ class GreedyOrder(Orders):
 
     def advance(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
         waiting = frontier[0].waiting
-        if frontier[-1].waiting != waiting:  # the complete search has left several orders
+        # The complete search may have left several orders. It lists them one after the other.
+        if frontier[-1].waiting != waiting:
             frontier = [c for c in frontier if c.waiting == waiting]
         if waiting:
             first = waiting[0].decoded.event
-            if (
-                decoded.event.time > first.deadline
-                or len(waiting) >= MAX_WAITING
-                or decoded.event.seq - first.seq > MAX_GREEDY_WAIT
-            ):
+            is_overdue = decoded.event.time > first.deadline
+            overtakers = decoded.event.seq - first.seq
+            is_at_limit = len(waiting) >= MAX_WAITING or overtakers > MAX_GREEDY_WAIT
+            if is_overdue or is_at_limit:
                 self.steps.failures.note_due(waiting[0].decoded)
                 return []
         event = self._pending(decoded, waiting)
         if not event.predecessors:
-            if after := self._happen(frontier, event, waiting, False):
+            if after := self._happen(frontier, event, waiting, due=False):
                 return self._resume(after)
             if not self.may_be_helped(decoded):
                 self.steps.failures.note_due(decoded)
@@ -118,7 +125,7 @@ class GreedyOrder(Orders):
         """Lets waiting events happen for as long as one can."""
         while waiting := configs[0].waiting:
             for i in _ready(waiting):
-                if after := self._happen(configs, waiting[i], _without(waiting, i), False):
+                if after := self._happen(configs, waiting[i], _without(waiting, i), due=False):
                     configs = after
                     break
             else:
@@ -172,7 +179,7 @@ class AllOrders(Orders):
         By the invariant, other groups stand for them. If all events conflict, `_due` would keep
         them for as long as each event is concurrent with a later one.
         """
-        if self.lookahead is None or type(self.lookahead.footprints) is not Footprints:
+        if self.lookahead is None or not self.lookahead.footprints.all_conflict:
             return groups
         overdue = {waiting: {w for w in waiting if w.horizon <= position} for waiting in groups}
         kept = {
@@ -211,7 +218,8 @@ class AllOrders(Orders):
     def _due(self, waiting: Waiting) -> set[int]:
         """The waiting events that no later event can help, directly or through other waiting ones.
 
-        They can happen before all later events.
+        They can happen before all later events. So if there are any, no configuration needs to
+        keep waiting as it is, and only these have to be tried next.
         """
         assert self.current
         if self.lookahead is None:
@@ -236,6 +244,8 @@ class AllOrders(Orders):
     def _close(self, reached: Groups) -> Groups:
         """The configurations that may keep waiting, after any number of the waiting events."""
         kept: Groups = {}
+        # An event that happens shortens the list by one. So with the longest lists first, each
+        # group is complete when its turn comes.
         while reached:
             longest = max(map(len, reached))
             level = {w: reached.pop(w) for w in list(reached) if len(w) == longest}
@@ -255,6 +265,7 @@ class AllOrders(Orders):
         self, configs: list[Config], event: PendingEvent, rest: Waiting, due: bool
     ) -> list[Config]:
         if self.lookahead and self.lookahead.checked_from:
+            # Properties are checked once an event that starts the checks no longer waits.
             self.steps.checks_properties = self.checked_events > sum(map(self._starts_checks, rest))
         return super()._happen(configs, event, rest, due)
 
@@ -276,6 +287,7 @@ class AllOrders(Orders):
         )
 
     def _fewest(self, groups: Groups) -> Groups:
+        """Groups are dropped only after a cut, which makes a rejection inconclusive."""
         statistics = self.steps.statistics
         limit = max(ORDERS_AFTER_LIMIT, self.steps.rules.binding.states // STATES_PER_ORDER)
         if len(groups) > limit and not statistics.cut:

@@ -16,10 +16,14 @@ from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.values import ForeignValue
 from spectrace.logs.validation.configs import (
     Attempt,
+    BrokenProperty,
     Config,
+    Difference,
     EventProgress,
+    FaultyCall,
     RejectionNote,
     SearchStatistics,
+    TriedCall,
 )
 from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.plans import ActionCall, PlanItem
@@ -111,12 +115,12 @@ class PlanRunner:
                     got = evaluate(state, None, env)
                 expected = evaluate(config.state, config.state, env) if want is MISSING else want
             except ModelError as error:
-                self._note(when, config, (comparison, want, error), state)
+                self._note(when, config, Difference(comparison, want, error), state)
                 if error.is_limit:
                     self._note_error(error)
                 return False
             if not (expected == got or self._agrees_otherwise(comparison, want, state, decoded)):
-                self._note(when, config, (comparison, want, got), state)
+                self._note(when, config, Difference(comparison, want, got), state)
                 return False
             comparison.seen += 1
         return True
@@ -140,8 +144,9 @@ class PlanRunner:
     ) -> Iterator[EventProgress]:
         """All runs of a plan from its item `at` on."""
         if at == len(plan):
-            is_left = attempt.received is not None and not progress.taken
-            if not (is_left and any(call.action.kind == "handler" for call in calls_in([plan]))):
+            # A plan with a handler has to receive the message of the event. Others may ignore it.
+            is_unreceived = attempt.received is not None and not progress.taken
+            if not (is_unreceived and _has_handler(plan)):
                 yield progress
             return
         item = plan[at]
@@ -166,6 +171,7 @@ class PlanRunner:
             runs = [after for run in runs for after in self._run_round(attempt, run, item, i)]
             if len(runs) > 1:
                 runs = list({self._identify(attempt, run): run for run in runs}.values())
+                # If all have sent too much, all will fail. A few go on to leave their notes.
                 runs = self._without_unreported(attempt, runs) or runs[:MAX_KEPT]
             if not runs:
                 break
@@ -174,7 +180,11 @@ class PlanRunner:
     def _repeat(
         self, attempt: Attempt, progress: EventProgress, item: PlanItem
     ) -> Iterator[EventProgress]:
-        """The runs of one or more rounds of `A*`, until a round brings nothing new."""
+        """The runs of one or more rounds of `A*`, until a round brings nothing new.
+
+        If no argument depends on the number of the round, a run that was seen before has the same
+        continuations as it had then.
+        """
         rounds_differ = any(call.indexed for call in item.calls)
         seen = {self._identify(attempt, progress)}
         runs = [progress]
@@ -193,7 +203,10 @@ class PlanRunner:
         self.statistics.cut = f"more than {limit} rounds of `*` (`repeat` in the binding)"
 
     def _identify(self, attempt: Attempt, run: EventProgress) -> Hashable:
-        """A key that is equal for partial runs of an event that continue alike."""
+        """A key that is equal for partial runs of an event that continue alike.
+
+        Only one of these is kept. They may differ in `covered`, which no verdict depends on.
+        """
         return self.machine.key(run.state)
 
     # ── single steps ──
@@ -218,7 +231,7 @@ class PlanRunner:
 
     def _read_arguments(self, decoded: DecodedEvent, call: ActionCall, i: int) -> dict[str, Value]:
         known = decoded.args.setdefault(call, [])
-        if not call.indexed:
+        if not call.indexed:  # then all rounds have the same arguments
             i = 0
         while len(known) <= i:
             known.append(self.rules.arguments(decoded, call, len(known)))
@@ -228,7 +241,7 @@ class PlanRunner:
         self, attempt: Attempt, progress: EventProgress, call: ActionCall, args: dict[str, Value]
     ) -> Iterator[EventProgress]:
         steps = self.machine.steps(progress.state, call.action, args)
-        return self._take(attempt.config, progress, call, steps, (args, None))
+        return self._take(attempt.config, progress, call, steps, TriedCall(args))
 
     def _take(
         self,
@@ -236,16 +249,17 @@ class PlanRunner:
         run: EventProgress,
         call: ActionCall,
         steps: Iterator[Step],
-        given: tuple[Any, Any],
+        tried: TriedCall,
     ) -> Iterator[EventProgress]:
-        """The runs with one of the steps. `given`: its arguments, and what else selected them."""
+        """The runs with one of the steps. `tried` is only for the notes."""
         is_blocked = True
         try:
             for step in steps:
                 is_blocked = False
                 if step.state is None:
                     assert step.error
-                    self._note("fault", config, (given[0], step.error), run.state, call)
+                    fault = FaultyCall(tried.arguments, step.error)
+                    self._note("fault", config, fault, run.state, call)
                     self._note_order_sensitivity()
                     self._note_error(step.error)
                 elif not self._violates(config, run.state, step.state, call):
@@ -256,7 +270,7 @@ class PlanRunner:
             hint = f"give it: `args = {{ {error.name} = … }}`"
             raise TooManyInstances(f"{self.binding.file}: {error}", hint) from None
         if is_blocked:
-            self._note("blocked", config, given, run.state, call)
+            self._note("blocked", config, tried, run.state, call)
 
     def _extend(self, run: EventProgress, step: Step, after: State) -> EventProgress:
         return EventProgress(after, covered=run.covered | step.covered)
@@ -267,7 +281,7 @@ class PlanRunner:
         violation = self.machine.find_violation(before, after) if self.checks_properties else None
         if violation:
             self._note_order_sensitivity()
-            self._note("property", config, (violation, before), after, call)
+            self._note("property", config, BrokenProperty(violation, before), after, call)
             if violation.error:
                 self._note_error(violation.error)
         return violation is not None
@@ -277,6 +291,10 @@ class PlanRunner:
             self.statistics.cut = error.describe()
 
     def _note_order_sensitivity(self) -> None:
+        """Footprints may leave out what has refused this step, so another order might allow it.
+
+        A rejection then has to be confirmed with exact footprints.
+        """
         if self.first_order_sensitive is None:
             self.first_order_sensitive = self.position
 
@@ -298,5 +316,12 @@ class PlanRunner:
     def _without_unreported(
         self, attempt: Attempt, runs: list[EventProgress]
     ) -> list[EventProgress]:
-        """Drops the runs that sent more messages than the log reports."""
+        """Drops the runs that sent more messages than the log reports.
+
+        Later steps can only add to what a run has sent, so no continuation of these would match.
+        """
         return runs
+
+
+def _has_handler(plan: list[PlanItem]) -> bool:
+    return any(call.action.kind == "handler" for call in calls_in([plan]))

@@ -52,6 +52,10 @@ class PlanItem:
     kind: str = ""
     count: Getter | None = None
 
+    @property
+    def is_once(self) -> bool:
+        return not self.kind
+
 
 class PlanParser:
     """Parses plans."""

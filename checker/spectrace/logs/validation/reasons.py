@@ -89,7 +89,7 @@ class Reasons(ABC):
             case "after" | "before":
                 yield self._describe_difference(n)
             case "fault" if n.call:
-                yield f"{self._label(n.call, n.what[0])}: {n.what[1].describe()}"
+                yield f"{self._label(n.call, n.what.arguments)}: {n.what.error.describe()}"
             case "property":
                 yield self._describe_violation(n)
             case "early":
@@ -116,7 +116,7 @@ class Reasons(ABC):
         return self._contrast(comparison, n)
 
     def _contrast(self, comparison: StateComparison, n: RejectionNote) -> str:
-        log, spec = (self.value(x, comparison.expr.type) for x in n.what[1:])
+        log, spec = (self.value(x, comparison.expr.type) for x in (n.what.want, n.what.got))
         return (
             f"{n.kind} the step `{comparison.text}` is {spec} in the spec, "
             f"but {log} in the log (`{comparison.field}`)"

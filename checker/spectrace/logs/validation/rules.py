@@ -45,6 +45,7 @@ class StateComparison:
     read: FieldReader | None = None  # converts the field to a value of the spec
     reads_next: bool = False  # it has primes, which stand for the state after the event
     otherwise: StateComparison | None = None  # what the field may stand for instead
+    variable: str = ""  # with `otherwise`: the variable that `expr` reads
     seen: int = 0  # how often it was compared
 
 

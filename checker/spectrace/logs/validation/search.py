@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterator
 from functools import partial
 from operator import le
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.core.interface.machine import State, Tracker
 from spectrace.core.interface.runtime import replace
@@ -42,7 +42,14 @@ from spectrace.logs.validation.rules import (
 from spectrace.logs.validation.survey import FieldSurvey
 
 SilentPlans = list[tuple[int, list[PlanItem]]]  # the number of a [[silent]] rule, and its steps
-Counts = tuple[int, ...]
+Counts = tuple[int, ...]  # a number of steps for each [[silent]] rule
+
+
+class HiddenRun(NamedTuple):
+    """A configuration between two events."""
+
+    config: Config
+    runs: Counts  # the silent steps since the last event
 
 
 class LogSearch(PlanRunner):
@@ -58,9 +65,8 @@ class LogSearch(PlanRunner):
         limit = self.binding.states
         cut = partial(self._cut, f"more than {limit:,} states explain a prefix")
         self.tracker = Tracker(self._key, limit, cut, _uses_at_most)
-        # Its candidates also count the steps of each [[silent]] since the last event.
         cut = partial(self._cut, f"silent steps lead to more than {limit:,} states")
-        self._hidden_tracker = Tracker(lambda pair: self._key(pair[0]), limit, cut, _runs_at_most)
+        self._hidden_tracker = Tracker(lambda run: self._key(run.config), limit, cut, _runs_at_most)
         self.reorders = order.reorders
         self.replay_end = -1  # a diagnosis replays the events up to here, in other orders
         self.replay_left: set[int] = set()  # the positions of those that it has not read yet
@@ -71,6 +77,7 @@ class LogSearch(PlanRunner):
         self.survey: FieldSurvey | None = None  # is told of each event
         self.greedy_order = GreedyOrder(self)
         self.all_orders: AllOrders | None = None
+        # Times alone tell when an event can wait no longer, so this needs no `Lookahead`.
         if thorough and order.kind == "time" and not rules.binding.order.lazy:
             self.all_orders = AllOrders(self, None, lambda _: False)
 
@@ -87,7 +94,8 @@ class LogSearch(PlanRunner):
             event = decoded.event
             if not growing or last is None:
                 return False
-            if last.seq - event.seq >= MAX_WAITING or last.time > event.deadline:
+            is_overdue = last.seq - event.seq >= MAX_WAITING or last.time > event.deadline
+            if is_overdue:
                 return False
             return event.seq in unexplained and self.greedy_order.may_be_helped(decoded)
 
@@ -112,16 +120,34 @@ class LogSearch(PlanRunner):
         self.refuted = decoded is None
         if decoded is None:
             return []
-        if len(frontier) == 1 and (after := self._take_directly(frontier[0], decoded)):
-            return after
+        if self._is_ordinary(frontier) and (after := self._take_directly(frontier[0], decoded)):
+            if self.reorders:
+                self.failures.note_success(waiting=(), position=self.position)
+            return [after]
         if not self.reorders:
             return self.happen(frontier, decoded)
         if self.all_orders is None or self.is_past_lookahead():
             return self.greedy_order.advance(frontier, decoded)
         return self.all_orders.advance(frontier, decoded)
 
-    def _take_directly(self, config: Config, decoded: DecodedEvent) -> list[Config] | None:
-        """The configuration after an ordinary event; None if the general search has to decide."""
+    def _is_ordinary(self, frontier: list[Config]) -> bool:
+        """Would the general search first run the event in one configuration, and stop at a match?
+
+        Only then can `_take_directly` stand for it.
+        """
+        return (
+            len(frontier) == 1
+            and not self.thorough  # it also keeps what hidden steps and other orders lead to
+            and not self.start_violates  # `happen` has to check the state before the event
+            and self.notes is None  # a diagnosis needs a note from each step that does not match
+            and not frontier[0].waiting  # these may have to precede the event, or can follow it
+        )
+
+    def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
+        """The only configuration that `explain` would give; None if it has to decide.
+
+        It never rejects, so leaving out a case costs only time.
+        """
         return None
 
     def decode(self, frontier: list[Config], e: LogEvent, kind: EventRule) -> DecodedEvent | None:
@@ -165,6 +191,8 @@ class LogSearch(PlanRunner):
         if is_wrong_start and all(self._violates(c, None, c.state) for c in configs):
             return []
 
+        # A thorough search has only one start. The cheap one may skip the later ones, since its
+        # failure is not final where hidden steps are possible.
         for start in self._starts(configs, decoded):
             if successors := self.tracker.advance(start, lambda c: self.explain(c, decoded)):
                 return successors
@@ -186,6 +214,7 @@ class LogSearch(PlanRunner):
         return tuple(k for k in config.killed if k.sent or k.restart.event.seq != decoded.event.seq)
 
     def _key(self, config: Config) -> Hashable:
+        """All that decides which logs can follow, except the budgets: see `_uses_at_most`."""
         killed = tuple(process.key for process in config.killed)
         return self.machine.key(config.state), config.in_flight, config.waiting, killed
 
@@ -205,10 +234,10 @@ class LogSearch(PlanRunner):
         rules = [(i, rule) for i, rule in enumerate(self.rules.silent_rules) if rule.when(data)]
         if not self.thorough and any(rule.own_plan is not rule.plan for _, rule in rules):
             own_plans = [(i, rule.own_plan) for i, rule in rules]
-            yield self.after_hidden_steps(configs, decoded, own_plans, [])
+            yield self.after_hidden_steps(configs, decoded, own_plans, restarts=[])
         plans = [(i, rule.plan) for i, rule in rules]
         if not self.thorough and plans:
-            yield self.after_hidden_steps(configs, decoded, plans, [])
+            yield self.after_hidden_steps(configs, decoded, plans, restarts=[])
         if self.thorough or self.rules.unlogged:
             restarts = self._restarts(configs, decoded)
             start = self.after_hidden_steps(configs, decoded, plans, restarts)
@@ -232,14 +261,14 @@ class LogSearch(PlanRunner):
         checks_properties = self.checks_properties
         self.checks_properties |= self.checks_hidden_steps
         reached = self._hidden_tracker.close(
-            [(config, (0,) * len(config.used)) for config in configs],
-            lambda pair: self._hidden_steps(*pair, decoded, plans, restarts),
+            [HiddenRun(config, runs=(0,) * len(config.used)) for config in configs],
+            lambda run: self._hidden_steps(run.config, run.runs, decoded, plans, restarts),
         )
         self.checks_properties = checks_properties
         if notes is not None:  # of such steps, a diagnosis only needs the violations
             notes += [note for note in self.notes or () if note.kind == "property"]
         self.notes = notes
-        return self.tracker.distinct([config for config, _ in reached])
+        return self.tracker.distinct([run.config for run in reached])
 
     def _hidden_steps(
         self,
@@ -248,19 +277,19 @@ class LogSearch(PlanRunner):
         decoded: DecodedEvent,
         plans: SilentPlans,
         restarts: list[DecodedEvent],
-    ) -> Iterator[tuple[Config, Counts]]:
+    ) -> Iterator[HiddenRun]:
         for i, plan in plans:
             limits = self.rules.silent_rules[i].silent
             if config.used[i] >= limits.limit or runs[i] >= limits.run:
                 continue
             for progress in self._run_hidden(config, plan, decoded):
-                if progress.state is not config.state:
+                if progress.state is not config.state:  # otherwise it only uses up its budget
                     after = self._after_hidden_step(config, progress)
                     after.used = _plus_one(config.used, i)
-                    yield after, _plus_one(runs, i)
+                    yield HiddenRun(after, _plus_one(runs, i))
         for restart in restarts:
-            if last_step_before(config, restart) is None:
-                yield from ((d, runs) for d in self._last_steps(config, restart))
+            if last_step_before(config, restart) is None:  # a process has at most one
+                yield from (HiddenRun(d, runs) for d in self._last_steps(config, restart))
 
     def _after_hidden_step(self, config: Config, progress: EventProgress) -> Config:
         return replace(config, state=progress.state, covered=config.covered | progress.covered)
@@ -276,13 +305,15 @@ class LogSearch(PlanRunner):
         self, config: Config, restart: DecodedEvent, progress: EventProgress
     ) -> Config:
         after = self._after_hidden_step(config, progress)
-        after.killed += (KilledProcess(restart.event.node, {}, None, (), restart),)
+        after.killed += (KilledProcess.without_states(restart, sent=None),)
         return after
 
     def _restarts(self, configs: list[Config], decoded: DecodedEvent) -> list[DecodedEvent]:
         """The restarts whose last steps must be tried before an event.
 
-        Those of other processes can be postponed unless the event may depend on one.
+        Those of other processes can be postponed unless the event may depend on one: such a step
+        then leads to the same state after the event, and is tried again before the next one.
+        Properties could tell the two orders apart, so with `checked_from` nothing is postponed.
         """
         own = [decoded] if self.rules.is_restart(decoded.event) else []
         if self.lookahead is None or not self.lookahead.restarts:
@@ -298,7 +329,8 @@ class LogSearch(PlanRunner):
         matters = self._lacks_message(configs, decoded) or any(
             depends_on(footprint, restart.footprint) for restart in others
         )
-        if matters or self.lookahead.checked_from is not None:
+        orders_properties = self.lookahead.checked_from is not None
+        if matters or orders_properties:
             return own + [restart.decoded for restart in others]
         return own
 
@@ -319,18 +351,22 @@ class LogSearch(PlanRunner):
         except TooManyInstances as error:
             if not self.thorough:
                 raise
+            # With a cut, a failure of this search is inconclusive.
             self.statistics.cut = error.text
 
 
 def _uses_at_most(a: Config, b: Config) -> bool:
-    """Of two configurations that differ only in the budgets used, is the second needless?"""
+    """Of two configurations that differ only in the budgets used, is the second needless?
+
+    Budgets only forbid steps, so one that has used no more of any can do all that the other can.
+    """
     if a.consumed and not Counter(a.consumed) <= Counter(b.consumed):
         return False
     return all(map(le, a.used, b.used))
 
 
-def _runs_at_most(a: tuple[Config, Counts], b: tuple[Config, Counts]) -> bool:
-    return _uses_at_most(a[0], b[0]) and all(map(le, a[1], b[1]))
+def _runs_at_most(a: HiddenRun, b: HiddenRun) -> bool:
+    return _uses_at_most(a.config, b.config) and all(map(le, a.runs, b.runs))
 
 
 def _plus_one(counts: Counts, i: int) -> Counts:
