@@ -16,7 +16,7 @@ from spectrace.core.interface.reports import (
     Unchecked,
     list_omitted_properties,
 )
-from spectrace.core.interface.spec import Const, Instance, find_disabled_actions
+from spectrace.core.interface.spec import Instance, find_disabled_actions, ir
 
 if TYPE_CHECKING:
     from spectrace.proofs.audit import ProofAudit
@@ -71,7 +71,7 @@ def describe_deadlock(reason: str) -> NotChecked:
 
 
 def may_deadlock(instance: Instance) -> bool:
-    return not (isinstance(instance.terminal, Const) and instance.terminal.value is True)
+    return not (isinstance(instance.terminal, ir.Const) and instance.terminal.value is True)
 
 
 def list_audit_gaps(audit: ProofAudit | None) -> Iterator[NotChecked]:

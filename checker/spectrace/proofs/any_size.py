@@ -17,15 +17,14 @@ from itertools import islice, product
 from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.runtime import cap_timeout, perf_counter, seconds_left
 from spectrace.core.interface.spec import (
-    ErrorKind,
-    Infinite,
     Instance,
     InstanceDecl,
-    Int,
     NoInitialValue,
     TypeMismatch,
     bind,
+    ir,
     lower,
+    types,
 )
 from spectrace.proofs.induction import (
     Attempt,
@@ -138,7 +137,7 @@ def search_unencoded(proof: Proof) -> None:
         if {STEP_BOUND, *faulting}.isdisjoint(proof.unencoded):
             return
         report = search_counterexample(proof.instance, proof.settings)
-        if report and report.result.error_kind is not ErrorKind.NETWORK_FULL:
+        if report and report.result.error_kind is not ir.ErrorKind.NETWORK_FULL:
             proof.counterexample = report
 
     if proof.unencoded:
@@ -254,12 +253,12 @@ def _refute_at_small_sizes(
 def _small_instances(instance: Instance) -> Iterator[Instance]:
     """The same model with the same switches at small sizes, the smallest first."""
     model = instance.model
-    numbers = [n for n, d in model.params.items() if isinstance(d.type, Int)]
+    numbers = [n for n, d in model.params.items() if isinstance(d.type, types.Int)]
     choices = [range(1, MAX_SORT_SIZE + 1) for _ in model.sorts]
     choices += [range(MAX_SORT_SIZE) for _ in numbers]
     names = [*model.sorts, *numbers]
     for row in sorted(product(*choices), key=lambda r: (sum(r), max(r, default=0), r)):
         try:
             yield bind(model, instance.name, instance.sizes | dict(zip(names, row, strict=True)))
-        except (BindError, TypeMismatch, Infinite):
+        except (BindError, TypeMismatch, types.Infinite):
             continue

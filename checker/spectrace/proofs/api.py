@@ -49,7 +49,7 @@ from spectrace.core.interface.search import (
     explore_with_widening,
     parse_budget,
 )
-from spectrace.core.interface.spec import Instance, Int, Model, SpecReport
+from spectrace.core.interface.spec import Instance, Model, SpecReport, types
 from spectrace.proofs.options import (
     DEFAULT_DEPTH,
     DEFAULT_K,
@@ -218,7 +218,7 @@ def _bind_instance(options: ProveArguments) -> Instance:
     numbers = [
         name
         for name, param in model.params.items()
-        if isinstance(param.type, Int) and param.default is None
+        if isinstance(param.type, types.Int) and param.default is None
     ]
     missing = [name for name in (*model.sorts, *numbers) if name not in options.sizes]
 

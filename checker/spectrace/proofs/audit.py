@@ -33,11 +33,11 @@ from spectrace.core.interface.search import (
 )
 from spectrace.core.interface.spec import (
     UNLIMITED_CAPACITIES,
-    ErrorKind,
     Instance,
     Model,
     NoInitialValue,
     SpecMachine,
+    ir,
 )
 from spectrace.proofs.encoding_audit import EncodingAudit, EncodingAuditor
 from spectrace.proofs.proof import Proof
@@ -180,7 +180,7 @@ class ClaimSearch(ReferenceSearch):
         # A proof for any size says that it ignores the capacity of the network.
         model = make_audited(instance, claim.deadlock, claim.any_size)
         if claim.any_size:  # its numbers have no limit, but those of the interpreter do
-            limits = (ErrorKind.NETWORK_FULL, ErrorKind.OVERFLOW)
+            limits = (ir.ErrorKind.NETWORK_FULL, ir.ErrorKind.OVERFLOW)
             model = model._replace(excuses=lambda error: error.cause.kind in limits)
         super().__init__(model, meter, claim.max_depth)
         self.instance = instance

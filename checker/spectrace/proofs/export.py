@@ -8,7 +8,7 @@ from functools import partial
 
 from spectrace.core.interface.reports import InterruptedFiles
 from spectrace.core.interface.runtime import perf_counter
-from spectrace.core.interface.spec import ErrorKind, Instance
+from spectrace.core.interface.spec import Instance, ir
 from spectrace.proofs.any_size import ATTEMPTS, prepare
 from spectrace.proofs.api import instance_of, reporting_refusals, settings_of
 from spectrace.proofs.induction import ask_all, encoding_in_time, run_stage
@@ -33,7 +33,7 @@ def build_query_files(request: ProveArguments, seconds: float) -> dict[str, str]
 def _export_instance(instance: Instance, settings: Settings, seconds: float) -> dict[str, str]:
     with encoding_in_time(settings):
         instance, capacities_suffice = with_trial_capacities(instance)
-        ignored = (ErrorKind.OVERFLOW,) if capacities_suffice else ()
+        ignored = (ir.ErrorKind.OVERFLOW,) if capacities_suffice else ()
         induction = Induction(instance, 1, settings.deadlock, ignored)
     actions = p.name_actions(instance.actions)
     proof = Proof(instance, _with_time_limit(settings, seconds), induction.plan, actions, [])

@@ -7,7 +7,7 @@ from operator import attrgetter
 from typing import Any
 
 from spectrace.core.interface.search import Verdict
-from spectrace.core.interface.spec import Bool, Enum, Instance, SpecReport, find_disabled_actions
+from spectrace.core.interface.spec import Instance, SpecReport, find_disabled_actions, types
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.cti import Cti
 from spectrace.proofs.smt.plan import Answered, ProofPlan, Query
@@ -180,4 +180,8 @@ class Proof:
 def find_switches(instance: Instance) -> dict[str, Any]:
     """The values of the bool and enum parameters."""
     params = instance.model.params
-    return {n: instance.sizes[n] for n, d in params.items() if isinstance(d.type, Bool | Enum)}
+    return {
+        n: instance.sizes[n]
+        for n, d in params.items()
+        if isinstance(d.type, types.Bool | types.Enum)
+    }

@@ -20,7 +20,7 @@ from spectrace.core.interface.search import (
     evaluate_property,
     explore_with,
 )
-from spectrace.core.interface.spec import ErrorKind, Instance, SpecReport
+from spectrace.core.interface.spec import Instance, SpecReport, ir
 from spectrace.proofs.proof import Proof, Reachability, Settings
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.cti import Cti, find_property
@@ -44,7 +44,7 @@ def examine_counterexample(proof: Proof) -> None:
     if (
         proof.small_instance
         and counterexample
-        and counterexample.error_kind is ErrorKind.NETWORK_FULL
+        and counterexample.error_kind is ir.ErrorKind.NETWORK_FULL
     ):
         counterexample = None  # proofs for any size ignore full networks
     if counterexample:

@@ -22,10 +22,10 @@ from spectrace.core.interface.reports import (
 from spectrace.core.interface.search import Result, State, Verdict
 from spectrace.core.interface.spec import (
     Bag,
-    Const,
     EvaluationScope,
     Instance,
     SpecReport,
+    ir,
     messages_in_network,
 )
 from spectrace.proofs.proof import Proof, Reachability
@@ -172,7 +172,7 @@ def _format_switches(proof: Proof, verbose: bool) -> str:
     changed = {
         name: value
         for name, value in proof.switches.items()
-        if not (isinstance(default := params[name].default, Const) and default.value == value)
+        if not (isinstance(default := params[name].default, ir.Const) and default.value == value)
     }
     defaults = len(proof.switches) - len(changed)
     if verbose or _fits(line) or not defaults:

@@ -9,9 +9,7 @@ from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.machine import search_breadth_first
 from spectrace.core.interface.spec import (
     Binder,
-    Infinite,
     Instance,
-    Int,
     Model,
     NoInitialValue,
     TypeMismatch,
@@ -19,6 +17,7 @@ from spectrace.core.interface.spec import (
     bind,
     ir,
     render,
+    types,
     used_sizes,
     walk_with_definitions,
 )
@@ -40,7 +39,7 @@ def small_instances(model: Model, given: Instance) -> Iterator[Instance]:
 
     First come the smallest sizes, the second smallest and the third smallest, then those of
     `given`, then other combinations. Raises NoInitialValue, with a hint that names the sizes."""
-    numbers = [name for name, param in model.params.items() if isinstance(param.type, Int)]
+    numbers = [name for name, param in model.params.items() if isinstance(param.type, types.Int)]
     candidates = {name: _candidates(given, name) for name in (*model.sorts, *numbers)}
     tried: list[Sizes] = []
 
@@ -87,7 +86,7 @@ def open_sizes(instance: Instance) -> Sizes:
     return {
         name: value
         for name, value in instance.sizes.items()
-        if name not in params or isinstance(params[name].type, Int)
+        if name not in params or isinstance(params[name].type, types.Int)
     }
 
 
@@ -109,7 +108,7 @@ def _bind_if_valid(model: Model, given: Instance, sizes: Sizes) -> Iterator[Inst
     except NoInitialValue as error:
         name_sizes(error, model, sizes)
         raise
-    except (BindError, TypeMismatch, Infinite):
+    except (BindError, TypeMismatch, types.Infinite):
         return
     yield instance
 
@@ -119,8 +118,8 @@ def _candidates(given: Instance, name: str) -> list[int]:
     model = given.model
     assumptions = [a.expr for a in model.assumes if name in used_sizes(a.expr)]
     limits = {x.value for x in walk_with_definitions(model, *assumptions) if _is_number(x)}  # type: ignore[attr-defined]
-    declared = model.params[name].type if name in model.params else Int(1, MAX_SORT_SIZE)
-    assert isinstance(declared, Int)
+    declared = model.params[name].type if name in model.params else types.Int(1, MAX_SORT_SIZE)
+    assert isinstance(declared, types.Int)
     allowed = None
     if isinstance(declared.lo, int) and isinstance(declared.hi, int):
         allowed = range(declared.lo, declared.hi + 1)
@@ -144,7 +143,7 @@ def _satisfies(given: Instance, name: str, value: int, assumptions: list[ir.Expr
     binder = Binder(given.model, {**given.sizes, name: value})
     try:
         return all(binder.evaluate_constant(expr) for expr in assumptions)
-    except (BindError, TypeMismatch, Infinite):
+    except (BindError, TypeMismatch, types.Infinite):
         return False
 
 

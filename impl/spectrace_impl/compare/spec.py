@@ -21,7 +21,7 @@ from spectrace.core.interface.errors import Error
 from spectrace.core.interface.loading import bind, with_faults
 from spectrace.core.interface.runtime import Limits, perf_counter
 from spectrace.core.interface.search import Result, explore
-from spectrace.core.interface.spec import Instance, Model, card
+from spectrace.core.interface.spec import Instance, Model, types
 from spectrace.experiments.sweeps.kind import format_value
 
 EXPLORE_SECONDS = 30.0  # seconds for one exploration
@@ -180,7 +180,7 @@ def count_identities(instance: Instance, process: str) -> int:
     keyed_type = next(
         (v.type for v in instance.vars.values() if v.process == process and v.keyed), None
     )
-    return card(keyed_type.key) if keyed_type else 1  # type: ignore[attr-defined]
+    return types.card(keyed_type.key) if keyed_type else 1  # type: ignore[attr-defined]
 
 
 def proof_status(model: Model) -> str:

@@ -12,16 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from spectrace.core.interface.diagrams import field_key
-from spectrace.core.interface.spec import (
-    CompiledAction,
-    Display,
-    Instance,
-    Map,
-    MapOf,
-    Rec,
-    Seq,
-    Value,
-)
+from spectrace.core.interface.spec import CompiledAction, Display, Instance, Map, Rec, Value, types
 from spectrace.logs.compiled.clauses import common_prefix_length
 from spectrace_impl.records.clients import Clients
 from spectrace_impl.records.follower import Follower
@@ -312,7 +303,7 @@ class LineChecks:
                 if (
                     type(keep) is int
                     and isinstance(old, tuple)
-                    and isinstance(t, Seq)
+                    and isinstance(t, types.Seq)
                     and 0 <= keep <= common_prefix_length(old, now)
                 ):
                     return now[keep:] == tuple(self.value(t.elem, x, name) for x in add)
@@ -321,9 +312,9 @@ class LineChecks:
     def _variable(self, name: str, encoded: Any, before: dict[str, Value]) -> Value:
         """The value of a variable in a line, which may give only what has changed."""
         t = self.plain_reader.type(name)
-        if isinstance(t, MapOf) and isinstance(encoded, list):
+        if isinstance(t, types.MapOf) and isinstance(encoded, list):
             return self._changed_map(t, encoded, name, before)
-        if not isinstance(t, Seq) or not isinstance(encoded, dict):
+        if not isinstance(t, types.Seq) or not isinstance(encoded, dict):
             return self.value(t, encoded, name)
         old = before.get(name)
         keep = encoded.get("keep")
@@ -339,7 +330,7 @@ class LineChecks:
         return old[:keep] + tuple(self.value(t.elem, x, name) for x in add)
 
     def _changed_map(
-        self, t: MapOf, pairs: list[Any], name: str, before: dict[str, Value]
+        self, t: types.MapOf, pairs: list[Any], name: str, before: dict[str, Value]
     ) -> Value:
         """A map with some keys changed."""
         old = before.get(name)

@@ -12,15 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from copy import copy
 
-from spectrace.core.interface.spec import (
-    EvaluationScope,
-    Instance,
-    Local,
-    Rec,
-    State,
-    evaluate,
-    reads,
-)
+from spectrace.core.interface.spec import EvaluationScope, Instance, Rec, State, evaluate, ir, reads
 from spectrace_impl.local_instance import find_discards
 
 
@@ -38,7 +30,9 @@ class DiscardedMessages:
             if a.receive and a.receive.discard is not None
         }
         discards = find_discards(instance) if discarded & asked else []
-        self.tests = {d.message: d.of(Local(d.record, "m")) for d in discards if d.message in asked}
+        self.tests = {
+            d.message: d.of(ir.Local(d.record, "m")) for d in discards if d.message in asked
+        }
         self.reads = {name: reads(e) for name, e in self.tests.items()}
         self.alive: dict[Rec, None] = {}
 

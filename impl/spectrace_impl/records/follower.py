@@ -28,12 +28,11 @@ from spectrace.core.interface.spec import (
     EvaluationError,
     Instance,
     Map,
-    MapOf,
     Property,
     Rec,
-    Seq,
     State,
     Value,
+    types,
     unwrap_choice,
 )
 from spectrace.logs.compiled.clauses import is_cheap, split_into_clauses
@@ -143,10 +142,10 @@ class Follower:
         self.compiled, values, costly = _compile(Same(instance))
         self.empty = new_root()
         cells = {
-            n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type
+            n: v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
             for n, v in instance.vars.items()
         }
-        self.sequences = frozenset(n for n, t in cells.items() if isinstance(t, Seq))
+        self.sequences = frozenset(n for n, t in cells.items() if isinstance(t, types.Seq))
         self.state: State = self._share_sequences(next(start_states(instance)), self.sequences)
         self.log = MessageLog()
         # messages that a property asks about

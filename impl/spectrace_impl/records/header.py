@@ -13,7 +13,7 @@ import msgspec
 
 from spectrace.core.interface.errors import BindError, UsageError
 from spectrace.core.interface.runtime import Same
-from spectrace.core.interface.spec import Instance, Int, Model, Record, Seq
+from spectrace.core.interface.spec import Instance, Model, types
 from spectrace.logs.files.lines import LogLine
 from spectrace_impl.local_instance import bind_local
 from spectrace_impl.records.checks import RecordedNode
@@ -97,14 +97,16 @@ def clients_of(header: LogLine, reader: JsonDecoder) -> Clients:
         log = own.get(clients.entries.log)
         until = clients.entries.until
         part = clients.entries.part
-        if not isinstance(log, Seq) or (until is not None and not isinstance(own.get(until), Int)):
+        if not isinstance(log, types.Seq) or (
+            until is not None and not isinstance(own.get(until), types.Int)
+        ):
             raise _damage_error(
                 header,
                 "`service` should name a sequence (`log`) and a number (`until`) of "
                 f"{clients.process}",
             )
         if part is not None and not (
-            isinstance(log.elem, Record) and 0 <= part < len(log.elem.fields)
+            isinstance(log.elem, types.Record) and 0 <= part < len(log.elem.fields)
         ):
             raise _damage_error(
                 header,

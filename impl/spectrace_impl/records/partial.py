@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
-from spectrace.core.interface.spec import Assign, ForAll, IfStmt, Instance, LetStmt, Stmt, reads
+from spectrace.core.interface.spec import Instance, ir, reads
 from spectrace.logs.compiled.clauses import reads_messages
 from spectrace_impl.local_instance import IN_FLIGHT
 
@@ -37,20 +37,20 @@ def without_history(instance: Instance) -> tuple[Instance, list[str]]:
     )
 
 
-def _without(body: Iterable[Stmt], unknown: set[str]) -> Iterator[Stmt]:
+def _without(body: Iterable[ir.Stmt], unknown: set[str]) -> Iterator[ir.Stmt]:
     """Drops assignments to `unknown` variables, `let`s that read them, and emptied blocks."""
     for s in body:
         match s:
-            case Assign(var=name) if name in unknown:
+            case ir.Assign(var=name) if name in unknown:
                 continue
-            case LetStmt(value=e) if not unknown.isdisjoint(reads(e)):
+            case ir.LetStmt(value=e) if not unknown.isdisjoint(reads(e)):
                 continue
-            case IfStmt():
+            case ir.IfStmt():
                 then = tuple(_without(s.then, unknown))
                 orelse = tuple(_without(s.orelse, unknown))
                 if then or orelse:
                     yield replace(s, then=then, orelse=orelse)
-            case ForAll():
+            case ir.ForAll():
                 if inner := tuple(_without(s.body, unknown)):
                     yield replace(s, body=inner)
             case _:

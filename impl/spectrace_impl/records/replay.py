@@ -36,7 +36,7 @@ from spectrace.core.interface.spec import (
     Rec,
     State,
     Value,
-    base_name,
+    ir,
     obstacle,
     run,
 )
@@ -415,7 +415,7 @@ class Replay(LineChecks):
     ) -> None:
         """Checks that the step takes the command that the client requested."""
         name = self.clients.param
-        t = next((t for n, t in step.action.params if base_name(n) == name), None)
+        t = next((t for n, t in step.action.params if ir.base_name(n) == name), None)
         value = self.value(t, data["params"][name], name) if t else None
         client, number = data["cause"]
         try:
@@ -468,7 +468,7 @@ class Replay(LineChecks):
         raise LineRejected("behaviour", *reasons)
 
     def _params(self, given: Any, step: CompiledAction) -> tuple[Value, ...]:
-        wanted = [(base_name(n), t) for n, t in step.action.params if n != "self"]
+        wanted = [(ir.base_name(n), t) for n, t in step.action.params if n != "self"]
         if not isinstance(given, dict) or given.keys() != {n for n, _ in wanted}:
             raise LineRejected(
                 "behaviour",
@@ -485,8 +485,10 @@ class Replay(LineChecks):
         def choose(site: int) -> Value:
             at: Any = sites[site]
             pair = next(rest, None)
-            if not isinstance(pair, list) or len(pair) != 2 or pair[0] != base_name(at.name):
-                raise LineRejected("behaviour", f"the choice of `{base_name(at.name)}` is missing")
+            if not isinstance(pair, list) or len(pair) != 2 or pair[0] != ir.base_name(at.name):
+                raise LineRejected(
+                    "behaviour", f"the choice of `{ir.base_name(at.name)}` is missing"
+                )
             return self.value(at.type, pair[1], pair[0])
 
         return choose

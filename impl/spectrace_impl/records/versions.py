@@ -14,7 +14,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import shipped_specs, unpack_source
-from spectrace.core.interface.spec import Bool, Enum, Instance, Model, Value
+from spectrace.core.interface.spec import Instance, Model, Value, types
 
 FORMAT = 2  # the latest version, in which an entry of a log may have several commands
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
@@ -92,7 +92,7 @@ def sizes_to_json(instance: Instance) -> dict[str, Any]:
 
 def sizes_from_json(model: Model, given: dict[str, Any]) -> dict[str, Value]:
     """Reads what `sizes_to_json` gave, without sorts and parameters that the spec does not have."""
-    symbolic = {n for n, p in model.params.items() if isinstance(p.type, Bool | Enum)}
+    symbolic = {n for n, p in model.params.items() if isinstance(p.type, types.Bool | types.Enum)}
     declared = {n: v for n, v in given.items() if n in model.sorts or n in model.params}
     return {
         n: int(v) if isinstance(v, str) and n not in symbolic else v for n, v in declared.items()

@@ -25,10 +25,9 @@ from spectrace.core.interface.spec import (
     Id,
     Map,
     Rec,
-    Sort,
-    Type,
     Value,
     guard_variables,
+    types,
 )
 from spectrace.logs.compiled.start import no_initial_state
 from spectrace_impl.runtime.compiled import BlockedStep, LocalAction, LocalStep, State
@@ -328,10 +327,10 @@ class Core:
                     self.clock,
                 )
 
-    def _candidates(self, t: Type) -> Iterable[Value]:
+    def _candidates(self, t: types.Type) -> Iterable[Value]:
         """Parameter values to try for a huge type: those in the node's state, and a random one."""
         values = [v for x in self.state.values() for v in identities_in(x, t)]
-        if isinstance(t, Sort) and isinstance(t.size, int):
+        if isinstance(t, types.Sort) and isinstance(t.size, int):
             values.append(Id(t.name, self.rng.randrange(t.size)))
         return dict.fromkeys(values)
 
@@ -346,10 +345,10 @@ def differ(old: Value, new: Value) -> bool:
     return (type(old) is tuple and type(new) is tuple and len(old) != len(new)) or bool(old != new)
 
 
-def identities_in(v: Value, t: Type) -> Iterator[Value]:
+def identities_in(v: Value, t: types.Type) -> Iterator[Value]:
     """The identities of a sort that occur in a value."""
     if isinstance(v, Id):
-        if isinstance(t, Sort) and v.sort == t.name:
+        if isinstance(t, types.Sort) and v.sort == t.name:
             yield v
         return
     parts: Iterable[Any] = ()

@@ -12,17 +12,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import MAX_NODES, UsageError
 from spectrace.core.interface.runtime import Same, dataclass
-from spectrace.core.interface.spec import (
-    Id,
-    Instance,
-    Int,
-    Model,
-    Rec,
-    Sort,
-    Value,
-    render,
-    used_sizes,
-)
+from spectrace.core.interface.spec import Id, Instance, Model, Rec, Value, render, types, used_sizes
 from spectrace_impl.local_instance import bind_local
 from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 from spectrace_impl.runtime.protocol import Protocol
@@ -119,7 +109,7 @@ class ClusterPlan:
         for v in sorted(p.spontaneous[action].writes & p.vars.keys()):
             t = p.vars[v]
             written = declared[v].cell
-            if isinstance(t, Int) and isinstance(written, Int) and state[v] == t.hi:
+            if isinstance(t, types.Int) and isinstance(written, types.Int) and state[v] == t.hi:
                 sizes = sorted(used_sizes(written.hi) & self.nodes.instance.sizes.keys())
                 if sizes:
                     return (
@@ -131,9 +121,11 @@ class ClusterPlan:
 
 def size_name_of(ident: Any, model: Model) -> str | None:
     """The sort or parameter that says how many identities there are of this type."""
-    if isinstance(ident, Sort):
+    if isinstance(ident, types.Sort):
         return ident.name
-    used = sorted(used_sizes(ident.hi) & model.params.keys()) if isinstance(ident, Int) else []
+    used = (
+        sorted(used_sizes(ident.hi) & model.params.keys()) if isinstance(ident, types.Int) else []
+    )
     return used[0] if len(used) == 1 else None
 
 

@@ -18,18 +18,7 @@ from typing import Any
 from spectrace.core.interface.commands import validate_sizes
 from spectrace.core.interface.errors import Error, UsageError, suggest_name
 from spectrace.core.interface.files import RUN_FILE, TomlFile, read_toml, run_file
-from spectrace.core.interface.spec import (
-    Action,
-    Bool,
-    Def,
-    Model,
-    Option,
-    Record,
-    Seq,
-    Sort,
-    Type,
-    Value,
-)
+from spectrace.core.interface.spec import Action, Def, Model, Value, types
 from spectrace_impl.runtime.compiled import CompiledProcesses
 from spectrace_impl.runtime.protocol import (
     COMMANDS,
@@ -68,7 +57,7 @@ def protocol_for(model: Model, text: str | None = None) -> Protocol:
     if protocol.service or protocol.operations or decided is None:
         return protocol
     accepts = settings.accepts if settings else None
-    if isinstance(decided.body.type, Seq):
+    if isinstance(decided.body.type, types.Seq):
         action, sort = find_accepting_action(model, decided, accepts)
         sizes = {**protocol.sizes, sort: COMMANDS}
         return replace(
@@ -76,7 +65,7 @@ def protocol_for(model: Model, text: str | None = None) -> Protocol:
             sizes=sizes,
             complete=lambda base, nodes: _with_service(base, nodes, decided, action, sort),
         )
-    if not isinstance(decided.body.type, Bool | Option):
+    if not isinstance(decided.body.type, types.Bool | types.Option):
         raise UsageError(
             f"{model.place(decided)}: `{DECIDED}` is neither a sequence nor a bool nor an option"
         )
@@ -99,8 +88,10 @@ def find_definition(model: Model, name: str) -> Def | None:
 
 def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
     """The action that takes a command, and the sort of commands. Raises UsageError."""
-    assert isinstance(decided.body.type, Seq)
-    entry_sorts = {t.name for t in _field_types(decided.body.type.elem) if isinstance(t, Sort)}
+    assert isinstance(decided.body.type, types.Seq)
+    entry_sorts = {
+        t.name for t in _field_types(decided.body.type.elem) if isinstance(t, types.Sort)
+    }
     candidates = {
         a.name: t.name for a in model.actions if (t := _parameter_sort(a)) and t.name in entry_sorts
     }
@@ -118,35 +109,35 @@ def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple
     return next(iter(candidates.items()))
 
 
-def _parameter_sort(a: Action) -> Sort | None:
+def _parameter_sort(a: Action) -> types.Sort | None:
     """The sort of an action's only parameter; None for handlers and other actions."""
-    types = [t for n, t in a.params if n != "self"]
-    if a.receive is None and len(types) == 1 and isinstance(types[0], Sort):
-        return types[0]
+    others = [t for n, t in a.params if n != "self"]
+    if a.receive is None and len(others) == 1 and isinstance(others[0], types.Sort):
+        return others[0]
     return None
 
 
-def _field_types(t: Type) -> list[Type]:
+def _field_types(t: types.Type) -> list[types.Type]:
     """The field types of a record type, or else the type itself, with options unwrapped."""
-    inner = [f for _, f in t.fields] if isinstance(t, Record) else [t]
-    return [x.elem if isinstance(x, Option) else x for x in inner]
+    inner = [f for _, f in t.fields] if isinstance(t, types.Record) else [t]
+    return [x.elem if isinstance(x, types.Option) else x for x in inner]
 
 
 def _with_service(
     protocol: Protocol, nodes: CompiledProcesses, decided: Def, action: str, sort: str
 ) -> Protocol:
-    assert isinstance(decided.body.type, Seq)
+    assert isinstance(decided.body.type, types.Seq)
     value = nodes.definition(decided, True)
     elem = decided.body.type.elem
     command_index = next(
-        i for i, t in enumerate(_field_types(elem)) if isinstance(t, Sort) and t.name == sort
+        i for i, t in enumerate(_field_types(elem)) if isinstance(t, types.Sort) and t.name == sort
     )
 
     def committed(state: dict[str, Value], after: int) -> list[Value]:
         entries = value(state, None)[after:]
         return (
             [x.values[command_index] for x in entries]
-            if isinstance(elem, Record)
+            if isinstance(elem, types.Record)
             else list(entries)
         )
 

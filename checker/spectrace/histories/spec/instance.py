@@ -15,20 +15,15 @@ from spectrace.core.interface.errors import BindError, UsageError, suggest_name
 from spectrace.core.interface.machine import ConversionError, Converter
 from spectrace.core.interface.spec import (
     UNLIMITED_CAPACITIES,
-    Bool,
     Id,
     Instance,
     InstanceDecl,
-    Int,
     Model,
-    Seq,
-    Sort,
-    Type,
     Value,
-    base_name,
     bind,
+    ir,
     sizes_of,
-    sorts_in,
+    types,
 )
 from spectrace.histories.objects.fields import action_key, possible_actions
 from spectrace.histories.objects.json_values import (
@@ -69,10 +64,10 @@ class _HistoryDecoder(Decoder):
         self._split = split
         self.members: Members = defaultdict(set)
 
-    def list_names(self, t: Type) -> Mapping[str, Value] | None:
-        return None if isinstance(t, Sort) else super().list_names(t)
+    def list_names(self, t: types.Type) -> Mapping[str, Value] | None:
+        return None if isinstance(t, types.Sort) else super().list_names(t)
 
-    def read_identity(self, t: Sort, given: Any) -> Id:
+    def read_identity(self, t: types.Sort, given: Any) -> Id:
         name = identity_name(given)
         index = self._ids[t.name].get(name)
         if index is None:
@@ -80,14 +75,14 @@ class _HistoryDecoder(Decoder):
         self.members[t.name].add(name)
         return Id(t.name, index)
 
-    def of(self, t: Type) -> Converter:
+    def of(self, t: types.Type) -> Converter:
         convert = super().of(t)
         match t:
-            case Bool():  # stores and tables have 1 and 0
+            case types.Bool():  # stores and tables have 1 and 0
                 return lambda x: bool(x) if type(x) is int and x in (0, 1) else convert(x)
-            case Int(0, 1):
+            case types.Int(0, 1):
                 return lambda x: int(x) if isinstance(x, bool) else convert(x)
-            case Seq(Sort(), _):
+            case types.Seq(types.Sort(), _):
                 return partial(self._convert_text, convert)
         return convert
 
@@ -122,7 +117,9 @@ class HistoryInstance:
         self.ids: dict[str, int] = {}
         written = [*(operation.given for operation in operations), *initial]
         self.written_texts = {str(x) for x in written if is_text(x) and x != ""}
-        self.has_sequences = any(isinstance(t, Seq) for a in model.actions for _, t in a.params)
+        self.has_sequences = any(
+            isinstance(t, types.Seq) for a in model.actions for _, t in a.params
+        )
         self._pattern = self._make_splitter()
         self._collect_identities(operations, initial)
         self.instance = self._bind_instance(instance, members)
@@ -133,7 +130,7 @@ class HistoryInstance:
         self, operations: list[ClientOperation], initial: tuple[Any, ...]
     ) -> None:
         """Makes an identity of every value that a parameter or variable may have to hold."""
-        parameters = {base_name(n) for action in self.model.actions for n, _ in action.params}
+        parameters = {ir.base_name(n) for action in self.model.actions for n, _ in action.params}
         argument_names = parameters - {"process", "result"}
         for operation in operations:
             self._collect(operation.given)
@@ -193,7 +190,7 @@ class HistoryInstance:
         unseen = [
             f"<another {var.name}>"
             for var in self.model.vars.values()
-            if var.constant and any(t.name == sort for t in sorts_in(var.type))
+            if var.constant and any(t.name == sort for t in types.sorts_in(var.type))
         ]
         unseen += [f"<{sort}{n + 1}>" for n in range(len(seen) + len(unseen), least)]
         return (*seen, *map(value_text, unseen))

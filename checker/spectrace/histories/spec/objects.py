@@ -12,21 +12,13 @@ from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Action, UnreadableValue
 from spectrace.core.interface.spec import (
-    Assign,
-    Bool,
-    Choose,
-    Int,
-    MapOf,
     Model,
-    Option,
-    Record,
-    Require,
     State,
-    Type,
     Value,
-    card,
     expressions_of,
+    ir,
     statements,
+    types,
     with_free_parameters,
 )
 from spectrace.histories.objects.json_values import (
@@ -92,7 +84,7 @@ class TypedObject(SpecObject):
     def read_call(self, operation: ClientOperation) -> Call:
         action, values = super().read_call(operation)
         if not operation.known and "result" in action.parameters:
-            ways = card(action.types["result"])
+            ways = types.card(action.types["result"])
             if ways > MAX_RESULTS and not self.changes_nothing(action):
                 raise UsageError(
                     f"{operation.at.place}: {too_many_ways(action.origin, 'result', ways)}",
@@ -109,7 +101,7 @@ class TypedObject(SpecObject):
                 self.starting(value)
         return self.decoder.members
 
-    def read_value(self, t: Type, plain: Any) -> Value:
+    def read_value(self, t: types.Type, plain: Any) -> Value:
         return self.decoder.read(t, plain)
 
     def changes_nothing(self, action: Action) -> bool:
@@ -117,10 +109,10 @@ class TypedObject(SpecObject):
 
     def _classify_result(self, action: Action) -> type:
         t = action.types["result"]
-        return bool if isinstance(t, Bool) else int if isinstance(t, Int) else object
+        return bool if isinstance(t, types.Bool) else int if isinstance(t, types.Int) else object
 
-    def _is_structure(self, t: Type, x: Any) -> bool:
-        if not isinstance(t.elem if isinstance(t, Option) else t, Record | MapOf):
+    def _is_structure(self, t: types.Type, x: Any) -> bool:
+        if not isinstance(t.elem if isinstance(t, types.Option) else t, types.Record | types.MapOf):
             return False
         try:
             self.decoder.read(t, x)
@@ -130,10 +122,14 @@ class TypedObject(SpecObject):
 
     def _overwrites(self, action: Action) -> bool:
         if action.name not in self.overwriting:
-            assigned = {s.var for s in action.origin.body if isinstance(s, Assign) and not s.path}
+            assigned = {
+                s.var for s in action.origin.body if isinstance(s, ir.Assign) and not s.path
+            }
             read = (e for s in statements(action.origin.body) for e in expressions_of(s))
             reads_state = any(any(reads_at(self.instance, e, frozenset())) for e in read)
-            is_unconditional = not any(isinstance(s, Require | Choose) for s in action.origin.body)
+            is_unconditional = not any(
+                isinstance(s, ir.Require | ir.Choose) for s in action.origin.body
+            )
             self.overwriting[action.name] = (
                 is_unconditional and not reads_state and assigned >= set(self.shown)
             )

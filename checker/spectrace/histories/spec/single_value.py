@@ -16,7 +16,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.interface.spec import Instance, Seq, Sort, Transition, Value, ir
+from spectrace.core.interface.spec import Instance, Transition, Value, ir, types
 from spectrace.histories.objects.spec_calls import Call
 
 OTHER = object()  # any value that no operation names
@@ -44,8 +44,8 @@ class SingleValue:
         if len(shown) != 1:
             return None
         t = instance.vars[shown[0]].type
-        text = isinstance(t, Seq) and isinstance(t.elem, Sort)
-        if isinstance(t, Seq) and not (text and isinstance(t.cap, int) and t.cap >= longest):
+        text = isinstance(t, types.Seq) and isinstance(t.elem, types.Sort)
+        if isinstance(t, types.Seq) and not (text and isinstance(t.cap, int) and t.cap >= longest):
             return None
         variable = SingleValue(shown[0], text)
         for action in instance.actions:

@@ -13,15 +13,7 @@ from typing import Any
 
 from spectrace.core.interface.machine import ModelError
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import (
-    EvaluationError,
-    Rec,
-    State,
-    Type,
-    Value,
-    base_name,
-    is_member,
-)
+from spectrace.core.interface.spec import EvaluationError, Rec, State, Value, ir, types
 from spectrace.logs.compiled.layered import layer_large_maps
 from spectrace.logs.compiled.properties import PropertyChecker
 from spectrace.logs.events.expressions import MISSING
@@ -43,7 +35,7 @@ class DirectCall:
     call: ActionCall
     run: Callable[..., Any]
     """The compiled action."""
-    params: list[tuple[str, Type]]
+    params: list[tuple[str, types.Type]]
     """Its parameters, by their names in the spec."""
     receiver_at: int | None
     """For a handler, the position of the receiver in the message, if it has one."""
@@ -88,7 +80,7 @@ class DirectSteps:
             if message is not None:
                 declaration = self.machine.instance.messages[message]
                 receiver_at = len(declaration.payload.fields) if declaration.to else None
-            params = [(base_name(name), t) for name, t in action.params]
+            params = [(ir.base_name(name), t) for name, t in action.params]
             bit = self.machine.action_bits[id(action)]
             calls[message] = DirectCall(call, step.run, params, receiver_at, bit)
         return calls
@@ -171,7 +163,7 @@ class DirectSteps:
         params = []
         for name, t in direct.params:
             value = arguments.get(name, MISSING)
-            if value is MISSING or not is_member(value, t):
+            if value is MISSING or not types.is_member(value, t):
                 return None
             params.append(value)
         return params

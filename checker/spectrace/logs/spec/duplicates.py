@@ -14,8 +14,8 @@ from spectrace.core.interface.spec import (
     State,
     Transition,
     assigned_variables,
-    is_member,
     sort_elements,
+    types,
 )
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.expressions import MISSING
@@ -68,6 +68,6 @@ class Duplicates:
         states = []
         for counter, target in self.counters.items():
             count = state[counter] + 1
-            if target in ("", m.name) and is_member(count, self.instance.vars[counter].type):
+            if target in ("", m.name) and types.is_member(count, self.instance.vars[counter].type):
                 states.append({**self.machine.with_message(state, m), counter: count})
         return states

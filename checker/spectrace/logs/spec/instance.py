@@ -14,7 +14,6 @@ from typing import Any
 from spectrace.core.interface.errors import BindError, suggest_name
 from spectrace.core.interface.machine import name_of
 from spectrace.core.interface.spec import (
-    INT,
     UNLIMITED_CAPACITIES,
     FaultDecl,
     Instance,
@@ -23,6 +22,7 @@ from spectrace.core.interface.spec import (
     bind,
     ir,
     removed_sizes,
+    types,
 )
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.expressions import FieldCompiler
@@ -84,7 +84,7 @@ def without_capacity(model: Model, same_variables: bool = False) -> Model:
     With `same_variables`, they stay declared where they were, as that decides which variable stores
     a message type.
     """
-    unlimited = ir.Const(INT, UNLIMITED)
+    unlimited = ir.Const(types.INT, UNLIMITED)
     network = model.network
     if network.capacity is not None or not same_variables:
         network = replace(network, capacity=unlimited)
@@ -108,7 +108,7 @@ def _fault(model: Model, binding: Binding, text: str) -> FaultDecl:
         raise binding.error(
             f"{model.name} has no `{match[2]}`", text, suggest_name(match[2], known)
         )
-    return FaultDecl(match[1], match[2], ir.Const(INT, int(match[3] or UNLIMITED)))
+    return FaultDecl(match[1], match[2], ir.Const(types.INT, int(match[3] or UNLIMITED)))
 
 
 def _sizes(

@@ -23,7 +23,7 @@ from spectrace.core.interface.diagrams import (
 )
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Expression
-from spectrace.core.interface.spec import Model, Read, Var, base_name
+from spectrace.core.interface.spec import Model, Var, ir
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.binding import Binding, EventSection
 from spectrace.logs.events.event import LogEvent
@@ -74,14 +74,14 @@ class ItfRules(SpecRules):
         self.step_or_stutter = replace(self.any, plans=[*self.any.plans, []])
         actions = dict.fromkeys(a.name for a in self.machine.actions)
         self.named = {
-            n: self._step(base_name(n), [a for a in self.machine.actions if a.name == n], after)
+            n: self._step(ir.base_name(n), [a for a in self.machine.actions if a.name == n], after)
             for n in actions
         }
         self.kinds = [self.first, self.any]
 
     def _comparison(self, v: Var, name: str) -> StateComparison:
         read = Expression(
-            lambda state, *_: state[v.name], v.type, frozenset(), Read(v.type, v.name)
+            lambda state, *_: state[v.name], v.type, frozenset(), ir.Read(v.type, v.name)
         )
         return StateComparison(v.name, read, name, itemgetter(name))
 

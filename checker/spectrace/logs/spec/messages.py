@@ -15,7 +15,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import suggest_name
 from spectrace.core.interface.machine import UnreadableValue
-from spectrace.core.interface.spec import Instance, MessageType, Rec, Type, Value
+from spectrace.core.interface.spec import Instance, MessageType, Rec, Value, types
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
@@ -300,7 +300,7 @@ class MessageReader:
             self._warn(e, raw, str(self.binding.send.to), "a receiver of the message")
         return receivers if self.paired else None
 
-    def _receiver_types(self, message: str | None) -> set[Type]:
+    def _receiver_types(self, message: str | None) -> set[types.Type]:
         """The types of the processes that receive a message (None: of all processes)."""
         actions = [a for a in self.instance.actions if a.params and a.params[0][0] == "self"]
         return {
@@ -313,11 +313,11 @@ class MessageReader:
         """The receivers of these messages (None: the processes) that a field may name, if any."""
         key = (messages, repr(raw))
         if key not in self._cached_identities:
-            types = self.process_types
+            receivers = self.process_types
             if messages is not None:
-                types = set().union(*(self.receiver_types[name] for name in messages))
+                receivers = set().union(*(self.receiver_types[name] for name in messages))
             identities = set()
-            for t in types:
+            for t in receivers:
                 with suppress(UnreadableValue):
                     identities.add(self.decoder.read(t, raw))
             self._cached_identities[key] = frozenset(identities) or None

@@ -17,8 +17,6 @@ from spectrace.core.interface.reports import truncate
 from spectrace.core.interface.runtime import Same
 from spectrace.core.interface.search import Step
 from spectrace.core.interface.spec import (
-    INT,
-    Const,
     Display,
     EvaluationError,
     EvaluationScope,
@@ -27,17 +25,15 @@ from spectrace.core.interface.spec import (
     Rec,
     State,
     Transition,
-    Type,
     Value,
-    base_name,
     bind,
     consume_message,
-    is_member,
+    ir,
     messages_in_network,
     obstacle,
     run,
     sort_elements,
-    values,
+    types,
 )
 from spectrace.core.interface.spec import model as m
 from spectrace.logs.compiled.steps import CompiledMachine
@@ -69,7 +65,7 @@ def _with_other_faults(of: Same[Instance]) -> Instance:
     new: list[tuple[str, str | None]] = [("crash", p) for p in model.processes]
     if instance.network != "set":
         new.append(("loss", None))
-    faults = tuple(m.FaultDecl(k, p, Const(INT, 1)) for k, p in new if (k, p) not in known)
+    faults = tuple(m.FaultDecl(k, p, ir.Const(types.INT, 1)) for k, p in new if (k, p) not in known)
     declared = replace(model.instances[name], faults=faults)
     return bind(replace(model, instances={name: declared}), name, dict(instance.sizes))
 
@@ -129,13 +125,13 @@ class SpecReasons(Reasons):
     # ── one method for each kind of note ──
 
     def _contrast(self, comparison: StateComparison, n: RejectionNote) -> str:
-        if not isinstance(comparison.expr.origin, Const):
+        if not isinstance(comparison.expr.origin, ir.Const):
             return super()._contrast(comparison, n)
         log, spec = (self.value(x, comparison.expr.type) for x in (n.what.want, n.what.got))
         return f"`{comparison.field}` is {log}, and has to be {spec}"
 
     def _record_difference(self, n: RejectionNote) -> dict[str, Any] | None:
-        is_constant = isinstance(n.what.comparison.expr.origin, Const)
+        is_constant = isinstance(n.what.comparison.expr.origin, ir.Const)
         return None if is_constant else super()._record_difference(n)
 
     def _operands(self, comparison: StateComparison, n: RejectionNote) -> str:
@@ -253,14 +249,14 @@ class SpecReasons(Reasons):
 
     # ── values and locations ──
 
-    def value(self, v: Value, t: Type | None = None) -> str:
+    def value(self, v: Value, t: types.Type | None = None) -> str:
         return truncate(self.display.value(v, t), 160)
 
     def _label(self, call: ActionCall, args: dict[str, Value]) -> str:
         inside = ", ".join(f"{n} = {self.value(v)}" for n, v in args.items())
         is_fault = call.action.name.startswith(("crash", "stop"))
         process = f"{call.action.process}." if call.action.process and not is_fault else ""
-        return process + base_name(call.action.name) + (f"({inside})" if inside else "")
+        return process + ir.base_name(call.action.name) + (f"({inside})" if inside else "")
 
     # ── alternatives ──
 
@@ -288,7 +284,7 @@ class SpecReasons(Reasons):
         extra = {
             v.name: v.init.value
             for v in other.vars.values()
-            if v.name not in config.state and isinstance(v.init, Const)
+            if v.name not in config.state and isinstance(v.init, ir.Const)
         }
         inside = replace(config, state={**config.state, **extra})
         for label, d in with_faults.steps(
@@ -335,9 +331,9 @@ def _assign_parameters(action: Transition, given: dict[str, Value]) -> Iterator[
     """All values of the parameters of an action, of which some are given."""
     domains: dict[str, Iterable[Value]] = {}
     for name, t in action.params:
-        value = given.get(base_name(name), MISSING)
-        if value is not MISSING and not is_member(value, t):
+        value = given.get(ir.base_name(name), MISSING)
+        if value is not MISSING and not types.is_member(value, t):
             return
-        domains[name] = values(t) if value is MISSING else [value]
+        domains[name] = types.values(t) if value is MISSING else [value]
     for row in product(*domains.values()):
         yield dict(zip(domains, row, strict=True))

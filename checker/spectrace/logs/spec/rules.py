@@ -7,7 +7,7 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.machine import Action
-from spectrace.core.interface.spec import Choose, Type, base_name, statements
+from spectrace.core.interface.spec import ir, statements, types
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.event import LogEvent
@@ -49,13 +49,13 @@ class SpecPlanParser(PlanParser):
             raise self.binding.error(f"{self.machine.name} has no step `{name}`", near, hint)
         return candidates
 
-    def list_parameters(self, action: Action) -> Mapping[str, Type]:
+    def list_parameters(self, action: Action) -> Mapping[str, types.Type]:
         """Not the fields of a message, which [receive] gives."""
-        types = {base_name(name): t for name, t in action.origin.params}
+        parameters = {ir.base_name(name): t for name, t in action.origin.params}
         for s in statements(action.origin.body):
-            if isinstance(s, Choose):
-                types.setdefault(base_name(s.name), s.type)
-        return types
+            if isinstance(s, ir.Choose):
+                parameters.setdefault(ir.base_name(s.name), s.type)
+        return parameters
 
 
 class SpecRules(BindingRules):

@@ -7,7 +7,7 @@ from collections.abc import Hashable, Iterator
 
 from spectrace.core.interface.machine import Step
 from spectrace.core.interface.runtime import replace
-from spectrace.core.interface.spec import Env, Rec, State, card
+from spectrace.core.interface.spec import Env, Rec, State, types
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.order import Ordering
@@ -185,7 +185,7 @@ class SpecSearch(LogSearch):
         copies = Counter(sent)
         for m in sent if self.delivery.set_network else ():
             if not self.instance.messages[m.name].to:
-                copies[m] *= sum(map(card, self.rules.messages.receiver_types[m.name])) or 1
+                copies[m] *= sum(map(types.card, self.rules.messages.receiver_types[m.name])) or 1
         return tuple(copies.elements())
 
     def _lacks_message(self, configs: list[Config], decoded: DecodedEvent) -> bool:

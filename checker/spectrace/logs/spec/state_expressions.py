@@ -10,29 +10,15 @@ from typing import Any
 from spectrace.core.interface.errors import suggest_name
 from spectrace.core.interface.machine import Expression
 from spectrace.core.interface.spec import (
-    BOOL,
-    INT,
-    Apply,
     Binder,
-    Enum,
     Env,
-    Expr,
-    Fit,
-    Int,
     Map,
-    Option,
-    Read,
     Rec,
-    Record,
-    Seq,
-    Set,
-    Sort,
     State,
-    Type,
     TypeMismatch,
     Value,
-    is_member,
-    show,
+    ir,
+    types,
 )
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.compiled.valuations import Valuations
@@ -55,7 +41,7 @@ class SpecExpressionReader(StateExpressionReader):
         self.machine = machine
         self.instance = machine.instance
         self.binder = Binder(self.instance.model, self.instance.sizes)
-        self.model_types: dict[str, Type] = {}
+        self.model_types: dict[str, types.Type] = {}
         super().__init__(binding, reader, decoder)
 
     def _name(self, name: str, text: str, reader: FieldCompiler) -> BoundName:
@@ -65,37 +51,39 @@ class SpecExpressionReader(StateExpressionReader):
         t = self.type(kind, text)
         self.model_types[name] = t
         get = reader.read_value(want, text, only_warns=True)
-        return BoundName(self.binder.type(t), get, want, isinstance(t, Option))
+        return BoundName(self.binder.type(t), get, want, isinstance(t, types.Option))
 
-    def type(self, text: str, near: str) -> Type:
+    def type(self, text: str, near: str) -> types.Type:
         """A type by its name; also `T?`, `set[T]` and `seq[T]`."""
         if text.endswith("?"):
-            return Option(self.type(text[:-1].strip(), near))
-        for word, make in (("set[", Set), ("seq[", Seq)):
+            return types.Option(self.type(text[:-1].strip(), near))
+        for word, make in (("set[", types.Set), ("seq[", types.Seq)):
             if text.startswith(word) and text.endswith("]"):
                 return make(self.type(text[4:-1].strip(), near))
-        types = {**self.instance.model.types, "bool": BOOL, "int": INT}
-        if text not in types:
+        named = {**self.instance.model.types, "bool": types.BOOL, "int": types.INT}
+        if text not in named:
             raise self.binding.error(
-                f"{self.instance.model.name} has no type `{text}`", near, suggest_name(text, types)
+                f"{self.instance.model.name} has no type `{text}`", near, suggest_name(text, named)
             )
-        return types[text]
+        return named[text]
 
     def _make_reader(self, name: BoundName) -> FieldReader:
         read = super()._make_reader(name)
         t = name.type
-        if not isinstance(t.elem if isinstance(t, Option) else t, Int | Record):
+        if not isinstance(t.elem if isinstance(t, types.Option) else t, types.Int | types.Record):
             return read
 
         def read_in_range(e: LogEvent, raw: Any) -> Value:
             value = read(e, raw)
-            if not is_member(value, t):
-                raise ForeignValue(f"{e.place}: `{name.text}`: {value} is not of type {show(t)}")
+            if not types.is_member(value, t):
+                raise ForeignValue(
+                    f"{e.place}: `{name.text}`: {value} is not of type {types.show(t)}"
+                )
             return value
 
         return read_in_range
 
-    def applies(self, name: str, parameter: Type) -> bool:
+    def applies(self, name: str, parameter: types.Type) -> bool:
         return name in self.names and overlap(parameter, self.names[name].type)
 
     def _compile(self, text: str, parameters: Iterable[str]) -> Expression:
@@ -106,28 +94,28 @@ class SpecExpressionReader(StateExpressionReader):
 
     def condition(self, text: str, parameters: Iterable[str] = ()) -> Expression:
         e = self.expr(text)
-        if e.type != BOOL:
+        if e.type != types.BOOL:
             raise self.binding.error(
-                f"`{text}` is a {show(e.type)}, and should be a condition", text
+                f"`{text}` is a {types.show(e.type)}, and should be a condition", text
             )
         return e
 
     def setter(self, path: Expression, text: str) -> Setter:
         return partial(put, self.machine.valuations, self.path(path.origin, text))
 
-    def path(self, e: Expr, text: str) -> StatePath:
+    def path(self, e: ir.Expr, text: str) -> StatePath:
         """A place in the state. Raises UsageError."""
-        steps: list[Expr | str] = []
+        steps: list[ir.Expr | str] = []
         inner = e
-        while not isinstance(inner, Read):
+        while not isinstance(inner, ir.Read):
             match inner:
-                case Apply(op="index"):
+                case ir.Apply(op="index"):
                     steps.append(inner.args[1])
                     inner = inner.args[0]
-                case Apply(op="field"):
+                case ir.Apply(op="field"):
                     steps.append(str(inner.attr))
                     inner = inner.args[0]
-                case Fit():
+                case ir.Fit():
                     inner = inner.value
                 case _:
                     raise self.binding.error(f"`{text}` is not a variable or part of one", text)
@@ -139,16 +127,18 @@ class StatePath:
     """A place in the state."""
 
     var: str
-    steps: tuple[Expr | str, ...]  # an expression for an index, a text for a field
+    steps: tuple[ir.Expr | str, ...]  # an expression for an index, a text for a field
 
 
-def overlap(a: Type, b: Type) -> bool:
+def overlap(a: types.Type, b: types.Type) -> bool:
     """Can one value belong to both types?
 
     If not, a name such as `self = "Node = node"` does not apply to a parameter.
     """
-    a, b = (t.elem if isinstance(t, Option) else t for t in (a, b))
-    return type(a) is type(b) and (not isinstance(a, Sort | Enum | Record) or a.name == b.name)  # type: ignore[attr-defined]
+    a, b = (t.elem if isinstance(t, types.Option) else t for t in (a, b))
+    return type(a) is type(b) and (
+        not isinstance(a, types.Sort | types.Enum | types.Record) or a.name == b.name
+    )  # type: ignore[attr-defined]
 
 
 def put(machine: Valuations, path: StatePath, state: State, env: Env, value: Value) -> State:

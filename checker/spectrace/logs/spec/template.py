@@ -12,7 +12,7 @@ from collections.abc import Collection
 from difflib import get_close_matches
 from typing import Any
 
-from spectrace.core.interface.spec import Model, base_name, types
+from spectrace.core.interface.spec import Model, ir, types
 from spectrace.logs.files.lines import Log, json_text
 from spectrace.logs.guessing.field_statistics import (
     CLOCKS,
@@ -120,7 +120,7 @@ def _parameter_fields(
     fields: dict[str, tuple[types.Type, str | None]] = {}
     for action in model.actions:
         for unique_name, t in () if action.receive else action.params:
-            name = base_name(unique_name)
+            name = ir.base_name(unique_name)
             field = _field_of(name, t, stats)
             # In a process, a similar name is more often that of a variable.
             if not action.process or (field == name != "self"):

@@ -12,8 +12,8 @@ from spectrace.core.interface.spec import (
     Instance,
     Model,
     Phrases,
-    Require,
     SpecCoverage,
+    ir,
     with_free_parameters,
 )
 from spectrace.logs.compiled.layered import layer_large_maps
@@ -120,7 +120,7 @@ class SpecValidation(Validation):
         out = dict[str, tuple[int | None, int]]()
         steps = {id(s): taken.get(a.name, 0) for a in self.instance.actions for s in a.body}
         for i, node in enumerate(machine.compiled.module.sites):
-            if isinstance(node, Require) and node.span:
+            if isinstance(node, ir.Require) and node.span:
                 text = machine.text(node)
                 _, refused = out.get(text, (0, 0))
                 out[text] = steps.get(id(node)), refused + machine.refusals[i]

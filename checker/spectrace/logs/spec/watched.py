@@ -25,7 +25,6 @@ from spectrace.core.interface.spec import (
     Instance,
     Model,
     SpecPresenter,
-    Type,
     Value,
     find_declaration,
     types,
@@ -118,12 +117,12 @@ class WatchedSpec(WatchedModel):
     def initial_states(self) -> Iterator[State]:
         return start_states(with_free_parameters(self.instance))
 
-    def allows_none(self, t: Type) -> bool:
+    def allows_none(self, t: types.Type) -> bool:
         return (
             self.allows_none(t.val) if isinstance(t, types.MapOf) else isinstance(t, types.Option)
         )
 
-    def is_key(self, t: Type) -> bool:
+    def is_key(self, t: types.Type) -> bool:
         return self._sort is not None and is_key(t, self._sort)
 
     def is_terminal(self, state: State) -> bool:
@@ -199,9 +198,9 @@ class ValueReader(PlainReader):
         self,
         variable: str,
         path: tuple[Value, ...],
-        t: Type,
+        t: types.Type,
         value: Any,
-        arguments: list[tuple[Type, Value]],
+        arguments: list[tuple[types.Type, Value]],
     ) -> list[ObservedPart]:
         """A dict gives some entries of a map. Another value is the entry that the step is about."""
         if value is ...:
@@ -227,7 +226,7 @@ class ValueReader(PlainReader):
         entry = t.val.elem if isinstance(t.val, types.Option) else t.val
         return not (isinstance(entry, types.Record) and value.keys() == dict(entry.fields).keys())
 
-    def _subject(self, t: Type, arguments: list[tuple[Type, Value]]) -> Value:
+    def _subject(self, t: types.Type, arguments: list[tuple[types.Type, Value]]) -> Value:
         """The key, or the only argument of a type."""
         if self.sort and is_key(t, self.sort):
             return Id(self.sort, 0)
@@ -239,7 +238,7 @@ class ValueReader(PlainReader):
             )
         return matching.pop()
 
-    def list_names(self, t: Type) -> Mapping[str, Value] | None:
+    def list_names(self, t: types.Type) -> Mapping[str, Value] | None:
         return None if isinstance(t, types.Sort) else super().list_names(t)
 
     def read_identity(self, t: types.Sort, given: Any) -> Id:

@@ -6,7 +6,7 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 
 from spectrace.core.interface.errors import SpecErrors
-from spectrace.core.interface.spec import Expr, Model, Quant, Type, elem, load_model
+from spectrace.core.interface.spec import Model, elem, ir, load_model, types
 from spectrace.proofs.kernels.cover_fields import MAX_SLOTS
 from spectrace.proofs.lemmas.patterns import (
     Pattern,
@@ -27,9 +27,9 @@ class Expression:
 
     pattern: Pattern
     """Its text."""
-    slots: tuple[tuple[str, Type], ...]
+    slots: tuple[tuple[str, types.Type], ...]
     """The free names of `expr`, with their types."""
-    expr: Expr
+    expr: ir.Expr
     is_phrase: bool = False
     """Whether it is taken from the spec's text, and so may repeat another atom."""
 
@@ -131,10 +131,10 @@ def _quantify(pattern: Pattern) -> str:
     return f"forall {heads}. {body}" if heads else body
 
 
-def _atom(pattern: Pattern, expr: Expr, is_phrase: bool) -> Atom:
-    slots: list[tuple[str, Type]] = []
+def _atom(pattern: Pattern, expr: ir.Expr, is_phrase: bool) -> Atom:
+    slots: list[tuple[str, types.Type]] = []
     for _ in pattern.slots:
-        assert isinstance(expr, Quant)
+        assert isinstance(expr, ir.Quant)
         slots.append((expr.name, elem(expr.domain)))
         expr = expr.body
     cost = pattern.cost + 1

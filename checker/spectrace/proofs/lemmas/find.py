@@ -24,7 +24,7 @@ from spectrace.core.interface.runtime import (
     perf_counter,
 )
 from spectrace.core.interface.search import Verdict, capacities_of
-from spectrace.core.interface.spec import ErrorKind, Instance, Model, SpecReport, bind, types
+from spectrace.core.interface.spec import Instance, Model, SpecReport, bind, ir, types
 from spectrace.proofs.any_size import UnboundedAttempt, prepare
 from spectrace.proofs.induction import FIRST_TIMEOUT, Attempt
 from spectrace.proofs.lemmas.atoms import Atom, load_with_lines
@@ -330,7 +330,7 @@ class Finder:
             return None
         report = search_counterexample(instance, self.settings)
         if report is None or (
-            self.unbounded and report.result.error_kind is ErrorKind.NETWORK_FULL
+            self.unbounded and report.result.error_kind is ir.ErrorKind.NETWORK_FULL
         ):
             return None
         safety = {None, *(prop.name for prop in self.model.properties)}

@@ -9,7 +9,7 @@ from math import prod
 import numpy as np
 
 from spectrace.core.interface.runtime import TimeLimitExceeded, enforce_deadline, seconds_left
-from spectrace.core.interface.spec import Instance, Sort, Type
+from spectrace.core.interface.spec import Instance, types
 from spectrace.proofs.lemmas import derived
 from spectrace.proofs.lemmas.atoms import Atom, Expression, Family, read_atoms, type_check
 from spectrace.proofs.lemmas.backward import Backward, Statistics
@@ -88,7 +88,7 @@ class ClauseSearch:
         self._lacks_aggregates = vocabulary.counts  # the relations with sizes of sets and sums
         self._equations: list[Pattern] = []  # those of them that are equations
         self._samples: list[Sample] = []
-        self._slot_types: dict[str, Type] = {
+        self._slot_types: dict[str, types.Type] = {
             kind: slot_type
             for atom in self.atoms
             if isinstance(atom.meaning, Expression)
@@ -135,7 +135,7 @@ class ClauseSearch:
 
     def _prepare(self, instance: Instance) -> tuple[InstanceQueries, Sample] | None:
         """Encodes and samples an instance; None if it has no initial state, or is of no use."""
-        slot_types = {name: Sort(name) for name in instance.model.sorts} | self._slot_types
+        slot_types = {name: types.Sort(name) for name in instance.model.sorts} | self._slot_types
         sizes = {kind: len(list_values(t)) for kind, t in bind_types(instance, slot_types).items()}
         counts = (prod(sizes[kind] for kind in atom.types) for atom in self.atoms)
         if self.instances and not all(0 < count <= MAX_TERMS for count in counts):

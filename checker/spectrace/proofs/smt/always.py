@@ -10,19 +10,15 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from spectrace.core.interface.spec import (
-    Assign,
     Binder,
-    Check,
-    Choose,
     Instance,
-    MapOf,
     Program,
-    Require,
-    Send,
     free_names,
+    ir,
     reads,
     sort_by_dependency,
     statements,
+    types,
 )
 from spectrace.proofs.smt.bits import Bit, both, either, negation
 from spectrace.proofs.smt.rules import run_initial
@@ -48,8 +44,10 @@ def list_builtin_invariants(program: Program, state: dict[str, Sym]) -> Iterator
 def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
     """Variables that no action writes keep their initial value. This includes unused channels."""
     executed = [s for a in program.instance.actions for s in statements(a.body)]
-    written = {s.var for s in executed if isinstance(s, Assign)}
-    written |= {program.instance.messages[s.message].var for s in executed if isinstance(s, Send)}
+    written = {s.var for s in executed if isinstance(s, ir.Assign)}
+    written |= {
+        program.instance.messages[s.message].var for s in executed if isinstance(s, ir.Send)
+    }
     constant: list[str] = []
     for var in sort_by_dependency(program.instance.vars.values()):
         if var.name not in written and reads(var.init) <= set(constant):
@@ -65,11 +63,11 @@ def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
 
 def _variable_of(s: object) -> str:
     """The variable that an initial statement is about."""
-    if isinstance(s, Assign):
+    if isinstance(s, ir.Assign):
         return s.var
-    if isinstance(s, Choose):
+    if isinstance(s, ir.Choose):
         return s.name.partition("#")[0]
-    if isinstance(s, Require | Check):  # a condition on its chosen initial value
+    if isinstance(s, ir.Require | ir.Check):  # a condition on its chosen initial value
         for name in sorted(free_names(s.cond)):
             if "#init" in name:
                 return name.partition("#")[0]
@@ -79,7 +77,7 @@ def _variable_of(s: object) -> str:
 def _channels(instance: Instance, state: dict[str, Sym]) -> Iterator[Bit]:
     """Every message in a channel has the channel's sender and receiver."""
     for name, var in instance.vars.items():
-        if not (var.hidden == "network" and isinstance(var.type, MapOf)):
+        if not (var.hidden == "network" and isinstance(var.type, types.MapOf)):
             continue
         channels = state[name]
         assert isinstance(channels, FiniteMap)

@@ -21,7 +21,7 @@ from spectrace.core.interface.search import (
     is_deadlock,
     replay_steps,
 )
-from spectrace.core.interface.spec import Instance, Let, Property
+from spectrace.core.interface.spec import Instance, Property, ir
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.bits import is_true_in
 from spectrace.proofs.smt.cells import FACT, NEGATIVE
@@ -171,5 +171,5 @@ def find_property(instance: Instance, name: str | None) -> Property | None:
         return None
     expr = parts[-1].expr
     for part in reversed(parts[:-1]):
-        expr = Let(expr.type, "#mapping", part.expr, expr)
+        expr = ir.Let(expr.type, "#mapping", part.expr, expr)
     return replace(parts[0], expr=expr)

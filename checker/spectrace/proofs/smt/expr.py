@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from spectrace.core.interface.spec import TABLE, MapOf, Seq, Type, Value, free_names, ir, values
+from spectrace.core.interface.spec import TABLE, Value, free_names, ir, types
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, either, negation
 from spectrace.proofs.smt.terms import FiniteMap, Mask, OneHot, Sym, arbitrary, constant_value
 from spectrace.proofs.smt.values import SymbolicOperations
@@ -44,9 +44,9 @@ class FiniteExpressions(SymbolicOperations):
             case ir.Fold():
                 return self._fold(e, env)
             case ir.Mapping():
-                assert isinstance(e.type, MapOf)
+                assert isinstance(e.type, types.MapOf)
                 cells = {}
-                for key in values(e.type.key):
+                for key in types.values(e.type.key):
                     cells[key] = self.value(e.body, {**env, e.name: self.constant(e.type.key, key)})
                 return FiniteMap(cells)
             case ir.Let():
@@ -104,7 +104,7 @@ class FiniteExpressions(SymbolicOperations):
                     ),
                 )
             case "concat":
-                assert isinstance(e.type, Seq)
+                assert isinstance(e.type, types.Seq)
                 bodies = self._guarded_bodies(e, env)
                 if isinstance(e.body, ir.Apply) and e.body.op == "seq" and len(e.body.args) == 1:
                     return self.seq_of(e.type, [(guard, s.items[0]) for guard, s in bodies])
@@ -122,7 +122,7 @@ class FiniteExpressions(SymbolicOperations):
         return total
 
     def _extreme(self, e: ir.Fold, env: Env) -> Sym:
-        t: Type = e.type
+        t: types.Type = e.type
         best: Sym = arbitrary(t)
         nonempty: Bit = False
         for guard, x in self._guarded_bodies(e, env):
@@ -143,7 +143,7 @@ class SharedQuantifiers(FiniteExpressions):
         super().__init__(state)
         # Keys contain ids, so each entry keeps its expression and the values alive.
         self._terms: dict[tuple[Value, ...], tuple[Sym, ir.Expr, list[Sym]]] = {}
-        self._elements: dict[Type, dict[Value, Sym]] = {}
+        self._elements: dict[types.Type, dict[Value, Sym]] = {}
         self._sums: dict[tuple[str, int, int], tuple[OneHot, ...]] = {}
 
     def arith(self, op: str, a: OneHot, b: OneHot) -> OneHot:
@@ -154,7 +154,7 @@ class SharedQuantifiers(FiniteExpressions):
             self._sums[key] = super().arith(op, a, b), a, b
         return self._sums[key][0]
 
-    def each(self, t: Type, v: Any) -> list[tuple[Bit, Sym]]:
+    def each(self, t: types.Type, v: Any) -> list[tuple[Bit, Sym]]:
         if not isinstance(v, Mask):
             return super().each(t, v)
         known = self._elements.setdefault(t, {})

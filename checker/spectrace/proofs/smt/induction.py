@@ -15,7 +15,7 @@ from itertools import combinations
 import z3
 
 from spectrace.core.interface.runtime import perf_counter
-from spectrace.core.interface.spec import ErrorKind, Instance, lower
+from spectrace.core.interface.spec import Instance, ir, lower
 from spectrace.proofs.smt import direct
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.bits import Bit, all_of, any_of, both, negation, same, term
@@ -26,7 +26,7 @@ from spectrace.proofs.smt.template import Template
 from spectrace.proofs.smt.timeouts import check, status_of
 
 # A proof for any size has no capacities, not even that of the network.
-CAPACITY_ERRORS = (ErrorKind.OVERFLOW, ErrorKind.NETWORK_FULL)
+CAPACITY_ERRORS = (ir.ErrorKind.OVERFLOW, ir.ErrorKind.NETWORK_FULL)
 
 
 class Induction:
@@ -43,7 +43,7 @@ class Induction:
         instance: Instance,
         k: int = 1,
         deadlock: bool = True,
-        ignored: tuple[ErrorKind, ...] = (ErrorKind.OVERFLOW,),
+        ignored: tuple[ir.ErrorKind, ...] = (ir.ErrorKind.OVERFLOW,),
     ) -> None:
         self.instance = instance
         self.k = k
@@ -180,7 +180,7 @@ class Induction:
     def excludes_overflow(self, timeout: float | None = None) -> bool:
         """Whether the lemmas and invariants imply that no step exceeds an inferred capacity."""
         t = self.template
-        overflows = any_of(f.guard for f in t.faults if f.site.kind is ErrorKind.OVERFLOW)
+        overflows = any_of(f.guard for f in t.faults if f.site.kind is ir.ErrorKind.OVERFLOW)
         overflows_at_end = t.at(overflows, self.k - 1)
         solver = self.make_solver()
         solver.add(self.hypothesis, overflows_at_end)

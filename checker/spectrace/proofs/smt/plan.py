@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from typing import Protocol
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import Check, Program
+from spectrace.core.interface.spec import Program, ir
 
 # The kinds of queries. Each asks whether something can happen.
 START = "start"  # an initial value has an evaluation error
@@ -130,7 +130,7 @@ def make_plan(program: Program, deadlock: bool) -> ProofPlan:
     faulting = [p.name for p in program.predicates if p.kind == "fault" and p.name not in assumed]
     partial = tuple(dict.fromkeys(faulting))  # a refinement has a predicate for each variable
     actions = tuple(range(len(program.actions)))
-    start = any(isinstance(s, Check) for s in program.initial)
+    start = any(isinstance(s, ir.Check) for s in program.initial)
     return ProofPlan(
         names("lemma"), names("invariant"), names("step"), partial, actions, deadlock, start
     )

@@ -11,31 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import field, replace
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import (
-    Apply,
-    Assign,
-    Check,
-    Choose,
-    Const,
-    ErrorSite,
-    Expr,
-    Fit,
-    ForAll,
-    Id,
-    IfStmt,
-    LetStmt,
-    MapOf,
-    Program,
-    Rec,
-    Record,
-    Require,
-    Seq,
-    Set,
-    Stmt,
-    Type,
-    Value,
-    card,
-)
+from spectrace.core.interface.spec import ErrorSite, Id, Program, Rec, Value, ir, types
 from spectrace.proofs.smt.bits import Bit, all_of, both, either, negation
 from spectrace.proofs.smt.cells import declare_value
 from spectrace.proofs.smt.expr import Env, FiniteExpressions, SharedQuantifiers
@@ -89,11 +65,11 @@ class RuleBuilder:
     `faults`: collects the faults of all runs, with their conditions.
     """
 
-    vars: dict[str, Type]
+    vars: dict[str, types.Type]
     faults: list[tuple[Bit, ErrorSite]] = field(default_factory=list)
     start: FiniteExpressions | None = None  # for what all paths evaluate before they write
 
-    def run(self, body: tuple[Stmt, ...], path: ExecutionPath) -> Iterator[ExecutionPath]:
+    def run(self, body: tuple[ir.Stmt, ...], path: ExecutionPath) -> Iterator[ExecutionPath]:
         """Every path through a block."""
         if path.guard is False:
             return
@@ -103,32 +79,32 @@ class RuleBuilder:
         for following in self._step(body[0], path):
             yield from self.run(body[1:], following)
 
-    def _step(self, s: Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
+    def _step(self, s: ir.Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
         here = self.start
         if here is None or here.state is not path.state:
             here = FiniteExpressions(path.state)
         match s:
-            case Require():
+            case ir.Require():
                 yield replace(path, guard=both(path.guard, here.value(s.cond, path.env)))
-            case Check():
+            case ir.Check():
                 cond = here.value(s.cond, path.env)
                 self._fault(both(path.guard, negation(cond)), s)
                 yield replace(path, guard=both(path.guard, cond))
-            case LetStmt():
+            case ir.LetStmt():
                 yield replace(path, env={**path.env, s.name: here.value(s.value, path.env)})
-            case Assign():
+            case ir.Assign():
                 yield self._assign(s, path, here)
-            case IfStmt():
+            case ir.IfStmt():
                 yield from self._if(s, path, here)
-            case ForAll():
+            case ir.ForAll():
                 yield self._for_all(s, path, here)
-            case Choose():
+            case ir.Choose():
                 yield from self._choose(s, path, here)
             case _:
                 raise AssertionError(s)
 
     def _choose(
-        self, s: Choose, path: ExecutionPath, here: FiniteExpressions
+        self, s: ir.Choose, path: ExecutionPath, here: FiniteExpressions
     ) -> Iterator[ExecutionPath]:
         domain = here.value(s.domain, path.env)
         flat = isinstance(domain, Mask) and is_flat(s.domain.type)  # then each choice is a constant
@@ -138,31 +114,31 @@ class RuleBuilder:
                 path, guard=both(path.guard, in_domain), env={**path.env, s.name: x}, chosen=chosen
             )
 
-    def _fault(self, guard: Bit, s: Check) -> None:
+    def _fault(self, guard: Bit, s: ir.Check) -> None:
         if guard is not False:
             self.faults.append((guard, ErrorSite.of(s)))
 
-    def _assign(self, s: Assign, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
+    def _assign(self, s: ir.Assign, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
         value = here.value(s.value, path.env)
 
-        def put(old: Sym, t: Type, rest: tuple[Expr | str, ...]) -> Sym:
+        def put(old: Sym, t: types.Type, rest: tuple[ir.Expr | str, ...]) -> Sym:
             if not rest:
                 return value if s.value.type == t else here.convert(value, t)
             at = rest[0]
             if isinstance(at, str):
-                assert isinstance(t, Record)
+                assert isinstance(t, types.Record)
                 i = t.index(at)
                 return here.with_part(old, i, put(here.part(old, i), t.fields[i][1], rest[1:]))
-            assert isinstance(t, MapOf | Seq)
+            assert isinstance(t, types.MapOf | types.Seq)
             key = here.value(at, path.env)
-            item_type = t.val if isinstance(t, MapOf) else t.elem
+            item_type = t.val if isinstance(t, types.MapOf) else t.elem
             return here.with_index(old, key, put(here.index(old, key), item_type, rest[1:]))
 
         new = put(path.state[s.var], self.vars[s.var], s.path)
         return replace(path, state={**path.state, s.var: new}, written=path.written | {s.var})
 
     def _if(
-        self, s: IfStmt, path: ExecutionPath, here: FiniteExpressions
+        self, s: ir.IfStmt, path: ExecutionPath, here: FiniteExpressions
     ) -> Iterator[ExecutionPath]:
         """Runs an `if`. Its branches are merged, unless one has a `choose` or a `require`."""
         condition: Bit = here.value(s.cond, path.env)
@@ -185,7 +161,7 @@ class RuleBuilder:
         state = {**path.state, **merged}
         yield ExecutionPath(either(a.guard, b.guard), state, path.env, written, path.chosen)
 
-    def _for_all(self, s: ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
+    def _for_all(self, s: ir.ForAll, path: ExecutionPath, here: FiniteExpressions) -> ExecutionPath:
         """Unrolls the loop. The front end has checked that the body has a single path."""
         for in_domain, x in here.each(s.domain.type, here.value(s.domain, path.env)):
             if in_domain is False or path.guard is False:
@@ -219,12 +195,12 @@ def _find_identities(v: Value) -> Iterator[Id]:
             yield from _find_identities(part)
 
 
-def _has_single_path(body: tuple[Stmt, ...]) -> bool:
+def _has_single_path(body: tuple[ir.Stmt, ...]) -> bool:
     """Is the block free of `require` and `choose`, so that it has a single path?"""
     for s in body:
-        if isinstance(s, Require | Choose):
+        if isinstance(s, ir.Require | ir.Choose):
             return False
-        if isinstance(s, IfStmt) and not _has_single_path((*s.then, *s.orelse)):
+        if isinstance(s, ir.IfStmt) and not _has_single_path((*s.then, *s.orelse)):
             return False
     return True
 
@@ -250,17 +226,17 @@ class _InitialBuilder(RuleBuilder):
     A choice becomes a solver variable instead of a fork, since processes choose independently.
     """
 
-    def __init__(self, vars: dict[str, Type], prefix: str = "start") -> None:
+    def __init__(self, vars: dict[str, types.Type], prefix: str = "start") -> None:
         super().__init__(vars)
         self.prefix = prefix  # of the solver's variables
         self.rules: list[Bit] = []
         self.failed: list[ExecutionPath] = []  # the paths up to a Check that fails
 
-    def _step(self, s: Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
-        if isinstance(s, Check):
+    def _step(self, s: ir.Stmt, path: ExecutionPath) -> Iterator[ExecutionPath]:
+        if isinstance(s, ir.Check):
             fails = negation(FiniteExpressions(path.state).value(s.cond, path.env))
             self.failed.append(replace(path, guard=all_of([path.guard, *self.rules, fails])))
-        if not isinstance(s, Choose):
+        if not isinstance(s, ir.Choose):
             yield from super()._step(s, path)
             return
         here = FiniteExpressions(path.state)
@@ -271,16 +247,16 @@ class _InitialBuilder(RuleBuilder):
         yield replace(path, env={**path.env, s.name: unknown})
 
 
-def _has_all_values(domain: Expr, t: Type) -> bool:
-    if isinstance(domain, Fit) and domain.type == domain.value.type:
+def _has_all_values(domain: ir.Expr, t: types.Type) -> bool:
+    if isinstance(domain, ir.Fit) and domain.type == domain.value.type:
         domain = domain.value
-    if isinstance(domain, Const) and isinstance(domain.type, Set):
-        return domain.type.elem == t and len(domain.value) == card(t)
-    return isinstance(domain, Apply) and domain.op == "all" and domain.attr == t
+    if isinstance(domain, ir.Const) and isinstance(domain.type, types.Set):
+        return domain.type.elem == t and len(domain.value) == types.card(t)
+    return isinstance(domain, ir.Apply) and domain.op == "all" and domain.attr == t
 
 
 def run_initial(
-    program: Program, body: Sequence[Stmt] | None = None
+    program: Program, body: Sequence[ir.Stmt] | None = None
 ) -> tuple[dict[str, Sym], list[Bit]]:
     """The initial state, and the constraints on its choices.
 
@@ -301,7 +277,7 @@ def _start_path(program: Program) -> ExecutionPath:
 
 def initial_faults(program: Program) -> list[ExecutionPath]:
     """The paths on which an initial value has an error, each with the values chosen before it."""
-    if not any(isinstance(s, Check) for s in program.initial):
+    if not any(isinstance(s, ir.Check) for s in program.initial):
         return []
     runner = _InitialBuilder(program.vars, "before a fault")
     list(runner.run(program.initial, _start_path(program)))

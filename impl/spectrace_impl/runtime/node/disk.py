@@ -16,7 +16,7 @@ from pathlib import Path
 
 import msgspec
 
-from spectrace.core.interface.spec import Map, MapOf, Seq, Sparse, Type, Value, common_prefix_length
+from spectrace.core.interface.spec import Map, Sparse, Value, common_prefix_length, types
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.records.journal import NO_LINES, JournalChunk
 from spectrace_impl.runtime.wire import DECODER, ENCODER, describe_shape, pack, unpack
@@ -83,11 +83,11 @@ class WriteBatch:
 
 
 class Disk:
-    """The file of one node. `types`: of its variables. Raises DiskError."""
+    """The file of one node. Raises DiskError."""
 
-    def __init__(self, path: Path, types: dict[str, Type]) -> None:
+    def __init__(self, path: Path, variables: dict[str, types.Type]) -> None:
         self.path = path
-        self.types = types
+        self.types = variables
         try:
             self.db = sqlite3.connect(path, isolation_level=None)
             self.db.execute("pragma journal_mode = wal")
@@ -95,7 +95,7 @@ class Disk:
             self.db.execute("pragma fullfsync = on")  # macOS: else only the disk's cache is written
             self.db.execute("pragma checkpoint_fullfsync = on")
             self.db.executescript(TABLES)
-            self._check_types("; ".join(f"{n}: {describe_shape(t)}" for n, t in types.items()))
+            self._check_types("; ".join(f"{n}: {describe_shape(t)}" for n, t in variables.items()))
         except sqlite3.Error as why:
             full = getattr(why, "sqlite_errorcode", 0) & 0xFF in DISK_ERRORS
             raise DiskError(f"{path} cannot be used: {why}", full) from None
@@ -104,12 +104,12 @@ class Disk:
         self.sequences: dict[str, tuple[Value, ...]] = {}  # sequences as they are on disk
         self.maps: dict[str, Map] = {}  # maps as they are on disk
 
-    def _check_types(self, types: str) -> None:
+    def _check_types(self, shapes: str) -> None:
         """Refuses a file that was written for other variables."""
         before = self.db.execute("select types from about").fetchone()
         if before is None:
-            self.db.execute("insert into about values (?)", (types,))
-        elif before != (types,):
+            self.db.execute("insert into about values (?)", (shapes,))
+        elif before != (shapes,):
             raise DiskError(f"{self.path} was written for a spec with different variables")
 
     def close(self) -> None:
@@ -167,7 +167,7 @@ class Disk:
         """
         t = self.types[name]
         # older files have the whole map here
-        if isinstance(t, MapOf) and isinstance(header := DECODER.decode(data), int | dict):
+        if isinstance(t, types.MapOf) and isinstance(header := DECODER.decode(data), int | dict):
             rows = self.db.execute(
                 "select key, value from pairs where name = ? order by key", (name,)
             )
@@ -180,7 +180,7 @@ class Disk:
             else:
                 self.maps[name] = Map(pairs)
             return self.maps[name]
-        if not isinstance(t, Seq):
+        if not isinstance(t, types.Seq):
             return unpack(DECODER.decode(data), t)
         query = "select value from items where name = ? and number < ? order by number"
         rows = self.db.execute(query, (name, DECODER.decode(data)))
@@ -228,7 +228,7 @@ class Disk:
         Returns the value for the table `vars`.
         """
         t = self.types[name]
-        if isinstance(t, MapOf) and isinstance(v, Map):
+        if isinstance(t, types.MapOf) and isinstance(v, Map):
             old = self.maps.get(name)
             if isinstance(v, Sparse) and isinstance(old, Sparse) and v.rest != old.rest:
                 self.db.execute("delete from pairs where name = ?", (name,))
@@ -243,7 +243,7 @@ class Disk:
             return ENCODER.encode(
                 {"rest": pack(v.rest, t.val)} if isinstance(v, Sparse) else len(v)
             )
-        if not isinstance(t, Seq):
+        if not isinstance(t, types.Seq):
             return ENCODER.encode(pack(v, t))
         at = common_prefix_length(self.sequences.get(name, ()), v)
         items = [(name, i, ENCODER.encode(pack(x, t.elem))) for i, x in enumerate(v[at:], at)]

@@ -15,22 +15,9 @@ from spectrace.core.interface.diagrams import JsonEncoder, field_key
 from spectrace.core.interface.spec import (
     MIN_TRACKED_KEYS,
     REST,
-    Bool,
-    Enum,
-    Int,
-    MapOf,
-    Option,
-    Record,
-    Seq,
-    Set,
-    Sort,
-    Tuple,
-    Type,
-    Union,
-    card,
     common_prefix_length,
-    is_sparse,
     natural_sort_key,
+    types,
 )
 
 ENCODER = msgspec.json.Encoder()
@@ -65,29 +52,29 @@ class Encoders:
 
     def __init__(self, plain: JsonEncoder) -> None:
         self.plain = plain
-        self.expressions: dict[Type, str] = {}
+        self.expressions: dict[types.Type, str] = {}
         self.namespace: dict[str, Any] = {"COMMA": COMMA, "COMMON": common_prefix_length}
         self.names = 0
 
-    def value(self, t: Type) -> Encode:
+    def value(self, t: types.Type) -> Encode:
         """A function that encodes a value of a type."""
         pattern, template = self._template(t)
         return self._function(pattern, f"f'{template}'")
 
-    def fields(self, fields: Sequence[tuple[str, Type]], prefix: str = "") -> Encode:
+    def fields(self, fields: Sequence[tuple[str, types.Type]], prefix: str = "") -> Encode:
         """A function that encodes named fields, after a constant prefix and without braces."""
         pattern, template = self._fields(fields)
         return self._function(pattern, f"f'{prefix.translate(ESCAPED)}{template}'")
 
-    def message(self, name: str, fields: Sequence[tuple[str, Type]]) -> Encode:
+    def message(self, name: str, fields: Sequence[tuple[str, types.Type]]) -> Encode:
         """A function that encodes the name of a message and its fields."""
         return self._tagged("message", name, [(field_key(field), t) for field, t in fields])
 
-    def _tagged(self, tag: str, name: str, fields: Sequence[tuple[str, Type]]) -> Encode:
+    def _tagged(self, tag: str, name: str, fields: Sequence[tuple[str, types.Type]]) -> Encode:
         keyed = [(field_key(field, [tag]), t) for field, t in fields]
         return self.fields(keyed, f'"{tag}":"{name}"{"," if fields else ""}')
 
-    def variable(self, name: str, t: Type) -> Callable[[dict[str, Any], Any], str]:
+    def variable(self, name: str, t: types.Type) -> Callable[[dict[str, Any], Any], str]:
         """A function that encodes a variable with its name.
 
         Its first argument holds the last encoded value of each variable, so that a sequence or map
@@ -95,7 +82,7 @@ class Encoders:
         """
         name, prefix = repr(name), f'"{name}":'.translate(ESCAPED)
         pattern, template = self._template(t)
-        if not isinstance(t, Seq | MapOf):
+        if not isinstance(t, types.Seq | types.MapOf):
             return self._define(
                 "last, given", f"{pattern} = given", f"return f'{prefix}{template}'"
             )
@@ -107,9 +94,9 @@ class Encoders:
             f"return f'{prefix}{template}'",
         )
 
-    def _difference(self, t: Seq | MapOf, prefix: str, v: str) -> Sequence[str]:
+    def _difference(self, t: types.Seq | types.MapOf, prefix: str, v: str) -> Sequence[str]:
         """Lines of code that return the difference between `old` and `v`, if it is small."""
-        if isinstance(t, Seq):
+        if isinstance(t, types.Seq):
             pattern, template = self._template(t.elem)
             new = f"add = COMMA([f'{template}' for {pattern} in {v}[keep:]])"
             result = f"""return f'{prefix}{{{{"keep":{{keep}},"add":[{{add}}]}}}}'"""
@@ -121,7 +108,7 @@ class Encoders:
             )
         keys = self._keys()
         (pattern, template) = self._template(t.val)
-        pairs = f"{v}.items()" if card(t.key) < MIN_TRACKED_KEYS else f"{v}.new(old)"
+        pairs = f"{v}.items()" if types.card(t.key) < MIN_TRACKED_KEYS else f"{v}.new(old)"
         each = f"for k, x in {pairs} if x is not old[k] and x != old[k] for {pattern} in (x,)"
         new = f"add = [f'[{{{keys}[k]}},{template}]' {each}]"
         return (
@@ -133,13 +120,13 @@ class Encoders:
     def _keys(self) -> str:
         return self._bind(BoundedCache(lambda k: to_json(self.plain.display.value(k))))
 
-    def _template(self, t: Type) -> tuple[str, str]:
+    def _template(self, t: types.Type) -> tuple[str, str]:
         """A pattern for values of a type, and the part of an f-string that encodes them."""
         match t:
-            case Int():
+            case types.Int():
                 name = self._name("v")
                 return name, f"{{{name}}}"
-            case Record(_, fields):
+            case types.Record(_, fields):
                 pattern, template = self._fields(fields)
                 return f"(_, {pattern})", f"{{{{{template}}}}}"
         if t not in self.expressions:
@@ -147,21 +134,21 @@ class Encoders:
         name = self._name("v")
         return name, "{" + self.expressions[t].replace("@", name) + "}"
 
-    def _fields(self, fields: Sequence[tuple[str, Type]]) -> tuple[str, str]:
+    def _fields(self, fields: Sequence[tuple[str, types.Type]]) -> tuple[str, str]:
         parts = [(name, *self._template(t)) for name, t in fields]
         patterns = ", ".join(pattern for _, pattern, _ in parts)
         templates = ",".join(f'"{name}":{template}' for name, _, template in parts)
         return f"[{patterns}]", templates
 
-    def _expression(self, t: Type) -> str:
+    def _expression(self, t: types.Type) -> str:
         """An expression that encodes `@`."""
         plain = self.plain
         match t:
-            case Bool():
+            case types.Bool():
                 return self._bind({False: "false", True: "true"}) + "[@]"
-            case Enum(_, members):
+            case types.Enum(_, members):
                 return self._bind({m: to_json(m) for m in members}) + "[@]"
-            case Sort(name, _):
+            case types.Sort(name, _):
                 given = plain.instance.names.get(name)
                 identities = BoundedCache(
                     lambda v: (
@@ -169,12 +156,12 @@ class Encoders:
                     )
                 )
                 return self._bind(identities) + "[@]"
-            case Option(e):
+            case types.Option(e):
                 return f'("null" if @ is None else {self._bind(self.value(e))}(@))'
-            case Union(variants):
+            case types.Union(variants):
                 named = {r.name: self._tagged("record", r.name, r.fields) for r in variants}
                 return self._bind(lambda v: f"{{{named[v.name](v.values)}}}") + "(@)"
-            case Tuple(es):
+            case types.Tuple(es):
                 parts = [self.value(e) for e in es]
                 return (
                     self._bind(
@@ -182,14 +169,14 @@ class Encoders:
                     )
                     + "(@)"
                 )
-            case Seq(e, _):
+            case types.Seq(e, _):
                 pattern, template = self._template(e)
                 body = f"'[' + COMMA([f'{template}' for {pattern} in v]) + ']'"
                 return self._bind(self._function("v", body)) + "(@)"
-            case MapOf(_, e):
+            case types.MapOf(_, e):
                 pattern, template = self._template(e)
                 each = f"[f'{{{self._keys()}[k]}}:{template}' for k, {pattern} in v.items()]"
-                if is_sparse(t):
+                if types.is_sparse(t):
                     rest = self.value(e)
                     listed = self._function("v", f"COMMA({each})")
                     return (
@@ -199,7 +186,7 @@ class Encoders:
                         + "(@)"
                     )
                 return self._bind(self._function("v", f"'{{' + COMMA({each}) + '}}'")) + "(@)"
-            case Set(e, _):
+            case types.Set(e, _):
                 order = BoundedCache(lambda x: natural_sort_key(plain.display.value(x)))
                 element = self.value(e)
 

@@ -45,7 +45,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.diagrams import JsonEncoder
-from spectrace.core.interface.spec import MapOf, base_name
+from spectrace.core.interface.spec import ir, types
 from spectrace_impl.records.versions import sizes_to_json
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan, Envelope
@@ -90,8 +90,10 @@ class Recorder:
         }
         self.params: dict[int, Encode] = {}  # by the id of the action
         own = plan.nodes.instance.vars.items()
-        types = {n: v.type.val if v.keyed and isinstance(v.type, MapOf) else v.type for n, v in own}
-        self.variables = {n: self.encoders.variable(n, t) for n, t in types.items()}
+        local = {
+            n: v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type for n, v in own
+        }
+        self.variables = {n: self.encoders.variable(n, t) for n, t in local.items()}
         # node → variable → last recorded value
         self.last: dict[str, dict[str, Any]] = {n: {} for n in plan.addresses}
         self.constant_parts: dict[tuple[Any, ...], ConstantParts] = {}
@@ -239,7 +241,7 @@ class Recorder:
             last.clear()
         params = self.params[id(r.action)](r.params) if r.params else ""
         choices = (
-            to_json([[base_name(n), self.encoders.plain.value(v)] for n, v in r.choices])
+            to_json([[ir.base_name(n), self.encoders.plain.value(v)] for n, v in r.choices])
             if r.choices
             else "[]"
         )

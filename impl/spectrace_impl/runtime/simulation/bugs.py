@@ -15,7 +15,7 @@ from functools import cached_property
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
-from spectrace.core.interface.spec import Require
+from spectrace.core.interface.spec import ir
 from spectrace_impl.runtime.compiled import CompiledProcesses, LocalStep
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.plan import Envelope
@@ -244,7 +244,7 @@ class FalseGuard(Simulator):
     def unguarded(self) -> CompiledProcesses:
         instance = self.plan.nodes.instance
         actions = [
-            replace(a, body=tuple(s for s in a.body if not isinstance(s, Require)))
+            replace(a, body=tuple(s for s in a.body if not isinstance(s, ir.Require)))
             for a in instance.actions
         ]
         return CompiledProcesses(replace(instance, actions=tuple(actions)))

@@ -24,7 +24,7 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import Id, Sort, Value
+from spectrace.core.interface.spec import Id, Value, types
 from spectrace_impl.records.clients import began, commands_in
 from spectrace_impl.runtime.compiled import CompiledProcess
 from spectrace_impl.runtime.core import Core, Ready
@@ -215,7 +215,7 @@ class Replica:
     def split(self, core: Core, commands: Sequence[Command]) -> Iterator[slice]:
         """Splits commands into batches that each fit into one value."""
         sort = dict(core.process.spontaneous[self.service.action].params)[self.service.param]
-        values = sort.size if isinstance(sort, Sort) and isinstance(sort.size, int) else 0
+        values = sort.size if isinstance(sort, types.Sort) and isinstance(sort.size, int) else 0
         capacity = min(COMMAND_BYTES, (values.bit_length() - 1) // 8) - BATCH_HEADER
         start = used = 0
         for i, c in enumerate(commands):

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
-from spectrace.core.interface.spec import OpenSize, Type, ir, parts, types
+from spectrace.core.interface.spec import OpenSize, ir, parts, types
 
 
-def is_key(t: Type | None, sort: str) -> bool:
+def is_key(t: types.Type | None, sort: str) -> bool:
     return isinstance(t, types.Sort) and t.name == sort
 
 
-def mentions_key(t: Type, sort: str) -> bool:
+def mentions_key(t: types.Type, sort: str) -> bool:
     """Can a value of this type contain a key?"""
     return any(found.name == sort for found in types.sorts_in(t))
 
 
-def carries_key(t: Type, sort: str) -> bool:
+def carries_key(t: types.Type, sort: str) -> bool:
     """Does every value of this type contain a key?"""
     if isinstance(t, types.Record | types.Tuple):
         return any(carries_key(part, sort) for part in types.children(t))
@@ -23,7 +23,7 @@ def carries_key(t: Type, sort: str) -> bool:
     return is_key(t, sort)
 
 
-def has_one_key(t: Type, sort: str) -> bool:
+def has_one_key(t: types.Type, sort: str) -> bool:
     """Does every value of this type contain a key in exactly one position?"""
     if isinstance(t, types.Record | types.Tuple):
         keyed = [part for part in types.children(t) if mentions_key(part, sort)]
@@ -33,14 +33,14 @@ def has_one_key(t: Type, sort: str) -> bool:
     return is_key(t, sort)
 
 
-def has_map_of_keys(t: Type, sort: str) -> bool:
+def has_map_of_keys(t: types.Type, sort: str) -> bool:
     """Is a part of every such value a map that has an entry for each key?"""
     if isinstance(t, types.MapOf) and mentions_key(t.key, sort):
         return True
     return any(has_map_of_keys(part, sort) for part in types.children(t))
 
 
-def is_sliceable(t: Type, sort: str) -> bool:
+def is_sliceable(t: types.Type, sort: str) -> bool:
     """Is a value of this type made of one independent slice for each key?"""
     if isinstance(t, types.MapOf):
         if mentions_key(t.key, sort):
@@ -52,7 +52,7 @@ def is_sliceable(t: Type, sort: str) -> bool:
     return False
 
 
-def counts_keys(t: Type, sort: str) -> bool:
+def counts_keys(t: types.Type, sort: str) -> bool:
     """Does a bound in this type depend on the number of keys?"""
     bounds = [getattr(t, name, None) for name in ("lo", "hi", "cap")]
     if any(isinstance(bound, ir.Expr) and uses_size(bound, sort) for bound in bounds):

@@ -20,18 +20,14 @@ from typing import Any
 import z3
 
 from spectrace.core.interface.spec import (
-    BOOL,
-    Assign,
-    Expr,
     InstanceDecl,
-    Let,
-    MapOf,
     Model,
     Property,
-    Quant,
     Temporal,
     VarDecl,
+    ir,
     statements,
+    types,
 )
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.plan import STEP_BOUND, ProofPlan, Query
@@ -209,7 +205,7 @@ class Encoding:
                 state[var.name] = self.state[var.name]
                 conditions.append(self._choice_condition(var, earlier))
             elif self._has_cell_per_process(var):
-                assert isinstance(var.type, MapOf)
+                assert isinstance(var.type, types.MapOf)
                 state[var.name] = SymbolicMap(var.type.key, partial(initial_cell, var))
             else:
                 state[var.name] = earlier.fit(var.cell, earlier.value(var.init, {}))
@@ -220,7 +216,7 @@ class Encoding:
         value = self.state[var.name]
         if not self._has_cell_per_process(var):
             return body({}, value)
-        assert isinstance(var.type, MapOf)
+        assert isinstance(var.type, types.MapOf)
         ident = var.type.key
 
         def holds_for(process: Value) -> Formula:
@@ -262,7 +258,7 @@ class Encoding:
         crashing = {step.process for step in self.steps if step.kind == "crash"}
         bodies = [action.body for action in self.model.actions]
         bodies += [process.on_restart for process in self.model.processes.values()]
-        written = {s.var for body in bodies for s in statements(body) if isinstance(s, Assign)}
+        written = {s.var for body in bodies for s in statements(body) if isinstance(s, ir.Assign)}
         start, _ = self.initially
         conditions = []
         changing: set[str] = set()
@@ -447,7 +443,7 @@ def initial_value_name(variable: str) -> str:
     return f"the initial value of {variable}"
 
 
-def _evaluated_in_states(model: Model, decl: InstanceDecl) -> Iterator[tuple[str, list[Expr]]]:
+def _evaluated_in_states(model: Model, decl: InstanceDecl) -> Iterator[tuple[str, list[ir.Expr]]]:
     """Yields by name what `check` evaluates in every state, besides invariants and lemmas."""
     yield from ((x.name, [x.expr]) for x in model.properties if x.kind == "reachable")
     if decl.bound is not None:
@@ -462,13 +458,13 @@ def _evaluated_in_states(model: Model, decl: InstanceDecl) -> Iterator[tuple[str
             yield refinement.name, list(refinement.mapping.values())
 
 
-def _conditions(temporal: Temporal) -> Expr:
+def _conditions(temporal: Temporal) -> ir.Expr:
     """An expression that has an error wherever a condition of a temporal property has one."""
     expr = temporal.first
     if temporal.then is not None:
-        expr = Let(BOOL, "#first", expr, temporal.then)
+        expr = ir.Let(types.BOOL, "#first", expr, temporal.then)
     for name, domain in reversed(temporal.binders):
-        expr = Quant(BOOL, "forall", name, domain, expr)
+        expr = ir.Quant(types.BOOL, "forall", name, domain, expr)
     return expr
 
 

@@ -15,7 +15,7 @@ from typing import Any
 import z3
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import Node
+from spectrace.core.interface.spec import ir
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.unbounded.encoding import Encoding
 from spectrace.proofs.smt.unbounded.terms import names
@@ -142,7 +142,7 @@ def _content_edges(encoded: Encoding) -> Iterator[Edge]:
                 yield Edge(_name(source), _name(target), CONTENT, cause, location)
 
 
-def _location(encoded: Encoding, node: Node) -> str | None:
+def _location(encoded: Encoding, node: ir.Node) -> str | None:
     return encoded.model.place(node) if node.span else None
 
 

@@ -12,15 +12,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import (
-    MapOf,
-    Record,
-    Seq,
-    Type,
-    ir,
-    statements,
-    walk_with_definitions,
-)
+from spectrace.core.interface.spec import ir, statements, types, walk_with_definitions
 from spectrace.proofs.smt.unbounded.operators import element_type
 from spectrace.proofs.smt.unbounded.paths import ActionPath
 from spectrace.proofs.smt.unbounded.terms.formula import (
@@ -56,7 +48,7 @@ class Iterations:
     An iteration is given by the values of the loop variables.
     """
 
-    variables: dict[str, Type]  # the loop variables, the outermost first
+    variables: dict[str, types.Type]  # the loop variables, the outermost first
     when: Callable[[Env], Formula]  # whether the statement runs in an iteration
     env: Callable[[Env], Env]  # all local names in an iteration
 
@@ -269,7 +261,7 @@ class SymbolicLoops(Writer):
 
 def _map_cells(
     old: Value,
-    t: Type,
+    t: types.Type,
     path: tuple[ir.Expr | str, ...],
     change: Callable[[Value, Keys], Value],
     keys: Keys,
@@ -279,15 +271,15 @@ def _map_cells(
         return change(old, keys)
     at = path[0]
     if isinstance(at, str):
-        assert isinstance(t, Record)
+        assert isinstance(t, types.Record)
         i = t.index(at)
         part = _map_cells(old.values[i], t.fields[i][1], path[1:], change, keys)
         return Parts((*old.values[:i], part, *old.values[i + 1 :]), old.name)
-    if isinstance(t, MapOf):
+    if isinstance(t, types.MapOf):
         return SymbolicMap(
             t.key, lambda key: _map_cells(old.at(key), t.val, path[1:], change, [*keys, (at, key)])
         )
-    assert isinstance(t, Seq)
+    assert isinstance(t, types.Seq)
     if old.items is None:  # the sequence is empty
         return old
     return SymbolicSequence(

@@ -12,16 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from spectrace.core.interface.spec import (
-    Action,
-    Assign,
-    Model,
-    Read,
-    Send,
-    Sent,
-    statements,
-    walk_with_definitions,
-)
+from spectrace.core.interface.spec import Action, Model, ir, statements, walk_with_definitions
 from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
 from spectrace.proofs.smt.unbounded.paths import SymbolicStep
 from spectrace.proofs.smt.unbounded.terms.formula import (
@@ -133,7 +124,7 @@ class Discarded:
             if handled.count(receive.message) != 1:
                 continue
             nodes = list(walk_with_definitions(model, receive.discard))
-            if any(isinstance(node, Sent) for node in nodes):
+            if any(isinstance(node, ir.Sent) for node in nodes):
                 raise NotEncodable(
                     "`discard` that depends on what was sent",
                     "use a variable of the process instead",
@@ -141,7 +132,7 @@ class Discarded:
                 )
             self.handlers[receive.message] = action
             self.variables_read[receive.message] = {
-                node.var for node in nodes if isinstance(node, Read)
+                node.var for node in nodes if isinstance(node, ir.Read)
             }
 
     def affected_by(self, step: SymbolicStep) -> list[str]:
@@ -153,8 +144,8 @@ class Discarded:
         if step.kind == "crash" and step.process:
             body = self.model.processes[step.process].on_restart
             written = {var.name for var in self.model.vars.values() if var.process == step.process}
-        written |= {s.var for s in statements(body) if isinstance(s, Assign)}
-        sent = {s.message for s in statements(body) if isinstance(s, Send)}
+        written |= {s.var for s in statements(body) if isinstance(s, ir.Assign)}
+        sent = {s.message for s in statements(body) if isinstance(s, ir.Send)}
         return [
             name for name, read in self.variables_read.items() if name in sent or read & written
         ]

@@ -14,7 +14,7 @@ import z3
 
 from spectrace.core.interface.errors import BindError
 from spectrace.core.interface.runtime import cap_timeout, seconds_left
-from spectrace.core.interface.spec import Infinite, Instance, Int, TypeMismatch, bind
+from spectrace.core.interface.spec import Instance, TypeMismatch, bind, types
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import CAPACITY_ERRORS, Induction
 from spectrace.proofs.smt.interrupts import run_solver
@@ -45,7 +45,9 @@ class Small:
         tied = tied_parameters(model)
         sizes = {name: v for name, v in self.instance.sizes.items() if name not in tied}
         sorts = {s: min(MAX_SORT_SIZE, sizes[s]) for s in model.sorts}
-        free = [n for n, d in model.params.items() if isinstance(d.type, Int) and n not in tied]
+        free = [
+            n for n, d in model.params.items() if isinstance(d.type, types.Int) and n not in tied
+        ]
         numbers = dict.fromkeys(free, MAX_PARAMETER)
         # With one value, even a broken protocol has agreement.
         pairs = {name: 2 for name, size in sorts.items() if size == 1}
@@ -53,7 +55,7 @@ class Small:
             try:
                 small = bind(model, self.instance.name, {**sizes, **sorts, **params})
                 return Induction(small, deadlock=False, ignored=CAPACITY_ERRORS)
-            except (BindError, TypeMismatch, Infinite, TooLarge):
+            except (BindError, TypeMismatch, types.Infinite, TooLarge):
                 continue
         return None
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from spectrace.core.interface.spec import Action, Receive, Type, VarDecl, ir, restart_of
+from spectrace.core.interface.spec import Action, Receive, VarDecl, ir, restart_of, types
 from spectrace.proofs.smt.unbounded.channels import keeps_order, receive_next
 from spectrace.proofs.smt.unbounded.initial import has_initial_value
 from spectrace.proofs.smt.unbounded.loops import SymbolicLoops
@@ -85,13 +85,13 @@ class SymbolicExecutor(SymbolicLoops):
         is_faulty = self._here(path).formula(is_byzantine(self.model, process), path.env)
         return path.assume(negation(is_faulty))
 
-    def _self_param(self, process: str | None) -> list[tuple[str, Type]]:
+    def _self_param(self, process: str | None) -> list[tuple[str, types.Type]]:
         """The parameter `self`, if the process has identities."""
         ident = self.model.processes[process].ident if process else None
         return [("self", ident)] if ident is not None else []
 
     def _with_params(
-        self, path: ActionPath, params: list[tuple[str, Type]]
+        self, path: ActionPath, params: list[tuple[str, types.Type]]
     ) -> Iterator[ActionPath]:
         """Binds the parameters to fresh constants: a path for each combination of alternatives."""
         if not params:

@@ -8,16 +8,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.interface.spec import (
-    InstanceDecl,
-    MapOf,
-    Model,
-    Record,
-    Seq,
-    Type,
-    children,
-    ir,
-)
+from spectrace.core.interface.spec import InstanceDecl, Model, ir, types
 from spectrace.proofs.smt.unbounded.expr import UnboundedExpressions
 from spectrace.proofs.smt.unbounded.paths import ActionPath
 from spectrace.proofs.smt.unbounded.terms import sequences
@@ -82,7 +73,7 @@ class Writer:
     def _put(
         self,
         old: Value,
-        t: Type,
+        t: types.Type,
         path: tuple[ir.Expr | str, ...],
         value: Value,
         here: UnboundedExpressions,
@@ -93,16 +84,16 @@ class Writer:
             return value
         at = path[0]
         if isinstance(at, str):
-            assert isinstance(t, Record) and isinstance(old, Parts)
+            assert isinstance(t, types.Record) and isinstance(old, Parts)
             i = t.index(at)
             part = self._put(old.values[i], t.fields[i][1], path[1:], value, here, env)
             return Parts((*old.values[:i], part, *old.values[i + 1 :]), old.name)
-        if isinstance(t, Seq):
+        if isinstance(t, types.Seq):
             i = here.value(at, env)
             old_item = sequences.at(self.theory, old, i, t.elem)
             item = self._put(old_item, t.elem, path[1:], value, here, env)
             return old if old.items is None else sequences.with_item(self.theory, old, i, item)
-        assert isinstance(t, MapOf)
+        assert isinstance(t, types.MapOf)
         key = here.fit(t.key, here.value(at, env))
         new = self._put(old.at(key), t.val, path[1:], value, here, env)
         return self.theory.with_entry(SymbolicMap(t.key, old.at), key, new)
@@ -110,25 +101,25 @@ class Writer:
     def _indices_valid(
         self,
         old: Value,
-        t: Type,
+        t: types.Type,
         path: tuple[ir.Expr | str, ...],
         here: UnboundedExpressions,
         env: Env,
     ) -> Formula:
         """Is every sequence index in the path of an assignment within bounds?"""
-        if not any(isinstance(u, Seq) for u in list(_types_along(t, path))[:-1]):
+        if not any(isinstance(u, types.Seq) for u in list(_types_along(t, path))[:-1]):
             return TRUE
         key = path[0]
         if isinstance(key, str):
-            assert isinstance(t, Record)
+            assert isinstance(t, types.Record)
             i = t.index(key)
             return self._indices_valid(old.values[i], t.fields[i][1], path[1:], here, env)
         index = here.value(key, env)
-        if isinstance(t, Seq):
+        if isinstance(t, types.Seq):
             item = sequences.at(self.theory, old, index, t.elem)
             rest_valid = self._indices_valid(item, t.elem, path[1:], here, env)
             return both(here.within_sequence(old, index), rest_valid)
-        assert isinstance(t, MapOf)
+        assert isinstance(t, types.MapOf)
         return self._indices_valid(old.at(here.fit(t.key, index)), t.val, path[1:], here, env)
 
     def _sent(self, s: ir.Send, path: ActionPath, env: Env, old: Net) -> Net:
@@ -151,7 +142,7 @@ class Writer:
         here = self._here(path)
         return all_of(here.expression_fits(t, e, env) for e, t in self._fields(s) if e is not None)
 
-    def _fields(self, s: ir.Send) -> list[tuple[ir.Expr | None, Type]]:
+    def _fields(self, s: ir.Send) -> list[tuple[ir.Expr | None, types.Type]]:
         """The expression and type of each field. The receiver of a broadcast is None."""
         message = self.model.messages[s.message]
         exprs: list[ir.Expr | None] = list(s.args)
@@ -189,15 +180,15 @@ def _as_value(x: Any) -> Value:
     return lift(x) if z3.is_bool(x) else Term(x)
 
 
-def _types_along(t: Any, path: tuple[ir.Expr | str, ...]) -> Iterator[Type]:
+def _types_along(t: Any, path: tuple[ir.Expr | str, ...]) -> Iterator[types.Type]:
     """The types along the path of an assignment, from the variable to the assigned part."""
     yield t
     for at in path:
-        t = dict(t.fields)[at] if isinstance(at, str) else children(t)[-1]
+        t = dict(t.fields)[at] if isinstance(at, str) else types.children(t)[-1]
         yield t
 
 
-def type_at(t: Type, path: tuple[ir.Expr | str, ...]) -> Type:
+def type_at(t: types.Type, path: tuple[ir.Expr | str, ...]) -> types.Type:
     """The type of the part of a variable that an assignment writes."""
     *_, last = _types_along(t, path)
     return last

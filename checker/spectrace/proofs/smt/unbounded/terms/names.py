@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container
 
-from spectrace.core.interface.spec import Apply, Const, Int, Param, Size
+from spectrace.core.interface.spec import ir, types
 
 SORT = "sort "
 ORDERED = "range "
@@ -32,7 +32,7 @@ def member(enum: str, name: str, n: int) -> str:
     return f"member {enum}.{name}!{n}"
 
 
-def ordered(t: Int, taken: Container[str]) -> str:
+def ordered(t: types.Int, taken: Container[str]) -> str:
     """A unique name for an ordered type."""
     plain = ORDERED + (t.name or f"{shown_bound(t.lo)}..{shown_bound(t.hi)}")
     name = plain
@@ -115,18 +115,20 @@ def shown_bound(b: object) -> str:
     match b:
         case int():
             return str(b)
-        case Const(_, v):
+        case ir.Const(_, v):
             return str(v)
-        case Param(_, name):
+        case ir.Param(_, name):
             return name
-        case Size(_, name):
+        case ir.Size(_, name):
             return f"len({name})"
-        case Apply(_, op, (x, y)) if op in SIGNS:
+        case ir.Apply(_, op, (x, y)) if op in SIGNS:
             left, right = (
-                f"({shown_bound(z)})" if isinstance(z, Apply) and z.op in SIGNS else shown_bound(z)
+                f"({shown_bound(z)})"
+                if isinstance(z, ir.Apply) and z.op in SIGNS
+                else shown_bound(z)
                 for z in (x, y)
             )
             return f"{left} {SIGNS[op]} {right}"
-        case Apply(_, op, args):
+        case ir.Apply(_, op, args):
             return f"{op.removesuffix('2')}({', '.join(map(shown_bound, args))})"
     return "?"

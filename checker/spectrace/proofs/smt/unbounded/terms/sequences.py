@@ -14,7 +14,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.interface.spec import Int, Type
+from spectrace.core.interface.spec import types
 from spectrace.proofs.smt.unbounded.terms.formula import (
     FALSE,
     TRUE,
@@ -39,7 +39,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
 from spectrace.proofs.smt.unbounded.terms.values import ValueOperations
 
 POSITION = z3.IntSort()
-NUMBER = Int(0, None)
+NUMBER = types.Int(0, None)
 
 
 def position(theory: ValueOperations, v: Value) -> Value:
@@ -47,7 +47,7 @@ def position(theory: ValueOperations, v: Value) -> Value:
     return theory.to_sort(v, POSITION)
 
 
-def at(theory: ValueOperations, s: SymbolicSequence, i: Value, elem: Type) -> Value:
+def at(theory: ValueOperations, s: SymbolicSequence, i: Value, elem: types.Type) -> Value:
     """s[i], of type `elem`. The literal `[]` does not know that type."""
     if s.items is None:
         return theory.undefined(elem)
@@ -62,7 +62,9 @@ def with_item(theory: ValueOperations, s: SymbolicSequence, i: Value, v: Value) 
     )
 
 
-def literal(theory: ValueOperations, elem: Type, items: tuple[Value, ...]) -> SymbolicSequence:
+def literal(
+    theory: ValueOperations, elem: types.Type, items: tuple[Value, ...]
+) -> SymbolicSequence:
     """The sequence of these items."""
 
     def item_at(i: Any) -> Value:
@@ -75,7 +77,7 @@ def literal(theory: ValueOperations, elem: Type, items: tuple[Value, ...]) -> Sy
 
 
 def concat(
-    theory: ValueOperations, elem: Type, a: SymbolicSequence, b: SymbolicSequence
+    theory: ValueOperations, elem: types.Type, a: SymbolicSequence, b: SymbolicSequence
 ) -> SymbolicSequence:
     """The items of a, followed by those of b."""
     if a.items is None:
@@ -97,7 +99,7 @@ def concat(
 
 
 def part(
-    theory: ValueOperations, elem: Type, s: SymbolicSequence, start: Value, stop: Value
+    theory: ValueOperations, elem: types.Type, s: SymbolicSequence, start: Value, stop: Value
 ) -> SymbolicSequence:
     """s[start:stop]"""
     if is_numeral(start, 0):

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import Type
+from spectrace.core.interface.spec import types
 from spectrace.proofs.smt.unbounded.terms.formula import FALSE, TRUE, Formula
 
 ELEMENTS_HINT = "handle its elements individually: use one message, element or name for each"
@@ -125,7 +125,7 @@ class LazyCases(Mapping[str, Opt]):
 class Members:
     """A set. `has` takes only values of type `elem`; for others use `Comparisons.contains`."""
 
-    elem: Type
+    elem: types.Type
     has: Callable[[Any], Formula]
     term: Any = None  # its box, if it has one
     is_stored: bool = False  # in the state before the step, and so finite
@@ -142,7 +142,7 @@ class Multiset(Members):
 class SymbolicMap:
     """A map, as a function from keys to values."""
 
-    key: Type
+    key: types.Type
     at: Callable[[Any], Any]
     term: Any = None  # its box, if it has one
 
@@ -151,7 +151,7 @@ class SymbolicMap:
 class SymbolicSequence:
     """A sequence, as a length and a function from positions to items."""
 
-    elem: Type
+    elem: types.Type
     length: Any
     items: Callable[[Any], Any] | None  # None if the sequence is known to be empty
     term: Any = None  # its box, if it has one

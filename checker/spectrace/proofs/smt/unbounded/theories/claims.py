@@ -12,20 +12,7 @@ from typing import Any
 
 import z3
 
-from spectrace.core.interface.spec import (
-    Apply,
-    Bool,
-    Call,
-    Const,
-    Expr,
-    Fit,
-    If,
-    Int,
-    Model,
-    Param,
-    Size,
-    find_recursive_definitions,
-)
+from spectrace.core.interface.spec import Model, find_recursive_definitions, ir, types
 from spectrace.proofs.smt.unbounded.terms import names
 
 # The work that the solver may do on one question. Unlike a time-out, it gives the same encoding on
@@ -50,7 +37,7 @@ class NotArithmetic(Exception):
     """An expression is not only about numbers."""
 
 
-def _no_other(_: Expr) -> Any:
+def _no_other(_: ir.Expr) -> Any:
     raise NotArithmetic
 
 
@@ -67,37 +54,39 @@ class SizeArithmetic:
         self.params = params  # the values of bool and enum parameters
         self._proved: dict[str, bool] = {}
 
-    def term(self, e: Expr, other: Callable[[Expr], Any] = _no_other) -> Any:
+    def term(self, e: ir.Expr, other: Callable[[ir.Expr], Any] = _no_other) -> Any:
         """The term of an expression. Raises NotArithmetic.
 
         other: translates the parts that are not arithmetic, such as the size of a set.
         """
         match e:
-            case Const(Bool(), v):
+            case ir.Const(types.Bool(), v):
                 return z3.BoolVal(v)
-            case Const(_, int(v)):
+            case ir.Const(_, int(v)):
                 return z3.IntVal(v)
-            case Size(_, sort):
+            case ir.Size(_, sort):
                 return z3.Int(names.size(sort))
-            case Param(_, name) if name in self.params:
-                return self.term(Const(e.type, self.params[name]))
-            case Param(Int(), name):
+            case ir.Param(_, name) if name in self.params:
+                return self.term(ir.Const(e.type, self.params[name]))
+            case ir.Param(types.Int(), name):
                 return z3.Int(names.param(name))
-            case Fit(Int(), value):
+            case ir.Fit(types.Int(), value):
                 return self.term(value, other)
-            case If():
+            case ir.If():
                 return z3.If(*(self.term(part, other) for part in (e.cond, e.then, e.orelse)))
-            case Call(_, name, ()) if name not in find_recursive_definitions(self.model.defs):
+            case ir.Call(_, name, ()) if name not in find_recursive_definitions(self.model.defs):
                 try:
                     return self.term(self.model.defs[name].body)
                 except NotArithmetic:
                     return other(e)
-            case Apply(_, "not", (operand,)):
+            case ir.Apply(_, "not", (operand,)):
                 return z3.Not(self.term(operand, other))
-            case Apply(_, "div" | "mod" as op, (dividend, Const(_, int(divisor)))) if divisor > 0:
+            case ir.Apply(_, "div" | "mod" as op, (dividend, ir.Const(_, int(divisor)))) if (
+                divisor > 0
+            ):
                 number = self.term(dividend, other)
                 return number / divisor if op == "div" else number % divisor
-            case Apply(_, op, (left, right)) if op in METHODS:
+            case ir.Apply(_, op, (left, right)) if op in METHODS:
                 return getattr(self.term(left, other), METHODS[op])(self.term(right, other))
         return other(e)
 
