@@ -44,7 +44,8 @@ def _sleep(original: Callable[..., Any], seconds: float) -> None:
     if local.task is None or seconds < 0:
         original(seconds)
     else:
-        local.task.sleep(seconds, find_site("sleep").place)
+        _, place = find_site("sleep")
+        local.task.sleep(seconds, place)
 
 
 def _read_clock(is_wall: bool, original: Callable[..., float], *args: int) -> float:

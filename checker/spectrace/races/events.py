@@ -38,7 +38,7 @@ class CallContext:
     """Is such work expected now, and not yet held back?"""
     attributes: dict[tuple[object, str], object] = field(default_factory=dict)
     """Its own values for the attributes of test clients."""
-    opened: ExitStack = field(default_factory=ExitStack)
+    opened: ExitStack | None = None
     """What is closed when it ends."""
 
 
@@ -62,12 +62,17 @@ OWN_PACKAGE = os.path.join(sys.modules["spectrace"].__path__[0], "")
 def make_event(thread: int, kind: Kind, text: str, place: Place | None, is_wait: bool) -> Event:
     """Must be called by the thread or task that acts."""
     call = CALL.get(None)
-    if place and classify_file(place.file) == "project":
-        # A report shows such a place itself, so the stack need not be read.
-        origin: Origin = (Frame(*place, ""),)
-    else:
-        origin = find_origin(sys._getframe(1))
+    origin = (place and _make_own_origin(place)) or find_origin(sys._getframe(1))
     return Event(call.thread if call else thread, kind, text, place, origin, is_wait)
+
+
+@cache
+def _make_own_origin(place: Place) -> Origin:
+    """A report shows a place in the project itself, so the stack need not be read for it."""
+    return (Frame(*place, ""),) if classify_file(place.file) == "project" else ()
+
+
+make_place = cache(Place)  # each switch needs one, and to look it up is faster than to make it
 
 
 def find_origin(innermost: FrameType | None) -> Origin:
@@ -108,3 +113,12 @@ def classify_file(file: str) -> str:
         if found:
             return "framework" if inside.partition(os.sep)[0] in FRAMEWORKS else "installed"
     return "framework" if file.startswith(STANDARD_FOLDER) else "project"
+
+
+@cache
+def find_package(file: str) -> str | None:
+    """None for a file of the user's project."""
+    for folder in (f"site-packages{os.sep}", f"dist-packages{os.sep}", STANDARD_FOLDER):
+        if folder in file:
+            return file.rpartition(folder)[2].partition(os.sep)[0].removesuffix(".py")
+    return None

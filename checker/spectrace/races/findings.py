@@ -5,14 +5,13 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterable, Sequence
-from functools import cache
+from functools import cache, lru_cache
 from types import CodeType
 from typing import Any, NamedTuple
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
-from spectrace.drivers.result import STANDARD_FOLDER
-from spectrace.races.events import CALL, classify_file
-from spectrace.races.schedules import Event, Kind, Place
+from spectrace.races.events import CALL, classify_file, find_package
+from spectrace.races.schedules import SWITCHES, Event, Kind, Origin, Place
 from spectrace.races.tasks import Task, local
 
 # Their locks and queues only pass a call from thread to thread, so no switch there shows anything.
@@ -94,8 +93,9 @@ class Findings:
         self.not_checked.setdefault((kind, subject), entry)
 
     def note_statement(self, text: str) -> None:
-        self.has_server_timeout |= "_timeout" in text.lower() and bool(SERVER_TIMEOUT.search(text))
-        if not self.server_clock and (self.has_server_timeout or SERVER_CLOCK.search(text)):
+        has_timeout, uses_clock = _find_uses_of_time(text)
+        self.has_server_timeout |= has_timeout
+        if not self.server_clock and (has_timeout or uses_clock):
             self.server_clock = text
 
     def spend_real_time(self, seconds: float) -> bool:
@@ -111,13 +111,9 @@ class Findings:
             self.add_limit("uses `mmap`, whose reads and writes are no switch", remedy)
 
 
-@cache
-def find_package(file: str) -> str | None:
-    """None for a file of the user's project."""
-    for folder in (f"site-packages{os.sep}", f"dist-packages{os.sep}", STANDARD_FOLDER):
-        if folder in file:
-            return file.rpartition(folder)[2].partition(os.sep)[0].removesuffix(".py")
-    return None
+@lru_cache(maxsize=1_000)  # the patterns are slow, and most statements come again
+def _find_uses_of_time(statement: str) -> tuple[bool, bool]:
+    return bool(SERVER_TIMEOUT.search(statement)), bool(SERVER_CLOCK.search(statement))
 
 
 class SwitchSite(NamedTuple):
@@ -130,16 +126,13 @@ class SwitchSite(NamedTuple):
 
 def list_sites(events: Sequence[Event]) -> set[SwitchSite]:
     """Where threads could switch."""
-    files = {(x.kind, x.place.file) for x in events if x.place}
-    origins = {x.origin[-1:] for x in events if x.kind is Kind.STATEMENT}
-    sites = {_make_site(kind, file) for kind, file in files}
-    for origin in origins:
-        where = os.path.basename(origin[0].file) if origin else "libraries"
-        sites.add(SwitchSite(Kind.STATEMENT, where, False))
-    return sites
+    return {_make_site(x.kind, x.place, x.origin[-1:]) for x in events if x.kind in SWITCHES}
 
 
 @cache
-def _make_site(kind: Kind, file: str) -> SwitchSite:
-    is_unrelated = kind is Kind.LOCK and classify_file(file) == "framework"
-    return SwitchSite(kind, find_package(file) or os.path.basename(file), is_unrelated)
+def _make_site(kind: Kind, place: Place | None, innermost: Origin) -> SwitchSite:
+    if place is None:
+        where = os.path.basename(innermost[0].file) if innermost else "libraries"
+        return SwitchSite(kind, where, False)
+    is_unrelated = kind is Kind.LOCK and classify_file(place.file) == "framework"
+    return SwitchSite(kind, find_package(place.file) or os.path.basename(place.file), is_unrelated)

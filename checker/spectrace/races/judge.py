@@ -49,10 +49,7 @@ class OrderJudge:
         self._waiting = [call for call in calls if call.end is None]
         self._calls = [call for call in calls if call.end is not None and not call.is_aborted]
         # A set of calls is an integer, in which bit i stands for `_calls[i]`.
-        self._predecessors = [
-            sum(1 << i for i, other in enumerate(self._calls) if (other.end or 0) < call.start)
-            for call in self._calls
-        ]
+        self._predecessors = _list_predecessors(self._calls)
         self._all = (1 << len(self._calls)) - 1
 
     def explain(self, observer: Observer, observation: Mapping[str, Any]) -> Link:
@@ -95,11 +92,12 @@ class OrderJudge:
                 continue
             for i, label, node in self._list_steps(done, link.node):
                 # What can follow depends only on the calls that are done, and on the state.
-                if (_add_call(done, i), node) in seen:
+                following = _add_call(done, i)
+                if (following, node) in seen:
                     continue
                 if label.signature not in returning or has_result(label, self._calls[i].result):
-                    seen.add((_add_call(done, i), node))
-                    todo.append((_add_call(done, i), Link(node, label, link)))
+                    seen.add((following, node))
+                    todo.append((following, Link(node, label, link)))
 
     def _describe_state(self, differences: Sequence[Mismatch]) -> Mismatch:
         first = differences[0]
@@ -131,9 +129,15 @@ class OrderJudge:
             text = "no order of the calls gives these results"
             return Mismatch(text, _join_choices(allowed) or "…", actual)
         furthest = max((done for done, _, _ in queue), key=int.bit_count)
-        call = self._calls[next(list_next(furthest, self._predecessors))]
+        call = self._calls[list_next(furthest, self._predecessors)[0]]
         text = "no order of the calls is possible: the spec disables one that has returned"
         return MissingWait(text, f"{call.input.text} waits", "it returns")
+
+
+def _list_predecessors(calls: Sequence[Call]) -> list[int]:
+    """For each call, those that have ended before it began."""
+    ends = [(1 << i, call.end or 0) for i, call in enumerate(calls)]
+    return [sum([bit for bit, end in ends if end < call.start]) for call in calls]
 
 
 def _add_call(calls: int, index: int) -> int:

@@ -11,8 +11,9 @@ from types import CodeType, FrameType
 from typing import Any
 
 from spectrace.drivers.errors import DriverError
+from spectrace.races.events import make_place
 from spectrace.races.patching import describe_unknown_version
-from spectrace.races.schedules import Kind, Place
+from spectrace.races.schedules import Kind
 from spectrace.races.tasks import local
 
 STORES = ("STORE_ATTR", "STORE_SUBSCR", "STORE_SLICE", "STORE_GLOBAL", "STORE_DEREF")
@@ -60,9 +61,9 @@ class LineTracer:
         if points and task and task.scheduler.tracer is self and frame.f_lasti not in points.exits:
             if event == "line" and task.can_switch():
                 self.unused.difference_update(points.modules)
-                task.switch("", Place(frame.f_code.co_filename, frame.f_lineno), Kind.LINE)
+                task.switch("", make_place(frame.f_code.co_filename, frame.f_lineno), Kind.LINE)
             elif event == "opcode" and (text := points.uses.get(frame.f_lasti)):
-                task.switch(text, Place(frame.f_code.co_filename, frame.f_lineno), Kind.LINE)
+                task.switch(text, make_place(frame.f_code.co_filename, frame.f_lineno), Kind.LINE)
         return frame.f_trace
 
     def enter_thread(self) -> None:

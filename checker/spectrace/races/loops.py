@@ -30,8 +30,7 @@ from spectrace.drivers.aio.loop import INCARNATION, without_running_loop
 from spectrace.drivers.aio.patches import SharedContext
 from spectrace.races.adoption import adopt
 from spectrace.races.clocks import SKIPPED
-from spectrace.races.events import CALL, OWN_PACKAGE
-from spectrace.races.findings import find_package
+from spectrace.races.events import CALL, OWN_PACKAGE, find_package
 from spectrace.races.patching import Patch, require_members, wrapping_all
 from spectrace.races.schedules import Kind, Place
 from spectrace.races.sockets import await_answer, is_readable

@@ -19,8 +19,8 @@ from typing import Any
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.drivers.driver import Driver
 from spectrace.drivers.result import shorten_path
-from spectrace.races.events import classify_file
-from spectrace.races.findings import AS_ONE_STEP, Findings, find_package
+from spectrace.races.events import classify_file, find_package
+from spectrace.races.findings import AS_ONE_STEP, Findings
 from spectrace.races.tasks import local
 
 # They have an adapter, or are no part of the code.

@@ -152,9 +152,6 @@ class Run(ABC):
             positions.setdefault(thread, []).append(position)
         return positions
 
-    def _may_begin(self, position: int) -> bool:
-        return self._ended >= min(position, self.scenario.prefix)
-
     def _begin(self, position: int) -> Input:
         thread, input = self.scenario.calls[position]
         CALL.set(CallContext(self.schedule.events, thread, input.name))
@@ -168,7 +165,8 @@ class Run(ABC):
     def _end(self, position: int, result: Any = None, error: BaseException | None = None) -> bool:
         """False if the error is a failure."""
         context = CALL.get()
-        context.opened.close()
+        if context.opened:
+            context.opened.close()
         call = self.calls[position]
         self._ended += 1
         call.end = len(self.schedule.events)

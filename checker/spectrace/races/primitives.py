@@ -17,10 +17,11 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
 from functools import partial
 from types import FrameType
-from typing import Any, NamedTuple
+from typing import Any
 
 from spectrace.drivers.aio.patches import SharedContext, wrapping
 from spectrace.races.adoption import adopt_waiter, list_other_threads
+from spectrace.races.events import make_place
 from spectrace.races.native_writes import run_known
 from spectrace.races.patching import (
     WRAPPER_DEPTH,
@@ -49,12 +50,7 @@ _count_items = queue.SimpleQueue.qsize
 _locked = _thread.LockType.locked
 
 
-class Site(NamedTuple):
-    operation: str
-    place: Place
-
-
-def find_site(operation: str) -> Site:
+def find_site(operation: str) -> tuple[str, Place]:
     """What the code has called, and where."""
     frame: FrameType = sys._getframe(2)
     module = frame.f_globals.get("__name__")
@@ -65,7 +61,7 @@ def find_site(operation: str) -> Site:
         if module == f"{__package__}.scheduler":  # a pool's own thread
             break
         frame = outer
-    return Site(operation, Place(frame.f_code.co_filename, frame.f_lineno))
+    return operation, make_place(frame.f_code.co_filename, frame.f_lineno)
 
 
 def _may_switch() -> bool:
@@ -104,7 +100,8 @@ def _acquire(task: Task, _: object, lock: Any, blocking: bool = True, timeout: f
             if task.wait_until(partial(_is_free, lock), text, limit, place):
                 continue
         if _may_switch():  # the holder may be gone by the time the code relies on it
-            task.switch(None, find_site("acquire").place)
+            _, place = find_site("acquire")
+            task.switch(None, place)
         return False
     task.scheduler.held[lock] = task
     task.acquired_at = task.points

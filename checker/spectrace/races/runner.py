@@ -151,8 +151,9 @@ class ConcurrentRunner:
     def _count(self, run: Run) -> None:
         result = self.result
         result.behaviours += 1
-        result.warnings = list(dict.fromkeys([*result.warnings, *run.warnings]))
-        result.add_not_checked(*run.not_checked, warns=True)
+        if run.warnings or run.not_checked:
+            result.warnings = list(dict.fromkeys([*result.warnings, *run.warnings]))
+            result.add_not_checked(*run.not_checked, warns=True)
         if run.order is None and run.error is None:
             return
         result.schedules += 1
@@ -168,12 +169,13 @@ class ConcurrentRunner:
         evidence.steps += len(run.calls)
         evidence.observed_steps += run.was_observed
         for call in run.calls.values():
-            self._begun.add(call.input.name)
+            name = call.input.name
+            self._begun.add(name)
             result.aborted_calls += call.is_aborted
             if call.end is None:
-                self._waiting[call.input.name] += 1
+                self._waiting[name] += 1
             elif not call.is_aborted:
-                self._returned.add(call.input.name)
+                self._returned.add(name)
                 evidence.results += call.input.signature in self.graph.methods.returning
         link = run.order
         while link and link.previous and link.label:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import cycle
 from typing import Any
@@ -14,6 +14,7 @@ from spectrace.drivers.models.machine import Signature
 
 PREFIX_LENGTHS = (0, 0, 0, 1, 1, 2, 2, 3, 4, 6, 10, 20)
 MAX_OVERLAPPING = 8  # calls, unless there are more threads
+KEPT_ONE_IN = 8  # of the scenarios whose overlapping calls change nothing
 MAX_DRAWS = 100  # in search of calls that compete
 MAX_CONFIGURATIONS = 20_000  # that the orders of a scenario may lead to
 
@@ -125,7 +126,7 @@ class Scenarios:
             return None
         seed = rng.getrandbits(32)
         if 0 <= last_change < prefix:  # once the last seat is sold, few races are left
-            seed, remainder = divmod(seed, 8)
+            seed, remainder = divmod(seed, KEPT_ONE_IN)
             if remainder:
                 return None
         scenario = Scenario(start, seed, tuple(calls), prefix)
@@ -226,6 +227,7 @@ class Scenarios:
         return None if texts else []
 
 
-def list_next(done: int, predecessors: Sequence[int]) -> Iterator[int]:
+def list_next(done: int, predecessors: Sequence[int]) -> list[int]:
     """The calls that can follow those with a bit in `done`."""
-    return (i for i, bits in enumerate(predecessors) if not (done >> i & 1 or bits & ~done))
+    left = ~done
+    return [i for i, earlier in enumerate(predecessors) if left >> i & 1 and not earlier & left]

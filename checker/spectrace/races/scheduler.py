@@ -116,6 +116,8 @@ class Scheduler:
         """The `LineTracer`, if the driver names modules."""
         self.has_calls = False
         """Is there a call that has not ended?"""
+        self.alone: Task | None = None
+        """A caller beside which no task can go on until its call ends, or a task is added."""
         self.is_spinning = False
         self.is_settling = False
         self.is_at_rest = False
@@ -144,6 +146,7 @@ class Scheduler:
     def note_progress(self) -> None:
         """A call begins or ends."""
         self.moves += 1
+        self.alone = None
         self._progress_at = self.now
         self._points = 0
         self._has_grace = self._grace > 0
@@ -154,6 +157,7 @@ class Scheduler:
 
     def add(self, task: Task) -> Task:
         """Numbers a thread of the code when it first has work, whether it is new or reused."""
+        self.alone = None
         task.number, task.points, task.successor = next(self._numbers), 0, None
         self.tasks[task.number] = task
         return task
@@ -173,6 +177,7 @@ class Scheduler:
         number = next(number for number in count(FIRST_EVENT) if number not in self.tasks)
         event = Task(self, number, owner.thread, deliver=deliver, sleeps=owner.sleeps, **state)
         self.tasks[number] = event
+        self.alone = None
         return event
 
     def remove_event(self, event: Task) -> None:
@@ -235,6 +240,15 @@ class Scheduler:
 
     # choosing
 
+    def pass_point(self, task: Task) -> bool:
+        """Counts a point of the task that is `alone`. False if it still has to `hand_over`."""
+        if self._points >= MAX_POINTS or self.errors or task.is_stopped:
+            return False
+        self._watchdog.call += 1
+        self._points += 1
+        task.points += 1
+        return True
+
     def hand_over(self, task: Task) -> None:
         """Returns when `task` is chosen, which for a lasting one may be in a later schedule."""
         if task is self.main and self.late_call != self._watchdog.late_call:
@@ -242,7 +256,10 @@ class Scheduler:
         local.task = None  # conditions and finalizers may use locks
         try:
             while not task.is_released:
-                task.scheduler._await_turn(task)
+                scheduler = task.scheduler
+                chosen = scheduler._pick_or_fail(task)
+                if chosen is not task and not task.is_stopped:
+                    scheduler._await_turn(task, chosen)
                 errand, task.errand = task.errand, None
                 if errand is None:
                     break
@@ -256,13 +273,11 @@ class Scheduler:
         if task is self.main and self._points > MAX_POINTS:
             raise Stuck
 
-    def _await_turn(self, task: Task) -> None:
-        chosen = self._pick_or_fail(task)
-        if chosen is not task and not task.is_stopped:
-            self._resume(chosen)
-            # With a timeout, the watchdog can interrupt any thread that calls `drive`.
-            while not acquire(task.gate, True, POLL_SECONDS if task is self.main else -1):
-                pass
+    def _await_turn(self, task: Task, chosen: Task) -> None:
+        self._resume(chosen)
+        # With a timeout, the watchdog can interrupt any thread that calls `drive`.
+        while not acquire(task.gate, True, POLL_SECONDS if task is self.main else -1):
+            pass
 
     def _pick_or_fail(self, last: Task) -> Task:
         try:
@@ -283,8 +298,10 @@ class Scheduler:
             return None
         if self.is_settling and (self.is_at_rest or (self.errors and not self.is_ending)):
             return None
-        ready = self._list_ready()
-        timed = [task for task in self.tasks.values() if task.due is not None]
+        ready, timed = self._list_ready()
+        if not timed and ready == [last.number]:  # no choice, and nothing for `choose` to count
+            self._ready = ready
+            return last
         first = min(timed, key=_get_due) if timed else None
         if not ready:
             return self._wait_for_any(first, timed)
@@ -308,13 +325,26 @@ class Scheduler:
         point = (last.number, last.call, last.points)
         return self.tasks[self.schedule.choose(point, current, ready, sleeping, is_inside)]
 
-    def _list_ready(self) -> list[int]:
+    def _list_ready(self) -> tuple[list[int], list[Task]]:
+        """The numbers of the tasks that can go on, and the tasks whose waits can time out."""
         parked = self.findings.parked
         for task in parked[:]:
-            if task.due is not None or _can_go_on(task, 0):
+            if task.is_done or task.is_stopped:
+                continue
+            if task.due is not None or task.errand or task.ready is None or task.ready():
                 parked.remove(task)
                 self.add(task)
-        return [number for number, task in self.tasks.items() if _can_go_on(task, self.now)]
+        ready, timed = [], []
+        for number, task in self.tasks.items():
+            is_due = False
+            if task.due is not None:
+                timed.append(task)
+                is_due = task.due <= self.now
+            if task.is_done or task.is_stopped:
+                continue
+            if task.ready is None or task.ready() or is_due or task.errand:
+                ready.append(number)
+        return ready, timed
 
     # time
 
@@ -362,7 +392,7 @@ class Scheduler:
         end = perf_counter() + seconds
         self.is_idle = True
         try:
-            while not (ready := self._list_ready()) and perf_counter() < end:
+            while not (ready := self._list_ready()[0]) and perf_counter() < end:
                 sleep(MIN_DELAY)
                 self._watchdog.call += 1
         finally:
@@ -488,19 +518,15 @@ def _run(task: Task, body: Callable[[], object]) -> None:
 
 
 def _await_end(task: Task, seconds: float) -> bool:
+    """A thread that swallows `Stop` never ends, so this looks at it now and then."""
     end = perf_counter() + seconds
-    while _is_alive(task.thread) and task.stops <= MAX_STOPS:
+    while task.is_started and task.stops <= MAX_STOPS:
+        _join(task.thread, POLL_SECONDS)
+        if not _is_alive(task.thread):
+            break
         if perf_counter() > end:
             return False
-        _join(task.thread, MIN_DELAY)
     return True
-
-
-def _can_go_on(task: Task, now: float) -> object:
-    if task.is_done or task.is_stopped:
-        return False
-    is_due = task.due is not None and task.due <= now
-    return task.ready is None or task.ready() or is_due or task.errand
 
 
 def _get_due(task: Task) -> float:

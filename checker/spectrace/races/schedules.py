@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 from collections.abc import Mapping, Sequence
-from enum import Enum, auto
+from enum import IntEnum, auto
 from typing import NamedTuple
 
 # A thread, its call, and how often it could be switched in that call. It is a plain tuple, since
@@ -30,7 +30,7 @@ class Frame(NamedTuple):
 Origin = tuple[Frame, ...]  # the outermost first
 
 
-class Kind(Enum):
+class Kind(IntEnum):
     """What an event is. Its text is only for the reader."""
 
     CALL = auto()

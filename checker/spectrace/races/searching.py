@@ -39,8 +39,8 @@ from spectrace.races.threads import ThreadRun
 PATCHES = (PRIMITIVES, ADOPTION, CLOCKS, SOCKETS, LOOPS, FILES, CHILDREN, SQLITE, CLIENTS)
 GRACE_SECONDS = 2.0  # for threads that were running before, to end a wait
 PROFILED_CALLS = 8  # of each action, in which native extensions are looked for
-COUNTED_SCHEDULES = 50  # in which native writes are counted; later only in some
-COUNTED_EVERY = 11  # no divisor of the schedules of a scenario
+COUNTED_SCHEDULES = 30  # in which native writes are counted; later only in some
+COUNTED_EVERY = 23  # no divisor of the schedules of a scenario
 SHORT_PAUSES = 100  # schedules, after which every second one has a long pause
 MAX_PROBES = 20  # sequences that are tried to see whether a failure breaks a precondition
 REPEATS = 2  # of an experiment, so that a sporadic failure does not pass for its outcome
@@ -77,7 +77,7 @@ class Searcher:
         self.stays_ahead = False
         """Does the code remember the time, so that the date must not go back?"""
         self._drawn = self._played = 0
-        self._profiled: Counter[str] = Counter()
+        self._profiled: Counter[object] = Counter()
         self._has_tried_grace = False
         self.not_waiting: set[str] = set()
         """The actions whose guards may be preconditions, so that a failure proves nothing."""
@@ -138,9 +138,11 @@ class Searcher:
     ) -> Run:
         """is_ahead: the date begins where earlier schedules have left it."""
         findings = self.findings
-        names = [input.name for _, input in scenario.calls]
-        findings.is_profiling = any(self._profiled[name] < PROFILED_CALLS for name in names)
-        self._profiled.update(names)
+        actions = [input.signature for _, input in scenario.calls]
+        fewest = min(map(self._profiled.__getitem__, actions), default=0)
+        findings.is_profiling = fewest < PROFILED_CALLS
+        if findings.is_profiling:
+            self._profiled.update(actions)
         self._played += 1
         is_counted = self._played <= COUNTED_SCHEDULES or self._played % COUNTED_EVERY == 0
         kind = AsyncRun if self.is_async else ThreadRun

@@ -19,8 +19,14 @@ PLACEHOLDER = re.compile(
 )
 
 
-@uncontrolled()
 def describe(statement: object, values: object = None, connection: object = None) -> str:
+    if type(statement) is str and not values:  # no code of a library runs, so nothing can switch
+        return " ".join(statement.split())
+    with uncontrolled():
+        return _describe(statement, values, connection)
+
+
+def _describe(statement: object, values: object, connection: object) -> str:
     if isinstance(statement, bytes):
         statement = statement.decode(errors="replace")
     elif hasattr(statement, "as_string"):  # composed with `psycopg.sql`

@@ -13,7 +13,7 @@ from functools import wraps
 from time import sleep
 from typing import Any, ParamSpec, TypeVar
 
-from spectrace.races.events import CALL, make_event
+from spectrace.races.events import CALL, find_package, make_event
 from spectrace.races.schedules import NO_CALL, Kind, Place
 
 Scheduler = Any  # its module imports this one
@@ -55,7 +55,7 @@ def _make_gate() -> _thread.LockType:
     return gate
 
 
-@dataclass(eq=False)
+@dataclass(eq=False, slots=True)
 class Task:
     """What the scheduler can choose: a thread, or an event for the loop of a thread."""
 
@@ -113,17 +113,20 @@ class Task:
         return CALL.get(None) is not None or (self.number != MAIN and self.scheduler.is_settling)
 
     def can_switch(self, place: Place | None = None) -> bool:
-        if self.is_stopped or self.is_released or self.scheduler.findings.is_relay(place):
+        if self.is_stopped or self.is_released:
+            return False
+        if place and find_package(place.file) and self.scheduler.findings.is_relay(place):
             return False
         return self.number != MAIN or self.scheduler.is_settling
 
     def switch(self, text: str | None, place: Place | None = None, kind: Kind = Kind.LOCK) -> None:
         """Lets others run, and then notes the step that follows, if it has a text."""
-        self.scheduler.moves += 1
-        if self.can_switch(place):
+        scheduler = self.scheduler
+        scheduler.moves += 1
+        if self.can_switch(place) and not (scheduler.alone is self and scheduler.pass_point(self)):
             if place is None:
                 self.hold_back_late_work()
-            self.scheduler.hand_over(self)
+            scheduler.hand_over(self)
         if text is not None:
             self.note(text, place, kind)
 
@@ -185,9 +188,10 @@ class Task:
             self.scheduler.hand_over(self)
             if self.is_released:
                 raise Released
-            with uncontrolled():
-                if ready():
-                    return True
+            if ready is not bool:  # which stands for "never"
+                with uncontrolled():
+                    if ready():
+                        return True
             if self.due is None or self.scheduler.is_at_rest:
                 # Only the main thread is chosen while it cannot go on.
                 if self.number == MAIN and (self.scheduler.is_at_rest or self.scheduler.errors):

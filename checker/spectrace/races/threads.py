@@ -89,6 +89,7 @@ class ThreadRun(Run):
         self._stacks = ""  # of the threads that wait or hang in the failure
         self._has_lost_call = False  # it has blocked the loop, and was ended by force
         self._is_judged = False
+        self._stages = {0}  # 0 up to the number of calls that have ended; none once they are judged
         self._counts_writes = counts_writes
         futures = self._scheduler.loops.futures
         scope.has_cancelled = partial(_has_cancelled, futures)
@@ -233,7 +234,7 @@ class ThreadRun(Run):
             thread = threading.Thread(name=f"caller {number}")
             vars(thread)["run"] = partial(self._call_in_turn, positions)  # one frame fewer to show
             task = scheduler.start(thread, number)
-            task.ready = partial(self._may_begin, positions[0])
+            task.ready = self._make_condition(positions[0])
             self._callers.append(task)
         scheduler.main.points = 0
         try:
@@ -250,10 +251,9 @@ class ThreadRun(Run):
             self._settle()
         self._counts_writes = False  # a call may wait in the middle of known writes now
         self._scheduler.children.judge_pipes(self._scheduler.findings)
-        self.has_threads |= any(
-            task.number >= FIRST_BACKGROUND and not task.deliver
-            for task in self._scheduler.tasks.values()
-        )
+        if not self.has_threads:
+            tasks = self._scheduler.tasks.values()
+            self.has_threads = any(x.number >= FIRST_BACKGROUND and not x.deliver for x in tasks)
         self._raise_errors()
         observation: Mapping[str, Any] = {}
         try:
@@ -309,12 +309,13 @@ class ThreadRun(Run):
             task.is_inside = False
             try:
                 # It lives on after its last call, since its connections and locks do.
-                task.wait(bool if following is None else partial(self._may_begin, following))
+                task.wait(bool if following is None else self._make_condition(following))
             except Stop:
                 return
 
-    def _may_begin(self, position: int) -> bool:
-        return not self._is_judged and super()._may_begin(position)
+    def _make_condition(self, position: int) -> Callable[[], bool]:
+        """When may that call begin? Each choice asks this, so it is a lookup in C."""
+        return partial(self._stages.__contains__, min(position, self.scenario.prefix))
 
     def _begin(self, position: int) -> Input:
         self._scheduler.has_calls = True
@@ -324,6 +325,10 @@ class ThreadRun(Run):
     def _call(self, task: Task, position: int) -> None:
         step = self._begin(position)
         self.has_threads = True
+        scheduler = self._scheduler
+        # The other callers wait for a call of the prefix to end, and the main thread for them.
+        if position < self.scenario.prefix and len(scheduler.tasks) == 1 + len(self._callers):
+            scheduler.alone = None if scheduler.findings.parked or self._run_loop else task
         result = error = None
         try:
             result = self._perform(step)
@@ -337,6 +342,7 @@ class ThreadRun(Run):
     def _finish(self, position: int, result: Any, error: BaseException | None) -> None:
         scheduler = self._scheduler
         is_right = self._end(position, result, error)
+        self._stages.add(self._ended)
         if error is not None and is_right:
             traceback.clear_frames(error.__traceback__)
         elif error is not None:
@@ -352,6 +358,7 @@ class ThreadRun(Run):
         scheduler = self._scheduler
         loops = scheduler.loops
         self._is_judged = True
+        self._stages.clear()
         scheduler.is_persistent = False
         scheduler.schedule = Schedule()  # what follows is neither shown nor repeated
         try:
