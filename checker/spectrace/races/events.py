@@ -38,7 +38,7 @@ class CallContext:
     """Is such work expected now, and not yet held back?"""
     attributes: dict[tuple[object, str], object] = field(default_factory=dict)
     """Its own values for the attributes of test clients."""
-    opened: ExitStack | None = None
+    opened: ExitStack = field(default_factory=ExitStack)
     """What is closed when it ends."""
 
 
