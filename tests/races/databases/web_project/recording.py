@@ -2,6 +2,7 @@
 
 import json
 import os
+from functools import wraps
 from pathlib import Path
 
 import pytest
@@ -15,6 +16,7 @@ def record(request, monkeypatch):
     original = api.drive
     file = Path("results", f"{request.node.name}.json")
 
+    @wraps(original)
     def drive(driver, **options):
         options["saved"] = False
         options["shrink"] = request.node.name in ("test_fastapi", "test_django", "test_flask")
