@@ -142,7 +142,6 @@ IN_PARTS = {
     "spectrace.models.plain.look_alikes": "spectrace.logs.look_alikes",
     "spectrace.proving": "spectrace.proofs",
     "spectrace.report": "spectrace.core.report",
-    "spectrace.report.diagrams.histories": "spectrace.histories.timeline",
     "spectrace.report.diagrams.records": "spectrace_impl.records.diagrams",
     "spectrace.report.epr": "spectrace.proofs.epr_report",
     "spectrace.report.smt2": "spectrace.proofs.smt2",

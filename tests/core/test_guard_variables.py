@@ -7,7 +7,7 @@ import pytest
 from spectrace.core.base.source import Source
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
-from spectrace.core.spec.typed.traversal import guard_variables
+from spectrace_impl.runtime.core import guard_variables
 
 SPEC = """
 protocol flags

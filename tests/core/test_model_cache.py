@@ -15,7 +15,7 @@ import pytest
 from shipped import NAMES
 
 import spectrace
-from spectrace.core.base.source import unpack_source
+from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import read
 from spectrace.core.engines.native import compilation, run
 from spectrace.core.engines.native.codegen import compile
@@ -189,7 +189,7 @@ def test_a_stored_text_is_read_once_for_each_text_of_its_modules(
     stored = []
     for most in (1, 2):
         (tmp_path / "top.spec").write_text(f"type Top = 0..{most}\n")
-        stored.append(unpack_source("p.spec", load(tmp_path / "p.spec").source.packed))
+        stored.append(Source.unpack("p.spec", load(tmp_path / "p.spec").source.packed))
     first = [model_cache.model_of(source, refined=False) for source in stored]
     monkeypatch.delattr("spectrace.core.spec.language.load.load_model")
     assert [model_cache.model_of(source, refined=False) for source in stored] == first

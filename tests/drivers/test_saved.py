@@ -10,8 +10,8 @@ from contextvars import copy_context
 import pytest
 
 from spectrace.core.base import files
-from spectrace.core.base.stops import REPORTS_INTERRUPT
 from spectrace.drivers import saved
+from spectrace.drivers.runner import REPORTS_INTERRUPT
 
 
 @pytest.fixture

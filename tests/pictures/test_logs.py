@@ -11,9 +11,9 @@ import pytest
 from pictured import HOSTILE_TEXTS, Page
 
 import spectrace
+from spectrace.core.report.diagrams import histories
+from spectrace.core.report.diagrams.histories import Chart, OperationBar, Timeline
 from spectrace.core.report.diagrams.page import render_html
-from spectrace.histories import timeline as histories
-from spectrace.histories.timeline import Chart, OperationBar, Timeline
 from spectrace_impl.records.diagrams import diagram_from_record
 
 TRACES = Path(__file__).parents[2] / "traces"

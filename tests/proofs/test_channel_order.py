@@ -17,10 +17,10 @@ import spectrace
 from spectrace.core.base.errors import SpecErrors
 from spectrace.core.base.source import Source
 from spectrace.core.base.spec_files import shipped_specs
-from spectrace.core.models.loading.api import load_for_proof
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.capacities import UNLIMITED_CAPACITIES
 from spectrace.proofs.any_size import prepare
+from spectrace.proofs.loading import load_for_proof
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt import plan
 from spectrace.proofs.smt.unbounded.induction import encode

@@ -11,7 +11,7 @@ from tiers import long
 
 import spectrace
 from spectrace.core.base.spec_files import lemma_file, shipped_specs
-from spectrace.core.models.loading.api import load_for_proof, load_with_lemmas
+from spectrace.core.models.loading.api import load_with_lemmas
 from spectrace.core.models.loading.instances import with_faults
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.typed.instance import Instance
@@ -20,6 +20,7 @@ from spectrace.core.spec.typed.types import Int
 from spectrace.core.spec.typed.uses import walk_with_definitions
 from spectrace.proofs.any_size import prepare
 from spectrace.proofs.export_api import export_smt2
+from spectrace.proofs.loading import load_for_proof
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.plan import POSSIBLE, Query
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable

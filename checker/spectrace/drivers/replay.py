@@ -13,7 +13,8 @@ from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.files import load_bytes
 from spectrace.core.interface.machine import Key, list_violations
 from spectrace.core.interface.runtime import Limits
-from spectrace.core.interface.search import Result, State, Step, Trace
+from spectrace.core.interface.search import Result, Step, Trace
+from spectrace.core.interface.spec import State
 from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
 from spectrace.drivers.player import Behaviour, Player

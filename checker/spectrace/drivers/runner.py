@@ -5,9 +5,9 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import dataclass
 
-from spectrace.core.interface.errors import REPORTS_INTERRUPT
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.errors import DriverError, describe_exception
@@ -20,6 +20,8 @@ from spectrace.drivers.saved import FailureStore
 from spectrace.drivers.shrinking import Shrinker, repeat
 from spectrace.drivers.strategies import Strategies
 
+# `spectrace drive` sets it. Within a test suite, Ctrl-C has to end the whole suite.
+REPORTS_INTERRUPT = ContextVar("reports_interrupt", default=False)
 GUIDED_FACTOR = 4  # the guided walks take this many times the steps of the random ones
 SHRINK_SECONDS = 20.0
 NOT_REPEATED = (

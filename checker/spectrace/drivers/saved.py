@@ -16,7 +16,7 @@ from pathlib import Path
 
 import msgspec
 
-from spectrace.core.interface.files import files, limit_json
+from spectrace.core.interface.files import limit_json, replace_file
 from spectrace.core.interface.runtime import locking_folder
 from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.drivers.models.machine import DrivenModel
@@ -100,7 +100,7 @@ class FailureStore:
             with locking_folder(self._folder):
                 file, older = self._find_writable()
                 is_known = any(failure.is_like(new) for failure in older)
-                files.replace(file, _encode(self._merge(new, older)))
+                replace_file(file, _encode(self._merge(new, older)))
         except OSError as error:
             what = "shrunk failure" if self.file else "failure"
             self._warn(f"the {what} cannot be saved in {self._folder}: {error.strerror}")
@@ -117,7 +117,7 @@ class FailureStore:
         is_new = not self._folder.exists()
         self._folder.mkdir(parents=True, exist_ok=True)
         if is_new and self._folder.name == DEFAULT_FOLDER:
-            files.replace(self._folder / ".gitignore", "*\n", sync=False)
+            replace_file(self._folder / ".gitignore", "*\n", sync=False)
 
     def _list_files(self) -> list[Path]:
         try:

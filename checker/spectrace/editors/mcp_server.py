@@ -132,7 +132,7 @@ def create_server(time_limit: str = "60s") -> MCPServer[Any]:
     @server.tool()
     def guide() -> str:
         """The language on one page, with an example."""
-        return language_guide.guide().text
+        return language_guide().text
 
     return server
 

@@ -28,7 +28,7 @@ from spectrace.logs.api.text import Report, section
 from spectrace.logs.events.expressions import MISSING
 
 if TYPE_CHECKING:
-    from spectrace.histories.timeline import Timeline
+    from spectrace.core.interface.diagrams import Timeline
 
 MAX_STATES = 2_000_000  # configurations for each key
 # rows shown in a witness: of the prefix, and of concurrent operations
@@ -220,8 +220,7 @@ class HistoryResult(AccountedResult):
 
     def draw(self, form: str = "html") -> str:
         """A diagram of the rejected operations: "html" or "svg"."""
-        from spectrace.core.interface.diagrams import Diagram, render_diagram
-        from spectrace.histories import timeline as histories
+        from spectrace.core.interface.diagrams import Diagram, render_diagram, render_timeline
 
         report = self.report()
         if self.witness is None:
@@ -232,13 +231,12 @@ class HistoryResult(AccountedResult):
             raise UsageError(
                 f"there is no diagram format for histories called `{form}`", "there are html, svg"
             )
-        render = histories.render_timeline_html if form == "html" else histories.render_timeline_svg
-        return render(self._timeline(report))
+        return render_timeline(self._timeline(report), form)
 
     def _timeline(self, report: Report) -> Timeline:
         """The operations around the one that cannot be linearized."""
-        from spectrace.histories.timeline import OperationBar as Bar
-        from spectrace.histories.timeline import Timeline
+        from spectrace.core.interface.diagrams import OperationBar as Bar
+        from spectrace.core.interface.diagrams import Timeline
 
         part = self.parts[self.bad[0]]
         result = self.found[self.bad[0]]

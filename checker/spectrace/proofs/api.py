@@ -25,7 +25,6 @@ from spectrace.core.interface.loading import (
     TlaKeywords,
     bind,
     find_tla_options,
-    load_for_proof,
     model_of,
     with_faults,
 )
@@ -50,6 +49,7 @@ from spectrace.core.interface.search import (
     parse_budget,
 )
 from spectrace.core.interface.spec import Instance, Model, SpecReport, types
+from spectrace.proofs.loading import load_for_proof
 from spectrace.proofs.options import (
     DEFAULT_DEPTH,
     DEFAULT_K,

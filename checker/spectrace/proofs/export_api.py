@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from spectrace.core.interface.commands import Size
-from spectrace.core.interface.loading import load_for_proof
 from spectrace.core.interface.runtime import limit_loading
 from spectrace.core.interface.spec import Model
+from spectrace.proofs.loading import load_for_proof
 from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.smt.interrupts import interrupting_solvers
 from spectrace.proofs.smt.lock import using_z3

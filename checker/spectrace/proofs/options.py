@@ -11,6 +11,7 @@ from spectrace.core.interface.errors import UsageError, arguments
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.interface.spec import Model
 
+MAX_INDUCTION_STEPS = 10_000  # the k of k-induction
 DEFAULT_DEPTH = 20
 DEFAULT_K = 2
 
@@ -84,7 +85,7 @@ class ProveArguments:
 def validate_options(options: ProveArguments) -> ProveArguments:
     """Checks the options and normalises their durations. Raises UsageError."""
     arguments.check_numbers(0, depth=options.depth)
-    arguments.check_numbers(1, arguments.MAX_INDUCTION_STEPS, k=options.k)
+    arguments.check_numbers(1, MAX_INDUCTION_STEPS, k=options.k)
     arguments.check_numbers(1, max_states=options.max_states, max_memory=options.max_memory)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=options.jobs)
     for flag, given in (("--unbounded", options.unbounded), ("--find-lemmas", options.find_lemmas)):

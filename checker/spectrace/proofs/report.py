@@ -19,12 +19,13 @@ from spectrace.core.interface.reports import (
     paragraph,
     text,
 )
-from spectrace.core.interface.search import Result, State, Verdict
+from spectrace.core.interface.search import Result, Verdict
 from spectrace.core.interface.spec import (
     Bag,
     EvaluationScope,
     Instance,
     SpecReport,
+    State,
     ir,
     messages_in_network,
 )

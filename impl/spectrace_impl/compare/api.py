@@ -18,7 +18,7 @@ from spectrace.experiments.sweeps.plan import SweepPlan, read_plan
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.families import family_of
 from spectrace_impl.compare.figures import NOTE, SPEC
-from spectrace_impl.runtime.plan import size_name_of
+from spectrace_impl.runtime.plan import MAX_NODES, size_name_of
 from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.simulation.api import plan_cluster
 
@@ -60,7 +60,7 @@ def compare(
 
     Raises UsageError.
     """
-    arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)
+    arguments.check_numbers(1, MAX_NODES, nodes=nodes)
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     conditions = [condition] if isinstance(condition, str) else list(condition)
     plan = plan_comparison(

@@ -6,13 +6,13 @@ from collections import Counter
 from contextlib import suppress
 
 from spectrace.core.interface.errors import BindError, UsageError
-from spectrace.core.interface.search import State
 from spectrace.core.interface.spec import (
     Bag,
     Instance,
     Map,
     Model,
     Rec,
+    State,
     TypeMismatch,
     Value,
     bind,

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.files import shipped_specs, unpack_source
+from spectrace.core.interface.files import Source, shipped_specs
 from spectrace.core.interface.spec import Instance, Model, Value, types
 
 FORMAT = 2  # the latest version, in which an entry of a log may have several commands
@@ -79,7 +79,7 @@ def load_stored_model(name: str, text: str, of: str) -> Model:
     """The model for a text in stored data."""
     from spectrace.core.interface.spec import model_of_source as model_of
 
-    return model_of(unpack_source(f"{name}.spec of {of}", text), refined=False)
+    return model_of(Source.unpack(f"{name}.spec of {of}", text), refined=False)
 
 
 def sizes_to_json(instance: Instance) -> dict[str, Any]:

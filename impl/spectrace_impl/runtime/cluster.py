@@ -11,7 +11,7 @@ import subprocess
 import tempfile
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -20,7 +20,10 @@ import msgspec
 
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.files import open_replacement
-from spectrace.core.interface.runtime import HANG_UP, SIGTERM, handle_signal, python_command
+from spectrace.core.interface.runtime import (
+    end_on_signal,
+    python_command,
+)
 from spectrace_impl.runtime.folder import (
     ClusterConfig,
     load_cluster_model,
@@ -57,21 +60,6 @@ def spawn_node(folder: Path, name: str) -> subprocess.Popen[bytes]:
     return subprocess.Popen(
         command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True
     )
-
-
-@contextlib.contextmanager
-def _end_on_signal() -> Iterator[None]:
-    """Makes Ctrl-C, SIGTERM and SIGHUP end only this block, not the process."""
-
-    def end(*_: Any) -> None:
-        raise KeyboardInterrupt
-
-    with (
-        handle_signal(SIGTERM, end),
-        handle_signal(HANG_UP, end),
-        contextlib.suppress(KeyboardInterrupt),
-    ):
-        yield
 
 
 def _parse_report(line: bytes) -> dict[str, Any]:
@@ -303,7 +291,7 @@ def run_cluster(
             report(f"{folder} continues with {protocol} as it was when the folder was made")
         load_cluster_model(config)  # warms the cache, so that no node has to parse the spec
         cluster = Supervisor(folder, plan, report)
-        with _end_on_signal():
+        with end_on_signal():
             cluster.start()
             cluster.watch(options.seconds)
         reports = cluster.stop()

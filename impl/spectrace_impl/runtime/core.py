@@ -26,7 +26,11 @@ from spectrace.core.interface.spec import (
     Map,
     Rec,
     Value,
-    guard_variables,
+    assigned_variables,
+    expressions_of,
+    ir,
+    reads,
+    statements,
     types,
 )
 from spectrace.logs.compiled.start import no_initial_state
@@ -362,3 +366,19 @@ def identities_in(v: Value, t: types.Type) -> Iterator[Value]:
         parts = sorted(v, key=repr)
     for x in parts:
         yield from identities_in(x, t)
+
+
+def guard_variables(body: tuple[ir.Stmt, ...]) -> frozenset[str]:
+    """The variables that may decide whether a block is enabled.
+
+    These are all that it mentions up to its last `require` or `choose`.
+    """
+    names: set[str] = set()
+    guards: frozenset[str] = frozenset()
+    for top in body:
+        nested = list(statements((top,)))
+        names |= assigned_variables((top,))
+        names.update(*(reads(e) for s in nested for e in expressions_of(s)))
+        if any(isinstance(s, ir.Require | ir.Choose) for s in nested):
+            guards = frozenset(names)
+    return guards

@@ -18,7 +18,7 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.interface.commands import parse_sizes
+from spectrace.core.interface.commands import parse_definitions, validate_sizes
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import NestingError, limit_json, replace_file
 from spectrace.core.interface.loading import load
@@ -95,7 +95,8 @@ def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
     """The plan of a cluster, with the text and the sizes in its folder."""
     model = load_cluster_model(cluster)
     if cluster.text is None or cluster.sizes is None:
-        return make_plan(model, cluster.instance, cluster.nodes, parse_sizes(model, cluster.define))
+        sizes = validate_sizes(model, parse_definitions(cluster.define))
+        return make_plan(model, cluster.instance, cluster.nodes, sizes)
     return plan_for(
         model,
         protocol_for(model, cluster.run_file),

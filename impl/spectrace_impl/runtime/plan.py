@@ -10,13 +10,15 @@ from dataclasses import field
 from functools import lru_cache
 from typing import Any
 
-from spectrace.core.interface.errors import MAX_NODES, UsageError
+from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.runtime import Same, dataclass
 from spectrace.core.interface.spec import Id, Instance, Model, Rec, Value, render, types, used_sizes
 from spectrace_impl.local_instance import bind_local
 from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 from spectrace_impl.runtime.protocol import Protocol
 from spectrace_impl.runtime.run_file import protocol_for, read_run_file
+
+MAX_NODES = 10_000  # of one kind in a cluster
 
 
 @dataclass(frozen=True)

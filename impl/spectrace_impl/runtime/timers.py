@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from spectrace.core.interface.errors import MAX_SECONDS, MIN_INTERVAL, UsageError, suggest_name
+from spectrace.core.interface.errors import MAX_SECONDS, UsageError, suggest_name
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import parse_interval
 
+MIN_INTERVAL = 1e-6  # seconds between events that repeat; below it, simulated time hardly advances
 Bounds = tuple[float, float]  # the least and the greatest delay, in seconds
 EXAMPLE = "for example Timeout=150ms..300ms"
 

@@ -40,11 +40,7 @@ R = TypeVar("R")
 
 MAX_COUNT = 1 << 62  # more than any count in a run reaches
 MAX_SECONDS = 1e9  # cap on times, so that they fit into timers
-MIN_INTERVAL = 1e-6  # seconds between events that repeat; below it, simulated time hardly advances
 MAX_THREADS = 64
-MAX_NODES = 10_000  # of one kind in a cluster
-MAX_CLIENTS = 100_000
-MAX_INDUCTION_STEPS = 10_000  # the k of k-induction
 
 
 class InvalidArgumentError(UsageError, ValueError, TypeError):

@@ -66,16 +66,6 @@ MODULE_MARKER = "#| imported module "
 LINES_PER_MODULE = 10_000_000
 
 
-def unpack_source(name: str, text: str) -> Source:
-    """The inverse of `Source.packed`."""
-    own, *modules = text.split(f"\n{MODULE_MARKER}")
-    imported = []
-    for module in modules:
-        path, *lines = module.split("\n")
-        imported.append(Source(path, "\n".join(line.removeprefix("#|") for line in lines)))
-    return Source(name, own, tuple(imported))
-
-
 def line_name(number: int, file: str | None = None) -> str:
     """A line number for messages that do not name the spec. `file`: another one that it is in."""
     if file is not None:
@@ -136,6 +126,16 @@ class Source:
         for module in self.imported:
             lines += [MODULE_MARKER + module.name, *(f"#|{line}" for line in module.lines)]
         return "\n".join(lines)
+
+    @staticmethod
+    def unpack(name: str, text: str) -> Source:
+        """The inverse of `packed`."""
+        own, *modules = text.split(f"\n{MODULE_MARKER}")
+        imported = []
+        for module in modules:
+            path, *lines = module.split("\n")
+            imported.append(Source(path, "\n".join(line.removeprefix("#|") for line in lines)))
+        return Source(name, own, tuple(imported))
 
     def place(self, span: Span) -> tuple[Source, Span]:
         """The file that a span lies in, and the span with that file's own line numbers."""

@@ -5,14 +5,11 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
-from contextvars import ContextVar
 
 from spectrace.core.base.deadline import MemoryLimitExceeded, TimeLimitExceeded
 from spectrace.core.base.exits import Error
 
 STOPS = (TimeLimitExceeded, MemoryLimitExceeded, KeyboardInterrupt)
-# `spectrace drive` sets it. Within a test suite, Ctrl-C has to end the whole suite.
-REPORTS_INTERRUPT = ContextVar("reports_interrupt", default=False)
 
 
 def name_stop(stop: TimeLimitExceeded | MemoryLimitExceeded | KeyboardInterrupt) -> str:

@@ -14,14 +14,13 @@ if TYPE_CHECKING:
     from spectrace.core.commands.deriving import derive_flags
     from spectrace.core.commands.flags import REPORT_FLAGS, SHARED, Flag, reword, split_commas
     from spectrace.core.commands.printing import Printer
-    from spectrace.core.manual import guide
+    from spectrace.core.manual.guide import guide
     from spectrace.core.report.output import is_stdout, print_json, print_lines, write_output
     from spectrace.core.spec.language.settings import (
         Size,
         parse_definitions,
         parse_duration,
         parse_memory,
-        parse_sizes,
         validate_instance_name,
         validate_sizes,
     )

@@ -16,27 +16,13 @@ if TYPE_CHECKING:
         diagram_from_trace,
         mark_failure,
     )
-    from spectrace.core.report.diagrams.document import (
-        html_document,
-        print_css,
-        read_asset,
-        render_header,
-        svg_document,
-        svg_text,
-    )
     from spectrace.core.report.diagrams.formats import render_diagram
-    from spectrace.core.report.diagrams.layout import CHAR_WIDTH, LINE_HEIGHT, SMALL_CHAR_WIDTH
-    from spectrace.core.report.diagrams.text import (
-        display_width,
-        escape_invisible,
-        escape_markup,
-        truncate_middle,
-    )
+    from spectrace.core.report.diagrams.histories import OperationBar, Timeline, render_timeline
     from spectrace.core.report.export.names import identifier
     from spectrace.core.report.trace.events import TakenMessage, TraceEvent
     from spectrace.core.report.trace.plain import ENVELOPE_FIELDS, JsonEncoder, field_key
     from spectrace.core.report.trace.reading import begins_log, is_trace, read_itf
-    from spectrace.core.report.trace.states import loop_of, names_in, states_from_itf
+    from spectrace.core.report.trace.states import behaviour_from_itf
     from spectrace.core.report.trace.values import ItfCodec
     from spectrace.core.report.trace.writing import itf_document
 else:

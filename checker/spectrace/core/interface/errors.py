@@ -11,10 +11,8 @@ from spectrace.core.interface.lazy import import_on_use
 if TYPE_CHECKING:
     from spectrace.core.base import arguments
     from spectrace.core.base.arguments import (
-        MAX_NODES,
         MAX_SECONDS,
         MAX_THREADS,
-        MIN_INTERVAL,
         InvalidArgumentError,
         suggest_name,
         validate_arguments,
@@ -40,12 +38,6 @@ if TYPE_CHECKING:
         system_error,
     )
     from spectrace.core.base.installing import suggest_install
-    from spectrace.core.base.stops import (
-        REPORTS_INTERRUPT,
-        STOPS,
-        format_bugs,
-        name_stop,
-        recording_bugs,
-    )
+    from spectrace.core.base.stops import STOPS, format_bugs, name_stop, recording_bugs
 else:
     __getattr__ = import_on_use(__name__, __file__)

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 from spectrace.core.interface.lazy import import_on_use
 
 if TYPE_CHECKING:
-    from spectrace.core.base import cache, files, spec_files
+    from spectrace.core.base import spec_files
+    from spectrace.core.base.cache import count_writes
     from spectrace.core.base.data_inputs import find_changed_data, record_data
     from spectrace.core.base.files import exists, is_dir, is_file, open_replacement
     from spectrace.core.base.files import replace as replace_file
@@ -19,14 +20,7 @@ if TYPE_CHECKING:
         NestingError,
         limit_json,
     )
-    from spectrace.core.base.source import (
-        MARKS,
-        Source,
-        Span,
-        decode_text,
-        line_name,
-        unpack_source,
-    )
+    from spectrace.core.base.source import MARKS, Source, Span, decode_text, line_name
     from spectrace.core.base.spec_files import (
         RUN_FILE,
         find,

@@ -26,12 +26,7 @@ if TYPE_CHECKING:
     )
     from spectrace.core.models.opening import make_table
     from spectrace.core.models.outcomes import list_violations
-    from spectrace.core.models.plain.floats import (
-        JSON_DECODER,
-        WrittenFloat,
-        parse_float,
-        to_decimal,
-    )
+    from spectrace.core.models.plain.floats import WrittenFloat, to_decimal
     from spectrace.core.models.plain.reader import (
         TYPE,
         Converter,

@@ -48,16 +48,15 @@ if TYPE_CHECKING:
     from spectrace.core.system.processes import ProcessTree, describe_exit
     from spectrace.core.system.shell import join_words
     from spectrace.core.system.signals import (
-        CPU_ALARM,
-        HANG_UP,
         SIGINT,
         SIGTERM,
         WAKE_UP,
+        end_on_signal,
         handle_signal,
         ignore_interrupts,
         is_main_thread,
         reporting_signals,
-        set_timer,
+        ticking,
         wake_main_thread,
     )
 else:

@@ -30,7 +30,6 @@ if TYPE_CHECKING:
         Finding,
         LocatedError,
         Result,
-        State,
         Step,
         Trace,
         Verdict,

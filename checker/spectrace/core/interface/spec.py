@@ -58,7 +58,7 @@ if TYPE_CHECKING:
         sort_elements,
         successors,
     )
-    from spectrace.core.spec.typed import ir, model, types
+    from spectrace.core.spec.typed import ir, types
     from spectrace.core.spec.typed.build import elem, is_partial
     from spectrace.core.spec.typed.capacities import (
         LOWER_PREFIX,
@@ -112,14 +112,12 @@ if TYPE_CHECKING:
         conjuncts,
         expressions_of,
         free_names,
-        guard_variables,
         map_parts,
         parts,
         reads,
         rewrite,
         statements,
     )
-    from spectrace.core.spec.typed.tree import Tree
     from spectrace.core.spec.typed.uses import walk_with_definitions
     from spectrace.core.spec.typed.values import (
         MIN_TRACKED_KEYS,

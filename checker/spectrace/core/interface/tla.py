@@ -17,7 +17,6 @@ if TYPE_CHECKING:
         OpenPattern,
         Pattern,
         PlainReader,
-        format_constant,
     )
     from spectrace.core.models.tla.presenter import TlaPresenter, present_module
     from spectrace.core.report.tla.account import list_untaken
@@ -40,13 +39,8 @@ if TYPE_CHECKING:
         reads_history,
         silence,
     )
-    from spectrace.core.tla.semantics import builtins
-    from spectrace.core.tla.semantics.errors import (
-        EvaluationError,
-        NotComputable,
-        SetTooLarge,
-        UnsupportedOperator,
-    )
+    from spectrace.core.tla.semantics.builtins import defined_in
+    from spectrace.core.tla.semantics.errors import EVALUATOR_LIMITS, EvaluationError
     from spectrace.core.tla.semantics.evaluator import Evaluator
     from spectrace.core.tla.semantics.model import Formula, Model
     from spectrace.core.tla.semantics.operands import as_mapping, expand
@@ -71,7 +65,6 @@ if TYPE_CHECKING:
         walk,
         with_operands,
     )
-    from spectrace.core.tla.semantics.values import TRUE as TRUE_VALUE
     from spectrace.core.tla.semantics.values import (
         Boolean,
         Function,

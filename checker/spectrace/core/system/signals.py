@@ -10,7 +10,7 @@ import signal
 import sys
 import threading
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from signal import SIGINT as SIGINT
 from signal import SIGTERM as SIGTERM
 from signal import default_int_handler as default_int_handler
@@ -146,3 +146,25 @@ def borrowing_alarm(handler: Callable[..., object]) -> Iterator[None]:
     finally:
         if delay:
             set_timer(ALARM, max(delay - (perf_counter() - started), 0.001), interval)
+
+
+@contextmanager
+def ticking(handler: Callable[..., object], seconds: float) -> Iterator[None]:
+    """Calls a handler at intervals of CPU time within the block. Only for the main thread."""
+    with handle_signal(CPU_ALARM, handler):
+        try:
+            set_timer(CPU_ALARM, seconds, seconds)
+            yield
+        finally:
+            set_timer(CPU_ALARM, 0)
+
+
+@contextmanager
+def end_on_signal() -> Iterator[None]:
+    """Makes Ctrl-C, SIGTERM and SIGHUP end only this block, not the process."""
+
+    def end(*_: object) -> None:
+        raise KeyboardInterrupt
+
+    with handle_signal(SIGTERM, end), handle_signal(HANG_UP, end), suppress(KeyboardInterrupt):
+        yield

@@ -15,9 +15,9 @@ from spectrace.core.interface.commands import (
     parse_duration,
     reword,
 )
-from spectrace.core.interface.errors import REPORTS_INTERRUPT
 from spectrace.core.interface.reports import write_stderr
 from spectrace.drivers.api import drive
+from spectrace.drivers.runner import REPORTS_INTERRUPT
 
 FLAGS = [
     Flag("SPEC", "A spec to drive COMMAND with, or a Python driver: FILE.py[:CLASS].", "driver"),

@@ -19,8 +19,8 @@ from spectrace.core.interface.machine import (
     StepTable,
     UnreadableValue,
 )
-from spectrace.core.interface.search import State, Trace
-from spectrace.core.interface.spec import Rec
+from spectrace.core.interface.search import Trace
+from spectrace.core.interface.spec import Rec, State
 from spectrace.drivers.models.shapes import Shape, Value
 
 KeyPath = tuple[Key, Sequence[tuple[int, Key]]]  # the start, then numbers of labels and targets

@@ -9,7 +9,7 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.machine import Key, StepLabel, StepTable, make_table
-from spectrace.core.interface.search import State, Trace
+from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import (
     BEYOND,
     MESSAGE_FAULTS,
@@ -18,6 +18,7 @@ from spectrace.core.interface.spec import (
     MessageType,
     Rec,
     SpecFaultError,
+    State,
     Transition,
     Value,
     describes_cut,

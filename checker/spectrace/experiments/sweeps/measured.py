@@ -7,7 +7,7 @@ from typing import Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import MAX_THREADS, UsageError, suggest_name
-from spectrace.core.interface.files import cache
+from spectrace.core.interface.files import count_writes
 from spectrace.core.interface.loading import with_faults
 from spectrace.core.interface.reports import SearchReport
 from spectrace.core.interface.search import Result, check
@@ -59,7 +59,7 @@ def _limit_hit(result: Result) -> str | None:
 def _measure_check(model: Model | Path, run: SweepRun) -> Row:
     settings = dict(run.settings)
     witness = settings.pop("witness", None)
-    writes_before = cache.count_writes()
+    writes_before = count_writes()
     result = check(
         model,
         run.instance,
@@ -71,7 +71,7 @@ def _measure_check(model: Model | Path, run: SweepRun) -> Row:
         **settings,
     )
     report = result.reporter and result.reporter(result)
-    was_compiled = cache.count_writes() > writes_before
+    was_compiled = count_writes() > writes_before
     used_symmetry = settings.get("symmetry", True) and result.engine == "native"
     if isinstance(model, Path):  # it is up to the configuration
         used_symmetry = result.symmetry

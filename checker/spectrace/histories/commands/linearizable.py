@@ -10,10 +10,10 @@ import msgspec
 from spectrace.core.interface.commands import REPORT_FLAGS, Flag, Printer, derive_flags, reword
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import NestingError, limit_json
-from spectrace.core.interface.machine import JSON_DECODER
 from spectrace.histories.api import linearizable
 from spectrace.histories.objects.json_values import canonical
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.numbers import JSON_DECODER
 
 
 def parse_initial_values(texts: Iterable[str]) -> dict[object, object]:

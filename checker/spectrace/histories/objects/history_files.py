@@ -9,12 +9,12 @@ from typing import Any
 import msgspec
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import JSON_DECODER
 from spectrace.histories.objects.cells import table_lines
 from spectrace.histories.objects.fields import CLIENTS
 from spectrace.logs.files.edn import NotEdn, parse_columns, parse_forms
 from spectrace.logs.files.layouts import FRAME
 from spectrace.logs.files.lines import Log, LogLine
+from spectrace.logs.numbers import JSON_DECODER
 
 EDN_START = re.compile(rb"(?:\s|;[^\n]*\n)*+(?:[{\[(]|#[_\w.:/-]*\s*[{\[(#])")
 HINT = "`spectrace docs linearizable` explains histories"

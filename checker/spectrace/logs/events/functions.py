@@ -21,8 +21,9 @@ from typing import Any, NoReturn
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import limit_json
-from spectrace.core.interface.machine import DECIMAL, normalize, parse_float
+from spectrace.core.interface.machine import DECIMAL, normalize
 from spectrace.logs.events.regex import TooCostly, compile_pattern, search
+from spectrace.logs.numbers import parse_float
 
 MAX_ITEMS = 20_000_000  # items visited or built by one expression on one line
 MAX_BITS = 20_000  # of a product

@@ -14,7 +14,10 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.reports import truncate
-from spectrace.core.interface.runtime import CPU_ALARM, handle_signal, is_main_thread, set_timer
+from spectrace.core.interface.runtime import (
+    is_main_thread,
+    ticking,
+)
 
 SEARCH_SECONDS = 5.0  # of CPU time, for one search
 TIMER_SECONDS = 0.25
@@ -59,14 +62,12 @@ def limit_search_time() -> Iterator[None]:
     if not is_main_thread() or WATCHDOG.on:
         yield
         return
-    with handle_signal(CPU_ALARM, WATCHDOG.tick):
-        WATCHDOG.on = True
-        try:
-            set_timer(CPU_ALARM, TIMER_SECONDS, TIMER_SECONDS)
+    WATCHDOG.on = True
+    try:
+        with ticking(WATCHDOG.tick, TIMER_SECONDS):
             yield
-        finally:
-            set_timer(CPU_ALARM, 0)
-            WATCHDOG.on = False
+    finally:
+        WATCHDOG.on = False
 
 
 def search(pattern: re.Pattern[str], text: str, anchored: bool = False) -> re.Match[str] | None:

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from spectrace.core.interface.files import MAX_NESTING, TOO_DEEP
-from spectrace.core.interface.machine import parse_float
+from spectrace.logs.numbers import parse_float
 
 TOKEN = re.compile(
     r"""[ ,]*+ ( [^\s,;"()\[\]{}\\\#] [^\s,;"()\[\]{}\\]*  # an atom

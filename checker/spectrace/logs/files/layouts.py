@@ -12,7 +12,7 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.interface.machine import JSON_DECODER, parse_float
+from spectrace.logs.numbers import JSON_DECODER, parse_float
 
 Row = tuple[int, Any]  # line number and content
 MAX_LITERAL = 10_000  # longest Python literal in a cell, in characters

@@ -22,7 +22,7 @@ import msgspec
 
 from spectrace.core.interface.errors import UsageError, describe_error, not_a_file
 from spectrace.core.interface.files import MAX_NESTING, TOO_DEEP, NestingError, is_file, limit_json
-from spectrace.core.interface.machine import JSON_DECODER, WrittenFloat, parse_float, to_decimal
+from spectrace.core.interface.machine import WrittenFloat, to_decimal
 from spectrace.core.interface.reports import truncate
 from spectrace.core.interface.runtime import open_named_temporary
 from spectrace.logs.files import otlp
@@ -40,6 +40,7 @@ from spectrace.logs.files.tables import (
     read_table,
     rename_fields,
 )
+from spectrace.logs.numbers import JSON_DECODER, parse_float
 
 Raw = bytes
 BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark

@@ -19,8 +19,9 @@ import msgspec
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import MAX_NESTING, NestingError, limit_json
-from spectrace.core.interface.machine import JSON_DECODER, ROUNDED, parse_float
+from spectrace.core.interface.machine import ROUNDED
 from spectrace.logs.files.layouts import Row, parse_literal
+from spectrace.logs.numbers import JSON_DECODER, parse_float
 
 SEPARATORS = ",;\t"
 SEPARATOR_LINE = re.compile(r'"?sep=([^\r\n"])"?[,;\t]*(?=[\r\n])')  # a first line for Excel

@@ -13,7 +13,8 @@ from decimal import Decimal
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import parse_float, to_decimal
+from spectrace.core.interface.machine import to_decimal
+from spectrace.logs.numbers import parse_float
 
 UNITS = {"s": 0, "ms": 3, "us": 6, "µs": 6, "ns": 9}
 NUMBER = re.compile(r"[+-]?\d+(\.\d+)?(e[+-]?\d\d?)?", re.ASCII)

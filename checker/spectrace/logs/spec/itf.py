@@ -15,11 +15,9 @@ from typing import Any
 
 from spectrace.core.interface.diagrams import (
     begins_log,
+    behaviour_from_itf,
     is_trace,
-    loop_of,
-    names_in,
     read_itf,
-    states_from_itf,
 )
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Expression
@@ -160,9 +158,7 @@ class ItfValidation(SpecValidation):
         if not states.data["states"]:
             raise UsageError(f"{log.name} has no states")
         try:
-            self.states = states_from_itf(self.instance, states.data)
-            self.names = names_in(self.instance, states.data)
-            loop = loop_of(states.data)
+            self.states, self.names, loop = behaviour_from_itf(self.instance, states.data)
         except UsageError as why:
             raise UsageError(f"{log.name}: {why.text}", why.hint) from None
         if (empty := next((n for n, s in enumerate(self.states) if not s), None)) is not None:

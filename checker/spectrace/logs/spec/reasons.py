@@ -21,6 +21,7 @@ from spectrace.core.interface.spec import (
     EvaluationError,
     EvaluationScope,
     Explainer,
+    FaultDecl,
     Instance,
     Rec,
     State,
@@ -35,7 +36,6 @@ from spectrace.core.interface.spec import (
     sort_elements,
     types,
 )
-from spectrace.core.interface.spec import model as m
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING
@@ -65,7 +65,7 @@ def _with_other_faults(of: Same[Instance]) -> Instance:
     new: list[tuple[str, str | None]] = [("crash", p) for p in model.processes]
     if instance.network != "set":
         new.append(("loss", None))
-    faults = tuple(m.FaultDecl(k, p, ir.Const(types.INT, 1)) for k, p in new if (k, p) not in known)
+    faults = tuple(FaultDecl(k, p, ir.Const(types.INT, 1)) for k, p in new if (k, p) not in known)
     declared = replace(model.instances[name], faults=faults)
     return bind(replace(model, instances={name: declared}), name, dict(instance.sizes))
 

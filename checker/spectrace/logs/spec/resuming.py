@@ -7,8 +7,7 @@ from typing import NamedTuple
 
 from spectrace.core.interface.commands import load_hook
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.search import State
-from spectrace.core.interface.spec import Model, SpecPresenter, present_instance
+from spectrace.core.interface.spec import Model, SpecPresenter, State, present_instance
 from spectrace.logs.events.binding import Binding, load_binding
 from spectrace.logs.files.lines import Log
 from spectrace.logs.files.records import is_record

@@ -15,8 +15,7 @@ from typing import Any
 from spectrace.core.interface.errors import SpecErrors, UsageError, suggest_name
 from spectrace.core.interface.machine import Action, Expression, Type, Value
 from spectrace.core.interface.reports import truncate
-from spectrace.core.interface.tla import TRUE_VALUE as TRUE
-from spectrace.core.interface.tla import NamedTlaMachine
+from spectrace.core.interface.tla import NamedTlaMachine, boolean
 from spectrace.logs.events.binding import Binding, EventSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
@@ -66,7 +65,7 @@ def _omit_missing(given: Any) -> Any:
 
 
 class TlaExpressionReader(StateExpressionReader):
-    true = TRUE
+    true = boolean(True)
 
     def __init__(self, machine: NamedTlaMachine, binding: Binding, reader: FieldCompiler) -> None:
         self.machine = machine

@@ -12,13 +12,21 @@ from typing import Any
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.loading import OpenModel, TlaOptions
-from spectrace.core.interface.machine import Coverage, ModelError, State, TooManyOpenValues
+from spectrace.core.interface.machine import (
+    Coverage,
+    ModelError,
+    State,
+    TooManyOpenValues,
+    is_bool,
+    is_collection,
+)
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.tla import (
     NamedTlaMachine,
     TlaPresenter,
-    format_constant,
+    boolean,
     is_level,
+    show,
     walk,
 )
 from spectrace.logs.events.binding import Binding
@@ -223,3 +231,10 @@ def _check_keys(binding: Binding) -> None:
             raise binding.error("TLA+ has no types", f"values.{name}", "write [values.all]")
         if not all(isinstance(text, str) for text in table.values()):
             raise binding.error("[values.all] should map to strings", "values.all")
+
+
+def format_constant(given: Any) -> str:
+    """A plain value in the syntax of configurations, where a list is a set."""
+    if is_collection(given):
+        return f"{{{', '.join(map(format_constant, given))}}}"
+    return show(boolean(given) if is_bool(given) else given)

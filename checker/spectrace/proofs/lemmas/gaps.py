@@ -7,10 +7,10 @@ from itertools import combinations
 
 import numpy as np
 
-from spectrace.core.interface.search import State
 from spectrace.core.interface.spec import (
     Instance,
     Model,
+    State,
     free_names,
     ir,
     reads,

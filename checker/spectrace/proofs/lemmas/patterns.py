@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from itertools import chain, count, product
 from string import ascii_letters
 
-from spectrace.core.interface.spec import RESERVED, Model, OpenSize, Tree, ir, types
+from spectrace.core.interface.spec import RESERVED, Model, OpenSize, ir, types
 
 ANY_INT = "int"  # the type of a slot for positions and for numbers without bounds
 MAX_COMBINATIONS = 64  # of values for the fields of a record or message
@@ -100,7 +100,7 @@ def is_unbounded(t: types.Type) -> bool:
     return isinstance(t, types.Int) and (t.lo is None or isinstance(t.lo, OpenSize))
 
 
-def _bound_text(b: int | Tree) -> str | None:
+def _bound_text(b: object) -> str | None:
     """A bound, as text."""
     match b:
         case int() | ir.Const(value=int()):

@@ -23,7 +23,6 @@ from spectrace.core.interface.runtime import (
 from spectrace.core.interface.search import (
     Finding,
     Result,
-    State,
     Trace,
     Verdict,
     evaluate_property,
@@ -31,7 +30,7 @@ from spectrace.core.interface.search import (
     is_deadlock,
     replay_trace,
 )
-from spectrace.core.interface.spec import Instance, lower
+from spectrace.core.interface.spec import Instance, State, lower
 from spectrace.proofs.smt import timeouts
 from spectrace.proofs.smt.bits import all_of, both, is_true_in, negation, term
 from spectrace.proofs.smt.cti import find_property

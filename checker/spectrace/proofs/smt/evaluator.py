@@ -5,8 +5,7 @@ from __future__ import annotations
 import z3
 
 from spectrace.core.interface.runtime import TimeLimitExceeded, dataclass, enforce_deadline
-from spectrace.core.interface.search import State
-from spectrace.core.interface.spec import Instance, lower
+from spectrace.core.interface.spec import Instance, State, lower
 from spectrace.proofs.smt.bits import Bit, any_of, is_true_in, term
 from spectrace.proofs.smt.direct import variable
 from spectrace.proofs.smt.expr import FiniteExpressions

@@ -14,8 +14,14 @@ import z3
 from z3.z3core import Z3_substitute
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.search import State
-from spectrace.core.interface.spec import STEP_RANK, ErrorSite, Program, StateCheck, StepCheck
+from spectrace.core.interface.spec import (
+    STEP_RANK,
+    ErrorSite,
+    Program,
+    State,
+    StateCheck,
+    StepCheck,
+)
 from spectrace.proofs.smt.always import list_builtin_invariants
 from spectrace.proofs.smt.bits import (
     Bit,

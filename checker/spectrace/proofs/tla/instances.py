@@ -18,8 +18,9 @@ from spectrace.core.interface.runtime import (
     perf_counter,
 )
 from spectrace.core.interface.spec import Binder, Instance, bind, initial_states, ir
-from spectrace.core.interface.spec import model as typed
+from spectrace.core.interface.spec import Model as TypedModel
 from spectrace.core.interface.tla import (
+    EVALUATOR_LIMITS,
     Behaviour,
     EvaluationError,
     Evaluator,
@@ -30,11 +31,8 @@ from spectrace.core.interface.tla import (
     Kind,
     Model,
     ModelValue,
-    NotComputable,
-    SetTooLarge,
     State,
     Term,
-    UnsupportedOperator,
     Value,
     expand,
     number,
@@ -58,7 +56,6 @@ SEARCH_UNITS = 200_000  # of work, for a search that confirms what cannot be rep
 SIZES_SECONDS = 15.0  # at most, for the searches at other sizes
 SIZES_STATES = 100_000  # in each of them
 FEW_SIZES = 4
-LIMITS = (NotComputable, SetTooLarge, UnsupportedOperator)  # of the evaluator, not of the module
 WITHOUT_ARITHMETIC = ("", "..", "Nat", "Int", *forms.COMPARISONS)
 
 
@@ -193,7 +190,7 @@ class TlaInstance:
 
     def _check(self, behaviour: Behaviour) -> Failure | None:
         failure = self.inspector.check_last(behaviour)
-        is_limit = failure and isinstance(failure.error, LIMITS)
+        is_limit = failure and isinstance(failure.error, EVALUATOR_LIMITS)
         return None if is_limit else failure
 
     def search(self) -> Failure | None:
@@ -250,7 +247,7 @@ def confirm(
 
 
 def search_sizes(
-    bridge: Bridge, model: typed.Model, settings: Settings, is_thorough: bool
+    bridge: Bridge, model: TypedModel, settings: Settings, is_thorough: bool
 ) -> Counterexample | None:
     """Looks for a violation after a failed proof, which has only searched small instances.
 

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import decode_text, spec_files
-from spectrace.core.interface.tla import LoadedSpec, builtins
+from spectrace.core.interface.tla import LoadedSpec, defined_in
 
 SUFFIX = "_lemmas"
 PREFIX = "Lemma"
@@ -63,8 +63,7 @@ def list_imports(module: LoadedSpec, formulas: Iterable[str]) -> list[str]:
     return [
         name
         for name, pattern in NEEDED_FOR.items()
-        if re.search(pattern, text)
-        and builtins.defined_in(name).keys().isdisjoint(module.public_names)
+        if re.search(pattern, text) and defined_in(name).keys().isdisjoint(module.public_names)
     ]
 
 

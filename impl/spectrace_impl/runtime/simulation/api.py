@@ -15,11 +15,13 @@ from spectrace.core.interface.errors import BindError, UsageError, arguments
 from spectrace.core.interface.files import open_replacement
 from spectrace.core.interface.loading import locating_errors, model_of
 from spectrace.core.interface.spec import Model
+from spectrace_impl.runtime.plan import MAX_NODES
 
 if TYPE_CHECKING:
     from spectrace_impl.runtime.plan import ClusterPlan
     from spectrace_impl.runtime.simulation.result import Run
 
+MAX_CLIENTS = 100_000
 OWN_STORE_HINT = (
     "to serve one from your own spec, add `def decided() = …`: see `spectrace docs run`"
 )
@@ -40,7 +42,7 @@ def plan_cluster(
     from spectrace.core.interface.spec import DomainTooLarge, NotLocal
     from spectrace_impl.runtime.plan import make_plan
 
-    arguments.check_numbers(1, arguments.MAX_NODES, nodes=nodes)
+    arguments.check_numbers(1, MAX_NODES, nodes=nodes)
     given = validate_sizes(model, sizes)
     try:
         with locating_errors(model, bool(given)):
@@ -97,7 +99,7 @@ def run(
     from spectrace_impl.runtime.timers import with_timers
 
     arguments.check_numbers(0, seed=seed)
-    arguments.check_numbers(0, arguments.MAX_CLIENTS, clients=clients)
+    arguments.check_numbers(0, MAX_CLIENTS, clients=clients)
     arguments.check_choices(WORKLOADS, workload=workload)
     seconds = arguments.validate_seconds(duration=duration)
     injected = make_fault_rates(faults)

@@ -10,8 +10,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from spectrace.core.interface.errors import MIN_INTERVAL, UsageError, suggest_name
+from spectrace.core.interface.errors import UsageError, suggest_name
 from spectrace.core.interface.runtime import dataclass
+from spectrace_impl.runtime.timers import MIN_INTERVAL
 
 DEFAULTS = {
     "crash": 3.0,

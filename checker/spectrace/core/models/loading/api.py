@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 
 from spectrace.core.base import arguments
 from spectrace.core.base.deadline import enforce_limits, memory_limit, seconds_left
-from spectrace.core.base.errors import AssumptionFails, BindError
 from spectrace.core.system.clocks import perf_counter
 
 if TYPE_CHECKING:
@@ -46,30 +45,6 @@ def load_with_lemmas(spec: str | Path | Model) -> Model:
     if not isinstance(spec, str | Path):
         return spec
     return model_of(with_lemmas(read_with_lemmas(str(spec))))
-
-
-def load_for_proof(
-    spec: str | Path | Model,
-    instance: str | None,
-    sizes: Mapping[str, int | bool | str] | None,
-    unbounded: bool,
-) -> tuple[Model, tuple[str, ...]]:
-    """Like `load_with_lemmas`, but a lemma file that is not for this proof gives a warning."""
-    model = load_with_lemmas(spec)
-    lemmas = model.source.lemmas
-    if lemmas is None or not isinstance(spec, str | Path) or str(spec).endswith(".lemmas"):
-        return model, ()
-    name = Path(lemmas.name).name
-    if model.has_channel_ghosts and not unbounded:
-        return load(spec), (f"{name} is not used: its channel ghosts need --unbounded",)
-    if assumed := [x.text for x in model.assumes if model.place(x).startswith(f"{lemmas.name}:")]:
-        try:
-            _bind_model(model, instance, sizes)
-        except AssumptionFails:
-            return load(spec), (f"{name} is not used: it assumes {'; '.join(assumed)}",)
-        except BindError:
-            pass  # the proof binds the instance again, and may choose missing sizes
-    return model, ()
 
 
 def model_of(spec: str | Path | Model) -> Model:

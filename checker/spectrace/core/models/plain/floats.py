@@ -11,9 +11,6 @@ from collections.abc import Callable
 from decimal import MAX_EMAX, MAX_PREC, MIN_EMIN, Context, Decimal
 from typing import Any
 
-import msgspec
-
-FLOAT_LENGTH = 16  # a float keeps all digits of a number with at most this many characters
 UNROUNDED = Context(prec=MAX_PREC, Emin=MIN_EMIN, Emax=MAX_EMAX, traps=[])
 
 
@@ -45,16 +42,6 @@ class WrittenFloat(float):
         return self.text
 
 
-def parse_float(text: str) -> float:
-    """A number as a float, or as a WrittenFloat if that could lose something."""
-    plain = float(text)
-    if (len(text) <= FLOAT_LENGTH and "e" not in text.lower()) or repr(plain) == text:
-        return plain
-    number = WrittenFloat(plain)
-    number.text = text
-    return number
-
-
 def to_decimal(number: float) -> Decimal:
     """A number as it is written."""
     return UNROUNDED.create_decimal(number if isinstance(number, int) else repr(number))
@@ -63,6 +50,3 @@ def to_decimal(number: float) -> Decimal:
 def without_rounding(given: Any) -> Any:
     """A WrittenFloat as a Decimal if it has more digits than a float; any other value as it is."""
     return to_decimal(given) if type(given) is WrittenFloat and given != float(given) else given
-
-
-JSON_DECODER: msgspec.json.Decoder[Any] = msgspec.json.Decoder(float_hook=parse_float)

@@ -368,13 +368,6 @@ class PlainReader:
                 yield make_function(dict(zip(factors, row, strict=True)))
 
 
-def format_constant(given: Any) -> str:
-    """A plain value in the syntax of configurations, where a list is a set."""
-    if is_collection(given):
-        return f"{{{', '.join(map(format_constant, given))}}}"
-    return show(boolean(given) if is_bool(given) else given)
-
-
 def _is_object(given: Any) -> bool:
     """Lists have attributes such as `index` and `count`, which are no fields."""
     return hasattr(given, "_fields") or not is_collection(given)

@@ -16,6 +16,13 @@ HINT = "select another instance with --instance"
 TOOL_PREFIXES = ("mbt::", "q::", "__")  # prefixes of variables that Quint and Apalache add
 
 
+def behaviour_from_itf(
+    instance: Instance, data: dict[str, Any]
+) -> tuple[list[State], dict[str, str], int | None]:
+    """The states of an ITF object, its names, and where it loops. Raises UsageError."""
+    return states_from_itf(instance, data), names_in(instance, data), loop_of(data)
+
+
 def states_from_itf(instance: Instance, data: dict[str, Any]) -> list[State]:
     """Decodes the states of an ITF object. Raises UsageError.
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.arguments import MAX_SECONDS, suggest_name
@@ -42,11 +42,6 @@ def parse_duration(text: str) -> float:
     if not seconds:
         raise UsageError(f"a time limit of `{text}`", "give a time greater than zero")
     return min(seconds, MAX_SECONDS)
-
-
-def parse_sizes(model: Model, given: Sequence[str]) -> dict[str, Size]:
-    """The values of `-D NAME=VALUE`. Raises UsageError, BindError."""
-    return validate_sizes(model, parse_definitions(given))
 
 
 def parse_definitions(given: Iterable[str]) -> dict[str, Size]:

@@ -42,22 +42,6 @@ def assigned_variables(body: Iterable[ir.Stmt]) -> set[str]:
     return {s.var for s in statements(tuple(body)) if isinstance(s, ir.Assign)}
 
 
-def guard_variables(body: Block) -> frozenset[str]:
-    """The variables that may decide whether a block is enabled.
-
-    These are all that it mentions up to its last `require` or `choose`.
-    """
-    names: set[str] = set()
-    guards = NO_NAMES
-    for top in body:
-        nested = list(statements((top,)))
-        names |= assigned_variables((top,))
-        names.update(*(reads(e) for s in nested for e in expressions_of(s)))
-        if any(isinstance(s, ir.Require | ir.Choose) for s in nested):
-            guards = frozenset(names)
-    return guards
-
-
 def rewrite_statements(body: Iterable[ir.Stmt], f: Callable[[ir.Stmt], Iterable[ir.Stmt]]) -> Block:
     """Replaces each simple statement, also in nested blocks, by the statements that `f` gives."""
     out: list[ir.Stmt] = []

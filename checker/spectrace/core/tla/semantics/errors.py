@@ -69,3 +69,7 @@ class UnsupportedOperator(EvaluationError):
 
     exit = Exit.SPEC
     kind = "unsupported"
+
+
+# Raised for a limit of the evaluator, not for a mistake in the module.
+EVALUATOR_LIMITS = (NotComputable, SetTooLarge, UnsupportedOperator)

@@ -9,8 +9,8 @@ from dataclasses import dataclass, replace
 
 from spectrace.core.interface.errors import SpecErrors
 from spectrace.core.interface.files import Source, Span
+from spectrace.core.interface.spec import Model as TypedModel
 from spectrace.core.interface.spec import load_model
-from spectrace.core.interface.spec import model as typed
 from spectrace.core.interface.tla import (
     Evaluator,
     Formula,
@@ -283,7 +283,7 @@ class Translation:
     def locate_line(self, line: int) -> Location | None:
         return self._lines[line - 1][1] if line <= len(self._lines) else None
 
-    def load(self, assumes: Sequence[str] = ()) -> typed.Model:
+    def load(self, assumes: Sequence[str] = ()) -> TypedModel:
         """The model, with further assumptions. Its families are arbitrary, though their
         definitions sample them as majorities."""
         text = self.text + "".join(f"assume {condition}\n" for condition in assumes)

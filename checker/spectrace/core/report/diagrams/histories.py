@@ -9,19 +9,19 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from spectrace.core.interface.diagrams import (
-    CHAR_WIDTH,
-    LINE_HEIGHT,
-    SMALL_CHAR_WIDTH,
-    display_width,
-    escape_invisible,
-    escape_markup,
+from spectrace.core.report.diagrams.document import (
     html_document,
     print_css,
     read_asset,
     render_header,
     svg_document,
     svg_text,
+)
+from spectrace.core.report.diagrams.layout import CHAR_WIDTH, LINE_HEIGHT, SMALL_CHAR_WIDTH
+from spectrace.core.report.diagrams.text import (
+    display_width,
+    escape_invisible,
+    escape_markup,
     truncate_middle,
 )
 
@@ -225,3 +225,8 @@ def render_timeline_svg(timeline: Timeline) -> str:
     width = round(max(chart.right, MARGIN + columns * CHAR_WIDTH) + MARGIN)
     height = reason_top + LINE_HEIGHT * len(reason)
     return svg_document(width, height, timeline.title, elements, read_asset("history.css"))
+
+
+def render_timeline(timeline: Timeline, form: str) -> str:
+    """Renders a timeline as "html" or "svg"."""
+    return render_timeline_html(timeline) if form == "html" else render_timeline_svg(timeline)

@@ -1,0 +1,24 @@
+"""Reads the numbers of logs without losing digits."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+
+from spectrace.core.interface.machine import WrittenFloat
+
+FLOAT_LENGTH = 16  # a float keeps all digits of a number with at most this many characters
+
+
+def parse_float(text: str) -> float:
+    """A number as a float, or as a WrittenFloat if that could lose something."""
+    plain = float(text)
+    if (len(text) <= FLOAT_LENGTH and "e" not in text.lower()) or repr(plain) == text:
+        return plain
+    number = WrittenFloat(plain)
+    number.text = text
+    return number
+
+
+JSON_DECODER: msgspec.json.Decoder[Any] = msgspec.json.Decoder(float_hook=parse_float)
