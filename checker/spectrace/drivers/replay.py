@@ -10,11 +10,10 @@ from typing import Any
 
 from spectrace.core.interface.diagrams import read_itf
 from spectrace.core.interface.errors import Exit, UsageError
-from spectrace.core.interface.files import load_bytes
-from spectrace.core.interface.machine import Key, list_violations
+from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.machine import Key, State, list_violations
 from spectrace.core.interface.runtime import Limits
 from spectrace.core.interface.search import Result, Step, Trace
-from spectrace.core.interface.spec import State
 from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
 from spectrace.drivers.models.machine import DrivenModel, KeyPath
 from spectrace.drivers.player import Behaviour, Player
@@ -36,7 +35,9 @@ class Script:
 def read_script(spec: DrivenModel, source: Any) -> Script:
     """The path of a result, a trace, a file or the lines of a scenario. Raises UsageError."""
     if _names_file(source):
-        states = spec.presenter.read_states(read_itf(load_bytes(Path(source)), str(source)))
+        states = spec.presenter.read_states(
+            read_itf(spec_files.load_bytes(Path(source)), str(source))
+        )
         if not states:
             raise UsageError(f"{source} has no states")
         path = _find_path(spec, states, [None] * (len(states) - 1))

@@ -15,17 +15,13 @@ from rich.text import Text
 from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
 from spectrace.core.interface.machine import Coverage, ShownTrace
 from spectrace.core.interface.reports import (
-    BAD,
-    DOUBT,
-    GOOD,
     STOPS,
     CommandResult,
-    Lines,
     NotChecked,
     format_count,
     format_seconds,
-    format_warnings,
     mark_intended,
+    text,
     to_lines,
 )
 from spectrace.core.interface.search import Trace
@@ -44,7 +40,7 @@ PHASES = {
     "guided": "a guided walk",
     "schedules": "a random schedule",
 }
-COLOURS = {"accept": GOOD, "inconclusive": DOUBT}  # the other verdicts are BAD
+COLOURS = {"accept": text.GOOD, "inconclusive": text.DOUBT}  # the other verdicts are BAD
 
 
 @dataclass(frozen=True)
@@ -325,12 +321,12 @@ class DriveResult(CommandResult):
 
     def _format(self, verbose: bool) -> list[str]:
         word, _, claim = self._format_claim().partition(" ")
-        verdict = Text.assemble((word, COLOURS.get(self.verdict, BAD)), " ", claim)
-        heading: Lines = [Text(self.title), verdict]
+        verdict = Text.assemble((word, COLOURS.get(self.verdict, text.BAD)), " ", claim)
+        heading: text.Lines = [Text(self.title), verdict]
         heading += [Text(f"  {line}") for line in self._list_details(verbose)]
         heading += [Text(f"  {line}") for line in self.format_not_checked()]
         lines = to_lines(heading)
-        for warning in format_warnings(self.list_other_warnings()):
+        for warning in text.format_warnings(self.list_other_warnings()):
             lines += to_lines(list(warning.split("\n")))  # one may end with the stacks of threads
         if self.report:
             lines += ["", *to_lines(self.report.lines())]

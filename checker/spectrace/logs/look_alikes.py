@@ -6,8 +6,9 @@ import re
 import unicodedata
 from collections.abc import Collection
 from decimal import Decimal
+from typing import Any
 
-from spectrace.core.interface.machine import DECIMAL, name_of
+from spectrace.core.interface.machine import DECIMAL, name_of, normalize
 
 GROUPED_DIGITS = re.compile(r"-?[1-9]\d{0,2}(?:[, ']\d{3})+(?:\.\d+)?", re.ASCII)
 USUAL = re.compile(r"[1-9]\d*|[A-Za-z_][!-~]*", re.ASCII)  # most names, which need no closer look
@@ -34,3 +35,10 @@ def find_look_alikes(names: Collection[str]) -> tuple[str, str] | None:
 def warn_of_look_alikes(sort: str, names: Collection[str]) -> list[str]:
     pair = find_look_alikes(names)
     return [f"{pair[0]!r} and {pair[1]!r} are different identities of {sort}"] if pair else []
+
+
+def is_same(one: Any, other: Any) -> bool:
+    """Are these forms of one value?"""
+    if type(one) is type(other) and type(one) in (int, str):
+        return bool(one == other)
+    return repr(normalize(one)) == repr(normalize(other))

@@ -9,7 +9,7 @@ from typing import Any
 from rich.text import Text
 
 from spectrace.core.interface.diagrams import JsonEncoder
-from spectrace.core.interface.reports import paragraph, text, with_verdict
+from spectrace.core.interface.reports import STOPS, format_count, paragraph, text, with_verdict
 from spectrace.core.interface.search import Result, Verdict
 from spectrace.core.interface.spec import Instance, SpecReport
 
@@ -42,16 +42,16 @@ def _format_unknown(instance: Instance, result: Result) -> str:
             return "no initial state is within the bound, so nothing was checked"
         unreached = ", ".join(text.unreached_properties(instance, result))
         return f"{unreached} was not reached within the bound; no state beyond it was checked"
-    stop = f"stopped by {text.STOPS.get(result.stopped_by or '', 'a limit')}"
+    stop = f"stopped by {STOPS.get(result.stopped_by or '', 'a limit')}"
     if result.depth < 0:
         return f"nothing was decided ({stop})"
     rest = "longer traces were not checked" if result.stopped_by == "depth" else stop
-    return f"no counterexample of up to {text.format_count(result.depth, 'step')}; {rest}"
+    return f"no counterexample of up to {format_count(result.depth, 'step')}; {rest}"
 
 
 def _format_coverage(report: SpecReport) -> str:
     """Says why the verdict covers all behaviours: none is longer than the depth reached."""
-    steps = text.format_count(report.result.depth, "step")
+    steps = format_count(report.result.depth, "step")
     if report.instance.bound is not None:
         return f"within the bound; apart from stuttering, it allows at most {steps}"
     return f"in all behaviours; apart from stuttering, they have at most {steps}"

@@ -8,7 +8,7 @@ from typing import Any
 
 from rich.text import Text
 
-from spectrace.core.interface.reports import BOLD, DOUBT, GOOD, CommandResult, Lines, to_lines
+from spectrace.core.interface.reports import CommandResult, text, to_lines
 from spectrace.core.interface.spec import Instance
 from spectrace.proofs.smt.unbounded.encoding import Encoding
 from spectrace.proofs.smt.unbounded.epr import CHANGES, Edge, find_cycles, find_edges
@@ -33,7 +33,9 @@ class EprReport(CommandResult):
 
     def lines(self) -> list[str]:
         """Every edge with its causes; then every cycle, with the changes that would break it."""
-        lines = [Text(f"{self.instance.model.name}, any sizes: quantifier alternation graph", BOLD)]
+        lines = [
+            Text(f"{self.instance.model.name}, any sizes: quantifier alternation graph", text.BOLD)
+        ]
         for pair in dict.fromkeys((edge.source, edge.target) for edge in self.edges):
             lines += self._format_edge(pair)
         if self.arithmetic:
@@ -41,16 +43,16 @@ class EprReport(CommandResult):
 
         all_cycles = find_cycles(self.edges)
         for cycle in all_cycles:
-            lines += [Text(""), Text("cycle: " + " → ".join(cycle), DOUBT)]
+            lines += [Text(""), Text("cycle: " + " → ".join(cycle), text.DOUBT)]
             for pair in pairwise(cycle):
                 lines += self._format_edge(pair)
                 lines += [Text(f"      to break it here: {fix}") for fix in self._fixes([pair])]
         if all_cycles:
             end = Text("with a cycle the solver may not terminate; `spectrace prove` tries anyway")
         elif self.arithmetic:
-            end = Text("no cycle", GOOD)
+            end = Text("no cycle", text.GOOD)
         else:
-            end = Text("no cycle: the solver decides every query (EPR)", GOOD)
+            end = Text("no cycle: the solver decides every query (EPR)", text.GOOD)
         return to_lines([*lines, Text(""), end])
 
     def data(self) -> dict[str, Any]:
@@ -74,7 +76,7 @@ class EprReport(CommandResult):
         """The changes to the spec that would remove these edges."""
         return list(dict.fromkeys(CHANGES[edge.kind] for edge in self._edges_between(pairs)))
 
-    def _format_edge(self, pair: SortPair) -> Lines:
+    def _format_edge(self, pair: SortPair) -> text.Lines:
         causes = self._edges_between([pair])
         lines = [Text("  " + " → ".join(pair))]
         for cause in causes[:MAX_CAUSES]:

@@ -14,7 +14,9 @@ from rich.text import Text
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.reports import (
     NotChecked,
+    format_count,
     format_not_checked,
+    format_seconds,
     join_properties,
     paragraph,
     text,
@@ -114,7 +116,7 @@ def format_claim(proof: Proof) -> str:
 def _format_holds(proof: Proof) -> str:
     method = "induction" if proof.settings.k == 1 else f"{proof.settings.k}-induction"
     if proof.plan.lemmas:
-        method += f" with {text.format_count(len(proof.plan.lemmas), 'lemma')}"
+        method += f" with {format_count(len(proof.plan.lemmas), 'lemma')}"
     scope = "of this instance" if proof.instance.bound is None else "within the bound"
     return f"in all reachable states {scope if proof.scope is None else 'at any size'}, by {method}"
 
@@ -178,7 +180,7 @@ def _format_switches(proof: Proof, verbose: bool) -> str:
     defaults = len(proof.switches) - len(changed)
     if verbose or _fits(line) or not defaults:
         return line
-    rest = f"the defaults of {text.format_count(defaults, 'parameter')} (see -v)"
+    rest = f"the defaults of {format_count(defaults, 'parameter')} (see -v)"
     return f"with {format_sizes(changed)}, and {rest}" if changed else f"with {rest}"
 
 
@@ -194,7 +196,7 @@ def _format_footer(proof: Proof) -> text.Lines:
 
 
 def _count_queries(count: int) -> str:
-    return text.format_count(count, "query", "queries")
+    return format_count(count, "query", "queries")
 
 
 def _reachability_properties(proof: Proof) -> list[str]:
@@ -225,7 +227,7 @@ def _format_table(proof: Proof, verbose: bool) -> Iterator[Text]:
     }
     width = max(map(len, labels.values()), default=0)
     for goal, label in labels.items():
-        seconds = text.format_seconds(sum(answer.seconds for answer in rows[goal]))
+        seconds = format_seconds(sum(answer.seconds for answer in rows[goal]))
         start = f"  {label:<{width}}  {seconds:>8}  " if verbose else f"  {label:<{width}}  "
         yield Text(start) + _summarise(proof, rows[goal])
 
@@ -294,7 +296,7 @@ def _has_duplicate_messages(instance: Instance, state: State) -> bool:
 def format_reachability(reachability: Reachability) -> str:
     if reachability.why_not:
         return f"whether the first state is reachable was not checked: {reachability.why_not}"
-    states = text.format_count(reachability.states, "state")
+    states = format_count(reachability.states, "state")
     if reachability.symmetry:
         states += " up to symmetry"
     within = " within the bound" if reachability.cut else ""

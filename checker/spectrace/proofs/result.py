@@ -12,14 +12,12 @@ from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.errors import VERDICTS, Exit, format_bugs
 from spectrace.core.interface.reports import (
     CommandResult,
-    Lines,
     NotChecked,
     TraceNamer,
-    format_bound,
     format_count,
-    format_faults,
     format_seconds,
     mark_intended,
+    text,
     to_lines,
 )
 from spectrace.core.interface.search import Trace, Verdict
@@ -83,7 +81,7 @@ class ProofResult(CommandResult):
     def verbose(self) -> list[str]:
         return to_lines(self._format(verbose=True))
 
-    def _format(self, verbose: bool) -> Lines:
+    def _format(self, verbose: bool) -> text.Lines:
         raise NotImplementedError
 
     def _format_cost(self, work: str, encoding: float, solving: float, verbose: bool) -> list[str]:
@@ -112,8 +110,8 @@ class ProofResult(CommandResult):
             "not_checked": self.not_checked_data(),
         }
         if not self.options.unbounded:
-            data["faults"] = format_faults(instance)
-            data["bound"] = format_bound(instance)
+            data["faults"] = text.format_faults(instance)
+            data["bound"] = text.format_bound(instance)
         return data
 
 
@@ -165,7 +163,7 @@ class Bounded(ProofResult):
         """The text after the verdict."""
         return bmc_report.format_claim(self.report)
 
-    def _format(self, verbose: bool) -> Lines:
+    def _format(self, verbose: bool) -> text.Lines:
         seconds = self.report.result.seconds
         cost = self._format_cost("bounded search", seconds["compile"], seconds["explore"], verbose)
         return bmc_report.format_report(self.report, cost, self.options.warnings, verbose)
@@ -233,7 +231,7 @@ class Inductive(ProofResult):
     def is_prose(self) -> bool:  # type: ignore[override]
         return not (self.lemma_search and self.lemma_search.lemmas)  # these are to be pasted
 
-    def _format(self, verbose: bool) -> Lines:
+    def _format(self, verbose: bool) -> text.Lines:
         from spectrace.proofs import report
         from spectrace.proofs.lemmas import report as lemma_report
 

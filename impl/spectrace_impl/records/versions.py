@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.files import Source, shipped_specs
+from spectrace.core.interface.files import Source, spec_files
 from spectrace.core.interface.spec import Instance, Model, Value, types
 
 FORMAT = 2  # the latest version, in which an entry of a log may have several commands
@@ -45,7 +45,7 @@ def texts_of_format_0() -> dict[str, str]:
 def is_shipped(model: Model) -> bool:
     """Is it a spec of this installation, and not a file of the user?"""
     path = Path(model.source.name).resolve()
-    return any(path == _resolve(known) for known in shipped_specs().values())
+    return any(path == _resolve(known) for known in spec_files.shipped_specs().values())
 
 
 @cache

@@ -17,7 +17,7 @@ from typing import Any
 
 from spectrace.core.interface.commands import validate_sizes
 from spectrace.core.interface.errors import Error, UsageError, suggest_name
-from spectrace.core.interface.files import RUN_FILE, TomlFile, read_toml, run_file
+from spectrace.core.interface.files import TomlFile, read_toml, spec_files
 from spectrace.core.interface.spec import Action, Def, Model, Value, types
 from spectrace_impl.runtime.compiled import CompiledProcesses
 from spectrace_impl.runtime.protocol import (
@@ -39,7 +39,7 @@ LEADS = "leads"
 
 def read_run_file(model: Model) -> str | None:
     """The text of the run file beside a spec, if there is one. Raises UsageError."""
-    file = run_file(model.source.name)
+    file = spec_files.run_file(model.source.name)
     return read_toml(file) if file else None
 
 
@@ -104,7 +104,7 @@ def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple
             why = "no action has a command as its only parameter"
         raise UsageError(
             f"{model.place(decided)}: `{DECIDED}`: {why}",
-            f'name it in the file NAME{RUN_FILE}: accepts = "ACTION"',
+            f'name it in the file NAME{spec_files.RUN_FILE}: accepts = "ACTION"',
         )
     return next(iter(candidates.items()))
 
@@ -194,7 +194,7 @@ class RunFile:
         self.base = base
         # the actions that timers trigger
         self.actions = [action.name for action in model.actions if action.receive is None]
-        self.file = TomlFile(str(Path(model.source.name).with_suffix(RUN_FILE)), text)
+        self.file = TomlFile(str(Path(model.source.name).with_suffix(spec_files.RUN_FILE)), text)
         self.data = self.file.data()
         self._check_names(self.data, KEYS, "key")
         self.accepts = next(iter(self._read_names("accepts", self.actions)), None)

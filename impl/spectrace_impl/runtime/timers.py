@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from spectrace.core.interface.errors import MAX_SECONDS, UsageError, suggest_name
+from spectrace.core.interface.errors import UsageError, arguments, suggest_name
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.protocol import parse_interval
 
@@ -50,7 +50,7 @@ def with_timers(plan: ClusterPlan, given: Mapping[str, Bounds | float]) -> Clust
 
 def _validate_bounds(name: str, times: Bounds | float) -> Bounds:
     low, high = (times, times) if isinstance(times, int | float) else times
-    if not 0 < low <= high <= MAX_SECONDS:
+    if not 0 < low <= high <= arguments.MAX_SECONDS:
         raise UsageError(
             f"--timers {name}: {low:g} to {high:g} seconds",
             "delays must be positive, with the lower bound first",

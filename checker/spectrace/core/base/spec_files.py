@@ -98,12 +98,6 @@ def run_file(spec: str) -> Path | None:
     return beside if is_named_spec(path) and is_file(beside) else None
 
 
-def shipped_binding(name: str) -> Path | None:
-    """The shipped binding for the logs of a protocol's implementation, if there is one."""
-    path = HERE / "traces" / name / "binding.toml"
-    return path if path.is_file() else None
-
-
 def is_named_spec(path: Path) -> bool:
     """Does the file have one of the endings of specs?"""
     return path.suffix.lower() in ENDINGS

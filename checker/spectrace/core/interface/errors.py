@@ -10,14 +10,7 @@ from spectrace.core.interface.lazy import import_on_use
 
 if TYPE_CHECKING:
     from spectrace.core.base import arguments
-    from spectrace.core.base.arguments import (
-        MAX_SECONDS,
-        MAX_THREADS,
-        InvalidArgumentError,
-        suggest_name,
-        validate_arguments,
-        validate_seconds,
-    )
+    from spectrace.core.base.arguments import suggest_name
     from spectrace.core.base.errors import (
         AssumptionFails,
         AuditError,

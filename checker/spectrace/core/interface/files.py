@@ -21,17 +21,6 @@ if TYPE_CHECKING:
         limit_json,
     )
     from spectrace.core.base.source import MARKS, Source, Span, decode_text, line_name
-    from spectrace.core.base.spec_files import (
-        RUN_FILE,
-        find,
-        find_configs,
-        is_tla,
-        load_bytes,
-        run_file,
-        shipped_binding,
-        shipped_specs,
-        write,
-    )
     from spectrace.core.base.toml_file import TomlFile, read_toml
 else:
     __getattr__ = import_on_use(__name__, __file__)

@@ -8,7 +8,13 @@ from typing import TYPE_CHECKING
 from spectrace.core.interface.lazy import import_on_use
 
 if TYPE_CHECKING:
-    from spectrace.core.models.loading.api import bind, bind_within, load, model_of
+    from spectrace.core.models.loading.api import (
+        bind,
+        bind_within,
+        load,
+        load_with_lemmas,
+        model_of,
+    )
     from spectrace.core.models.loading.instances import locating_errors, with_faults
     from spectrace.core.models.loading.released import RELEASES, find_released_text
     from spectrace.core.models.loading.tla import OpenModel

@@ -42,7 +42,6 @@ if TYPE_CHECKING:
         ConversionError,
         find_name,
         is_bool,
-        is_same,
         name_of,
         normalize,
         read_whole_number,

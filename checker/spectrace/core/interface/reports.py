@@ -30,11 +30,8 @@ if TYPE_CHECKING:
     from spectrace.core.report.names import TraceNamer
     from spectrace.core.report.needed_sizes import describe_needed_sizes
     from spectrace.core.report.search import SearchReport, paragraph
-    from spectrace.core.report.text.instances import format_bound, format_faults
-    from spectrace.core.report.text.styles import BAD, BOLD, DOUBT, GOOD, Lines
     from spectrace.core.report.text.verdicts import (
         STOPS,
-        format_warnings,
         join_properties,
         name_failure,
         with_verdict,

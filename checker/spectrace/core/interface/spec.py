@@ -26,8 +26,8 @@ if TYPE_CHECKING:
     from spectrace.core.report.spec import SpecReport
     from spectrace.core.spec.instantiate.bind import bind, bind_expression
     from spectrace.core.spec.instantiate.binder import Binder
-    from spectrace.core.spec.instantiate.enabling import EnablingTranslator, actions_named
-    from spectrace.core.spec.instantiate.recursion import find_recursive_definitions, inline_call
+    from spectrace.core.spec.instantiate.guards import guard_in_model
+    from spectrace.core.spec.instantiate.recursion import find_recursive_definitions
     from spectrace.core.spec.instantiate.restart import restart_of
     from spectrace.core.spec.instantiate.sizes import find_declaration, sizes_of, used_sizes
     from spectrace.core.spec.instantiate.switches import find_disabled_actions
@@ -93,14 +93,7 @@ if TYPE_CHECKING:
         Temporal,
         VarDecl,
     )
-    from spectrace.core.spec.typed.operators.table import (
-        FALSE,
-        TABLE,
-        TRUE,
-        both,
-        either,
-        fresh_name,
-    )
+    from spectrace.core.spec.typed.operators.table import FALSE, TABLE, TRUE
     from spectrace.core.spec.typed.ranks import STEP_RANK
     from spectrace.core.spec.typed.removed_params import removed_sizes
     from spectrace.core.spec.typed.sequences import common_prefix_length
@@ -112,7 +105,6 @@ if TYPE_CHECKING:
         conjuncts,
         expressions_of,
         free_names,
-        map_parts,
         parts,
         reads,
         rewrite,

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.diagrams import JsonEncoder
-from spectrace.core.interface.errors import MAX_THREADS, UsageError, suggest_name
+from spectrace.core.interface.errors import UsageError, arguments, suggest_name
 from spectrace.core.interface.files import count_writes
 from spectrace.core.interface.loading import with_faults
 from spectrace.core.interface.reports import SearchReport
@@ -118,7 +118,7 @@ CHECK = RunKind(
         "symmetry": SweepSetting("--no-symmetry", read_bool, False),
         "deadlock": DEADLOCK,
         "reduce": SweepSetting("--reduce", read_bool, True),
-        "threads": SweepSetting("--threads", integer_reader(1, MAX_THREADS)),
+        "threads": SweepSetting("--threads", integer_reader(1, arguments.MAX_THREADS)),
         "max_states": SweepSetting("--max-states", integer_reader(1)),
         "max_depth": SweepSetting("--max-depth", integer_reader(0)),
         "engine": SweepSetting("--engine", choice_reader("native", "python")),
@@ -201,7 +201,7 @@ PROVE = RunKind(
         "method": SweepSetting("--method", choice_reader("induction", "k-induction", "bmc")),
         "depth": SweepSetting("--depth", integer_reader(0)),
         "k": SweepSetting("--k", integer_reader(1)),
-        "jobs": SweepSetting("--jobs", integer_reader(1, MAX_THREADS)),
+        "jobs": SweepSetting("--jobs", integer_reader(1, arguments.MAX_THREADS)),
         "timeout": SweepSetting("--timeout", read_seconds),
         "max_states": SweepSetting("--max-states", integer_reader(1)),
         "unbounded": SweepSetting("--unbounded", read_bool, True),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
-from spectrace.core.interface.files import find, find_configs
+from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.loading import LoadOptions, find_tla_options
 from spectrace.core.interface.spec import Model
 from spectrace.experiments.sweeps.kind import DATA, quote_value
@@ -19,8 +19,8 @@ class SweptModule:
     def __init__(self, spec: str) -> None:
         from spectrace.core.interface.loading import OpenModel  # slow to import
 
-        self.path = find(spec)
-        configs = find_configs(self.path) or [self.path.with_suffix(".cfg")]
+        self.path = spec_files.find(spec)
+        configs = spec_files.find_configs(self.path) or [self.path.with_suffix(".cfg")]
         options = [find_tla_options(self.path, LoadOptions(config=config)) for config in configs]
         models = [OpenModel(each).model for each in options if each]
         self.name = models[0].name

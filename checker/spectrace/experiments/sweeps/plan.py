@@ -16,7 +16,7 @@ import msgspec
 
 from spectrace.core.interface.commands import validate_instance_name, validate_sizes
 from spectrace.core.interface.errors import Error, UsageError, suggest_name
-from spectrace.core.interface.files import TomlFile, is_file, is_tla, read_toml, run_file
+from spectrace.core.interface.files import TomlFile, is_file, read_toml, spec_files
 from spectrace.core.interface.loading import find_released_text, load
 from spectrace.core.interface.spec import Model
 from spectrace.experiments.sweeps.file_errors import ErrorCollector, KeyPath
@@ -274,7 +274,7 @@ class PlanReader:
                 if spec == "-":
                     raise UsageError("a sweep reads specs from files")
                 file = self._resolve_spec(spec)
-                model = SweptModule(file) if is_tla(file) else load(file)
+                model = SweptModule(file) if spec_files.is_tla(file) else load(file)
                 self.loaded[spec] = hash_spec(model), model
             except Error as error:
                 hint = f"`spectrace check {spec}` shows them" if error.kind == "spec" else None
@@ -458,7 +458,7 @@ def _collect_texts(model: SweptSpec, release: str | None) -> list[str]:
         texts = [text]
     else:
         texts = [model.source.text, *(module.text for module in model.source.imported)]
-    if file := run_file(model.source.name):
+    if file := spec_files.run_file(model.source.name):
         texts.append(read_toml(file))
     for refinement in model.refinements:
         texts += _collect_texts(refinement.spec, release)

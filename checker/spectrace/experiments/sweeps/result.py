@@ -10,7 +10,7 @@ from typing import Any
 import msgspec
 
 from spectrace.core.interface.errors import Exit, UsageError
-from spectrace.core.interface.files import is_dir, write
+from spectrace.core.interface.files import is_dir, spec_files
 from spectrace.core.interface.reports import CommandResult, NotChecked, format_count
 from spectrace.experiments.sweeps import table
 from spectrace.experiments.sweeps.kind import FAILED, Row
@@ -128,19 +128,23 @@ class Sweep(CommandResult):
                 for p in self.plan.plots
             }
             for file, plot in files.items():
-                write(file, draw(plot, self.rows, path.suffix[1:]))
+                spec_files.write(file, draw(plot, self.rows, path.suffix[1:]))
             return [str(file) for file in files]
         match path.suffix:
             case ".csv" | "":
-                write(path, table.to_csv(self.columns))
+                spec_files.write(path, table.to_csv(self.columns))
             case ".json":
-                write(path, msgspec.json.format(msgspec.json.encode(self.data()), indent=1) + b"\n")
+                spec_files.write(
+                    path, msgspec.json.format(msgspec.json.encode(self.data()), indent=1) + b"\n"
+                )
             case ".parquet":
-                write(path, table.to_parquet(self.columns))
+                spec_files.write(path, table.to_parquet(self.columns))
             case _:
                 from spectrace.experiments.sweeps.page import render_page
 
-                write(path, render_page(self.plan, self.rows, self.tables(), self.columns))
+                spec_files.write(
+                    path, render_page(self.plan, self.rows, self.tables(), self.columns)
+                )
         return [str(path)]
 
 

@@ -12,7 +12,7 @@ from typing import NamedTuple
 import msgspec
 
 from spectrace.core.interface.errors import AssumptionFails
-from spectrace.core.interface.files import Source, is_tla, record_data
+from spectrace.core.interface.files import Source, record_data, spec_files
 from spectrace.core.interface.reports import failure_from
 from spectrace.core.interface.runtime import (
     MemoryLimitExceeded,
@@ -51,7 +51,7 @@ def work(request: Request) -> bytes:
 
 @cache
 def _load(name: str, text: str) -> Model | Path:
-    return Path(name) if is_tla(name) else model_of(Source(name, text))
+    return Path(name) if spec_files.is_tla(name) else model_of(Source(name, text))
 
 
 def measure_run(model: Model | Path, run: SweepRun) -> Row:

@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any
 
-from spectrace.core.interface.machine import is_same
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.conventions import EXISTED
@@ -18,6 +17,7 @@ from spectrace.histories.objects.operations import DECLARE, ClientOperation, His
 from spectrace.histories.objects.transactions import is_delete, kind
 from spectrace.histories.objects.unread import has_unread_argument, only_acknowledges
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.look_alikes import is_same
 
 STATUS_FIELDS = ("ok", *fields.ERRORS, *fields.CHANGED)
 VALUE_FIELDS = {*fields.KEYS, *fields.ARGUMENTS, *fields.ANSWERS, *fields.OLD, *fields.NEW}

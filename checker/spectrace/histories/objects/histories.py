@@ -24,7 +24,6 @@ from operator import attrgetter, not_
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
-from spectrace.core.interface.machine import is_same
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects.calls import read_calls, read_responses, split_call
 from spectrace.histories.objects.clock import (
@@ -69,6 +68,7 @@ from spectrace.histories.objects.operations import (
 )
 from spectrace.logs.events.expressions import MISSING, key_of
 from spectrace.logs.files.lines import Log, LogLine
+from spectrace.logs.look_alikes import is_same
 
 PROCESSES = (*CLIENTS, "node")
 STATUS_FIELDS = (*OUTCOMES, "ok", *ERRORS)  # that `outcome_of` reads

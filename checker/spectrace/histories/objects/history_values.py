@@ -8,7 +8,6 @@ from itertools import chain
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import is_same
 from spectrace.histories.objects.columns import have_types
 from spectrace.histories.objects.envelopes import WrittenObjects, content, resolve_sole_fields
 from spectrace.histories.objects.fields import (
@@ -27,6 +26,7 @@ from spectrace.histories.objects.transactions import (
     transaction,
 )
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.look_alikes import is_same
 
 CHANGING = {"write", "append", "cas", "enqueue", "add", "remove", "acquire", "release"}
 

@@ -6,11 +6,11 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
-from spectrace.core.interface.machine import is_same
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects.fields import is_blank
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.files.lines import LogLine
+from spectrace.logs.look_alikes import is_same
 
 NEVER = 1 << 62
 DECLARE = "name it in --not-checked"

@@ -9,7 +9,6 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from spectrace.core.interface.machine import is_same
 from spectrace.histories.objects import results
 from spectrace.histories.objects.columns import have_types
 from spectrace.histories.objects.fields import possible_actions
@@ -17,6 +16,7 @@ from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.operations import NEVER, ClientOperation
 from spectrace.histories.objects.quick_search import Interval, find_order
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.look_alikes import is_same
 
 ACTIONS = {"register": ("read", "write", "cas"), "append_register": ("read", "write", "append")}
 

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import is_same
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects import results
 from spectrace.histories.objects.envelopes import content
@@ -15,6 +14,7 @@ from spectrace.histories.objects.json_values import NestedKey, format_value, ide
 from spectrace.histories.objects.operations import ClientOperation, doubt
 from spectrace.histories.objects.transactions import Txn, from_micro_operations, kind, transaction
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.look_alikes import is_same
 
 FORMS_HINT = (
     'a transaction is [["r", key, null], ["w", key, value], ["append", key, item], …]; '

@@ -6,7 +6,6 @@ import re
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import is_same
 from spectrace.histories.objects.fields import (
     CHANGED,
     find_flag,
@@ -17,6 +16,7 @@ from spectrace.histories.objects.fields import (
 from spectrace.histories.objects.json_values import identity_name, value_text
 from spectrace.histories.objects.operations import ClientOperation
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.look_alikes import is_same
 
 DONE = ("ok", "done", "success", "committed")  # results that only acknowledge
 FAILURE = re.compile(

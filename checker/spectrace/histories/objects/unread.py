@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from spectrace.core.interface.machine import is_same
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.histories.objects import fields, results
 from spectrace.histories.objects.columns import Columns
@@ -20,6 +19,7 @@ from spectrace.histories.objects.operations import (
 )
 from spectrace.histories.objects.transactions import from_micro_operations, kind, transaction
 from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.look_alikes import is_same
 
 REPLY = re.compile(r"(res|resp|results|ret|retval|returns?|rv|out|got|reads?|observed)$")
 STATUS = re.compile(r"(^|_)(status|code)$")

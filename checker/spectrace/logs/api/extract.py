@@ -41,7 +41,7 @@ def extract(
     rules: a TOML file that says how lines look and what they are.  logs: one for each node.
     output: the file to write, which is compressed if its name ends in `.gz`. Raises UsageError.
     """
-    from spectrace.core.interface.reports import format_warnings
+    from spectrace.core.interface.reports import text
     from spectrace.logs.events.extract import encode_events, extract_events
     from spectrace.logs.events.extract_report import ExtractionReport
     from spectrace.logs.events.extract_rules import read_rules
@@ -71,5 +71,5 @@ def extract(
         events=events,
         counts=counts,
         warnings=warnings,
-        summary=to_lines([*report.summary(), *format_warnings(warnings)]),
+        summary=to_lines([*report.summary(), *text.format_warnings(warnings)]),
     )

@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Unpack
 
-from spectrace.core.interface.errors import InvalidArgumentError, arguments
+from spectrace.core.interface.errors import arguments
 from spectrace.core.interface.loading import LoadOptions, TlaKeywords, find_tla_options, model_of
 from spectrace.core.interface.machine import UnreadableValue
 from spectrace.core.interface.spec import Model
@@ -65,9 +65,9 @@ def watch(
     for least, given in ((1, limits), (0, limits_from_zero)):
         for name, value in given.items():
             if value < least:
-                raise InvalidArgumentError(f"{name}={value}: it must be at least {least}")
+                raise arguments.InvalidArgumentError(f"{name}={value}: it must be at least {least}")
     if inspect.iscoroutinefunction(on_reject):
-        raise InvalidArgumentError(
+        raise arguments.InvalidArgumentError(
             "`on_reject` is called where the step is reported, so it cannot be `async`",
             "pass a plain function that starts a task",
         )
@@ -79,7 +79,7 @@ def watch(
     model: WatchedModel
     module = find_tla_options(spec, LoadOptions(instance, sizes, **tla))
     if module and per is not None:
-        raise InvalidArgumentError(
+        raise arguments.InvalidArgumentError(
             "`per` does not work for TLA+, where keys cannot be shown to be independent",
             "list the keys in a constant, or make a watcher for each",
         )
@@ -96,4 +96,4 @@ def watch(
     try:
         return Watcher(model, settings)
     except UnreadableValue as error:
-        raise InvalidArgumentError(f"`silent`: {error}", error.hint) from None
+        raise arguments.InvalidArgumentError(f"`silent`: {error}", error.hint) from None

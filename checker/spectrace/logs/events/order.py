@@ -16,13 +16,14 @@ from operator import attrgetter
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.machine import is_same, to_decimal
+from spectrace.core.interface.machine import to_decimal
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.causality import CausalOrder, PairClocks
 from spectrace.logs.events.event import Grouping, LogEvent, name_or_none
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Fields, Getter, key_of
 from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.files.times import TimeReader
+from spectrace.logs.look_alikes import is_same
 from spectrace.logs.numbers import parse_float
 
 DECIMAL = re.compile(r"-?\d+(\.\d+)?", re.ASCII)

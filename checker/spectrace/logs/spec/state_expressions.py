@@ -136,9 +136,8 @@ def overlap(a: types.Type, b: types.Type) -> bool:
     If not, a name such as `self = "Node = node"` does not apply to a parameter.
     """
     a, b = (t.elem if isinstance(t, types.Option) else t for t in (a, b))
-    return type(a) is type(b) and (
-        not isinstance(a, types.Sort | types.Enum | types.Record) or a.name == b.name
-    )  # type: ignore[attr-defined]
+    is_named = isinstance(a, types.Sort | types.Enum | types.Record)
+    return type(a) is type(b) and (not is_named or a.name == b.name)  # type: ignore[attr-defined]
 
 
 def put(machine: Valuations, path: StatePath, state: State, env: Env, value: Value) -> State:

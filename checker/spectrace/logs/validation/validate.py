@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import UsageError, suggest_name
-from spectrace.core.interface.files import TomlFile, read_toml, shipped_binding
+from spectrace.core.interface.files import TomlFile, read_toml, spec_files
 from spectrace.core.interface.reports import Account, NotChecked, Unchecked
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.logs.events.binding import Binding
@@ -392,7 +392,7 @@ def find_binding(spec: str, traces: list[str]) -> str:
     """The binding near a trace, or else the one shipped for the spec. Raises UsageError."""
     if nearby := find_nearby_binding(spec, traces):
         return nearby
-    if known := shipped_binding(Path(spec).stem):
+    if known := _find_shipped_binding(Path(spec).stem):
         return str((_matching_binding(known, traces[0]) if traces else None) or known)
     hint = "give it with --binding; `spectrace docs validate` explains bindings"
     raise UsageError("there is no binding.toml beside the trace", hint)
@@ -427,3 +427,9 @@ def _matching_binding(file: Path, trace: str) -> Path | None:
         ):
             return p
     return None
+
+
+def _find_shipped_binding(name: str) -> Path | None:
+    """The shipped binding for the logs of a protocol's implementation, if there is one."""
+    path = spec_files.HERE / "traces" / name / "binding.toml"
+    return path if path.is_file() else None

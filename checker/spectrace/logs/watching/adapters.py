@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
 
-from spectrace.core.interface.errors import InvalidArgumentError, suggest_name
+from spectrace.core.interface.errors import arguments, suggest_name
 from spectrace.core.interface.machine import UnreadableValue
 from spectrace.logs.watching.monitor import Monitor
 from spectrace.logs.watching.timeline import Interval
@@ -46,7 +46,9 @@ class Translator:
     ) -> None:
         reader = monitor.reader
         if key is None and reader.sort:
-            raise InvalidArgumentError(f"`key` must name the field with the {reader.sort}")
+            raise arguments.InvalidArgumentError(
+                f"`key` must name the field with the {reader.sort}"
+            )
         self.monitor = monitor
         self.reader = reader
         self.key = key
@@ -56,7 +58,7 @@ class Translator:
         try:
             self._sources = {s: self._find_sources(s, fields or {}, reserved) for s in steps}
         except UnreadableValue as error:
-            raise InvalidArgumentError(f"`events`: {error}", error.hint) from None
+            raise arguments.InvalidArgumentError(f"`events`: {error}", error.hint) from None
         left_out = [name for name, field in (fields or {}).items() if field is None]
         expected = {key, "event", *reserved, *left_out}
         self._read = {s: expected | {x for _, x, _ in self._sources[s]} for s in self._sources}
@@ -64,7 +66,7 @@ class Translator:
         known |= reader.variables.keys()
         for name in (fields or {}).keys() - known:
             text = f"`fields`: `{name}` is neither an argument of these steps nor a variable"
-            raise InvalidArgumentError(text, suggest_name(name, known))
+            raise arguments.InvalidArgumentError(text, suggest_name(name, known))
 
     def _default_spellings(self) -> dict[str, str]:
         """`Pay` may be `pay`, `order.pay` or `orders.pay`, after the sort or the protocol."""

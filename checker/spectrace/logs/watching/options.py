@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from spectrace.core.interface.errors import InvalidArgumentError, suggest_name
+from spectrace.core.interface.errors import arguments, suggest_name
 from spectrace.logs.watching.rejection import Rejection
 
 MAX_KEYS = 1_000_000
@@ -32,4 +32,4 @@ class WatchOptions:
     def check_skip(self, model: str, properties: Sequence[str]) -> None:
         for skipped in set(self.skip) - set(properties):
             text = f"`skip`: {model} has no property `{skipped}`"
-            raise InvalidArgumentError(text, suggest_name(skipped, properties))
+            raise arguments.InvalidArgumentError(text, suggest_name(skipped, properties))

@@ -11,7 +11,7 @@ from contextlib import contextmanager, suppress
 from math import inf
 from typing import Any
 
-from spectrace.core.interface.errors import validate_arguments, validate_seconds
+from spectrace.core.interface.errors import arguments
 from spectrace.core.interface.machine import name_of
 from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.runtime import RESULT_OBSERVERS, call_after_fork
@@ -188,7 +188,7 @@ class Watcher:
 
     # Adapters
 
-    @validate_arguments
+    @arguments.validate_arguments
     def structlog(
         self,
         key: str | None = None,
@@ -209,7 +209,7 @@ class Watcher:
         )
         return adapters.StructlogProcessor(translator, self._report)
 
-    @validate_arguments
+    @arguments.validate_arguments
     def logging(
         self,
         key: str | None = None,
@@ -225,7 +225,7 @@ class Watcher:
         )
         return adapters.LoggingHandler(translator, self._report)
 
-    @validate_arguments
+    @arguments.validate_arguments
     def spans(
         self,
         key: str | None = None,
@@ -240,7 +240,7 @@ class Watcher:
         """
         from spectrace.logs.watching.spans import StepSpanProcessor
 
-        seconds = validate_seconds(over=True, lateness=lateness) or 0.0
+        seconds = arguments.validate_seconds(over=True, lateness=lateness) or 0.0
         monitor = self._monitor
         translator = adapters.Translator(monitor, key, events, fields)
         report = self._keeping_rejection(self._report)

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from rich.text import Text
 
-from spectrace.core.interface.reports import BOLD, Lines, format_count, format_seconds
+from spectrace.core.interface.reports import format_count, format_seconds, text
 from spectrace.proofs.lemmas.saving import format_lemmas
 
 if TYPE_CHECKING:  # importing it creates Z3 terms, and a report is written without the lock on Z3
@@ -23,7 +23,7 @@ NOT_WRITTEN = (
 )
 
 
-def format_report(search: FoundLemmas, verbose: bool) -> Lines:
+def format_report(search: FoundLemmas, verbose: bool) -> text.Lines:
     """The lemmas, or why there is no proof and how to go on."""
     count = format_count(len(search.lemmas), "lemma")
     if search.proof is not None and not search.lemmas:
@@ -35,7 +35,7 @@ def format_report(search: FoundLemmas, verbose: bool) -> Lines:
         return [Text(""), *_format_lemmas(search, heading)]
     lines = [
         Text(""),
-        Text.assemble(("no proof found", BOLD), f": {search.failure}"),
+        Text.assemble(("no proof found", text.BOLD), f": {search.failure}"),
         Text("  tried: " + _format_statistics(search)),
     ]
     lines += [Text(f"  open: {obligation}") for obligation in search.open[:MAX_OPEN]]
@@ -59,14 +59,14 @@ def format_report(search: FoundLemmas, verbose: bool) -> Lines:
     return lines
 
 
-def _format_lemmas(search: FoundLemmas, heading: str) -> Lines:
+def _format_lemmas(search: FoundLemmas, heading: str) -> text.Lines:
     advice = f"added to {search.written_to}" if search.written_to else "add to the spec"
     if not search.can_be_written:
         advice = NOT_WRITTEN
     if not search.are_proved:
         advice = NOT_PROVED
     return [
-        Text.assemble((f"{heading}; {advice}", BOLD), ":"),
+        Text.assemble((f"{heading}; {advice}", text.BOLD), ":"),
         Text(""),
         *map(Text, format_lemmas(search.lemmas)),
     ]

@@ -35,10 +35,16 @@ from spectrace.core.interface.spec import (
     initial_states,
     ir,
 )
-from spectrace.core.interface.tla import EvaluationError, State, Term, TlaDisplay, Value
+from spectrace.core.interface.tla import (
+    EVALUATOR_LIMITS,
+    EvaluationError,
+    State,
+    Term,
+    TlaDisplay,
+    Value,
+)
 from spectrace.proofs.sizes import LEVELS, small_instances, vary_sizes
 from spectrace.proofs.tla.instances import (
-    LIMITS,
     Bridge,
     Counterexample,
     Decoder,
@@ -292,7 +298,7 @@ class _Comparison:
                 if self.translation.restore_names(clause.name) == name
                 and (clause.kind == "step") == (before is not None)
             ]
-            with suppress(ModelError, *LIMITS):
+            with suppress(ModelError, *EVALUATOR_LIMITS):
                 holds = all(clause.holds(before, typed, 1) for clause in clauses)
                 terms = [formula.term for formula in formulas if formula.name == name]
                 if holds != all(

@@ -14,7 +14,9 @@ from spectrace.core.interface.errors import VERDICTS, Exit, format_bugs
 from spectrace.core.interface.reports import (
     CommandResult,
     NotChecked,
+    format_count,
     format_not_checked,
+    format_seconds,
     mark_intended,
     name_failure,
     paragraph,
@@ -138,7 +140,7 @@ class TlaProof(CommandResult):
     def _format_claim(self) -> str:
         options = self.translated.options
         if report := self.counterexample:
-            steps = text.format_count(len(self.trace or ()), "step")
+            steps = format_count(len(self.trace or ()), "step")
             where = f"counterexample: {steps}" if self.trace else "in an initial state"
             sizes = report.format_sizes() if options.unbounded else ""
             return (
@@ -177,15 +179,15 @@ class TlaProof(CommandResult):
             yield "stopped by Ctrl-C"
 
     def _list_cost(self, verbose: bool) -> Iterator[str]:
-        parts = [text.format_seconds(self.total)]
+        parts = [format_seconds(self.total)]
         audit = self.translation_audit
         if audit and audit.states:
-            states = text.format_count(audit.states, "state")
-            sizes = text.format_count(len(audit.sizes), "size")
+            states = format_count(audit.states, "state")
+            sizes = format_count(len(audit.sizes), "size")
             sizes += "" if audit.includes_configured else " (not the configured one)"
             parts.insert(0, f"the TLA+ evaluator agrees on {states} at {sizes}")
         if queries := self._shared.get("queries"):
-            parts.insert(0, text.format_count(len(queries), "query", "queries"))
+            parts.insert(0, format_count(len(queries), "query", "queries"))
         yield ", ".join(parts)
         if verbose and self.translated.audit:
             yield from map(self.restore_names, self.translated.audit.lines())
@@ -244,7 +246,7 @@ class TlaProof(CommandResult):
             if suspects := self._shared["suspects"]:
                 lines.append(Text(f"  a missing lemma is probably about {', '.join(suspects)}"))
         if self.found_lemmas:
-            found = f"{text.format_count(len(self.found_lemmas), 'lemma')} found"
+            found = f"{format_count(len(self.found_lemmas), 'lemma')} found"
             advice = f"added to {self.written_to}" if self.written_to else "--write keeps them"
             search = (
                 self.translated.lemma_search if isinstance(self.translated, Inductive) else None

@@ -14,6 +14,7 @@ from spectrace.core.interface.reports import (
     CommandResult,
     NotChecked,
     TraceNamer,
+    format_count,
     mark_intended,
     to_lines,
 )
@@ -77,10 +78,10 @@ class Run(CommandResult):
     def lines(self) -> list[str]:
         outcome = self.outcome
         instance = self.plan.nodes.instance
-        counts = [report.format_count(outcome.steps, "step")]
+        counts = [format_count(outcome.steps, "step")]
         for event, names in EVENTS.items():
             if outcome.counts[event]:
-                counts.append(report.format_count(outcome.counts[event], *names))
+                counts.append(format_count(outcome.counts[event], *names))
         bug = f"; with the bug {self.bug}" if self.bug else ""
         lines: list[str | Text] = [
             report.make_title(instance.model.name, instance.name, "")

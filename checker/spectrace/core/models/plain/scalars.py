@@ -154,13 +154,6 @@ def _with_tuples(value: Any) -> Any:
     return tuple(map(_with_tuples, value)) if isinstance(value, list) else value
 
 
-def is_same(one: Any, other: Any) -> bool:
-    """Are these forms of one value?"""
-    if type(one) is type(other) and type(one) in (int, str):
-        return bool(one == other)
-    return repr(normalize(one)) == repr(normalize(other))
-
-
 def normalize(given: Any) -> Any:
     """The same JSON value for all forms of one value. An object without a text stays as it is."""
     kind = type(given)
