@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.interface.lazy import import_on_use
 
 if TYPE_CHECKING:
+    # Steps
     from spectrace.core.engines.labels import StepLabel
     from spectrace.core.models.machine import (
         NEEDS_CHECK,
@@ -26,6 +27,8 @@ if TYPE_CHECKING:
     )
     from spectrace.core.models.opening import make_table
     from spectrace.core.models.outcomes import list_violations
+
+    # The values of logs and of code
     from spectrace.core.models.plain.floats import WrittenFloat, to_decimal
     from spectrace.core.models.plain.reader import (
         TYPE,
@@ -47,6 +50,8 @@ if TYPE_CHECKING:
         read_whole_number,
         show_plain,
     )
+
+    # Showing, searching and tracking states
     from spectrace.core.models.presenter import Coverage, Presenter, ShownTrace
     from spectrace.core.models.search import Path, search_breadth_first
     from spectrace.core.models.step_table import Key, StepTable

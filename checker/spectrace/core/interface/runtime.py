@@ -10,6 +10,8 @@ from spectrace.core.interface.lazy import import_on_use
 
 if TYPE_CHECKING:
     from spectrace.core.base import RESULT_OBSERVERS
+
+    # Limits, threads and workers
     from spectrace.core.base.deadline import (
         DEFERRED_INTERRUPTS,
         MemoryLimitExceeded,
@@ -31,6 +33,8 @@ if TYPE_CHECKING:
     from spectrace.core.base.thread_stack import with_deep_stack
     from spectrace.core.base.threads import start_thread
     from spectrace.core.base.workers import NoResult, can_fork, run_in_workers
+
+    # What differs between operating systems
     from spectrace.core.system.clocks import perf_counter
     from spectrace.core.system.cores import count_cores, name_processor
     from spectrace.core.system.files import (

@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.interface.lazy import import_on_use
 
 if TYPE_CHECKING:
+    # Searches and walks, and their audit
     from spectrace.core.checking.api import check, explore
     from spectrace.core.checking.auditing.budget import Budget, deadline, parse_budget
     from spectrace.core.checking.auditing.disagreement import add_reproducer, report_refutation
@@ -14,9 +15,13 @@ if TYPE_CHECKING:
     from spectrace.core.checking.simulation import simulate
     from spectrace.core.checking.spec.audit_reference import instance_flags, make_audited
     from spectrace.core.checking.walk_options import parse_weights
+
+    # Machine code
     from spectrace.core.engines.native.kernels.kernel_code import KernelModule
     from spectrace.core.engines.native.run import Exploration
     from spectrace.core.engines.native.searching.memory import choose_budget
+
+    # Results and their replay
     from spectrace.core.engines.replay import (
         as_step,
         evaluate_property,
@@ -34,6 +39,8 @@ if TYPE_CHECKING:
         Trace,
         Verdict,
     )
+
+    # Searches that widen capacities
     from spectrace.core.sizing.exploring import explore_with
     from spectrace.core.sizing.widening import (
         capacities_of,

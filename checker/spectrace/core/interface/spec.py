@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.interface.lazy import import_on_use
 
 if TYPE_CHECKING:
+    # An instance compiled to Python
     from spectrace.core.engines.python.choices import Disabled, unwrap_choice
     from spectrace.core.engines.python.compiled import (
         CompiledAction,
@@ -16,14 +17,20 @@ if TYPE_CHECKING:
         CompiledProperty,
     )
     from spectrace.core.engines.python.module import DomainTooLarge, NotLocal
+
+    # An instance as a `StateMachine`
     from spectrace.core.models.spec.machine import MESSAGE_FAULTS, SpecMachine
     from spectrace.core.models.spec.native_table import SpecFaultError
     from spectrace.core.models.spec.presenter import SpecPresenter, present_instance
+
+    # Showing and explaining states
     from spectrace.core.report.coverage import SpecCoverage
     from spectrace.core.report.display import Display, StateChange, natural_sort_key
     from spectrace.core.report.explanations.explain import Explainer
     from spectrace.core.report.explanations.stuck import obstacle, run
     from spectrace.core.report.spec import SpecReport
+
+    # From a model to an instance
     from spectrace.core.spec.instantiate.bind import bind, bind_expression
     from spectrace.core.spec.instantiate.binder import Binder
     from spectrace.core.spec.instantiate.guards import guard_in_model
@@ -31,6 +38,8 @@ if TYPE_CHECKING:
     from spectrace.core.spec.instantiate.restart import restart_of
     from spectrace.core.spec.instantiate.sizes import find_declaration, sizes_of, used_sizes
     from spectrace.core.spec.instantiate.switches import find_disabled_actions
+
+    # The text of a spec
     from spectrace.core.spec.language import syntax
     from spectrace.core.spec.language.format import format_text
     from spectrace.core.spec.language.load import Phrases, load_model
@@ -38,8 +47,12 @@ if TYPE_CHECKING:
     from spectrace.core.spec.language.parsing.parse import parse_expression
     from spectrace.core.spec.language.syntax import RESERVED
     from spectrace.core.spec.language.syntax.expressions import PRECEDENCE
+
+    # An instance as total expressions, for solvers
     from spectrace.core.spec.lower.lowering import Lowering, lower
     from spectrace.core.spec.lower.program import ErrorSite, Program, StateCheck, StepCheck
+
+    # The reference interpreter
     from spectrace.core.spec.semantics.bounds import BEYOND, describes_cut
     from spectrace.core.spec.semantics.initial import (
         InitialOverflowError,
@@ -58,6 +71,8 @@ if TYPE_CHECKING:
         sort_elements,
         successors,
     )
+
+    # The IR: nodes, types, declarations, traversals and values
     from spectrace.core.spec.typed import ir, types
     from spectrace.core.spec.typed.build import elem, is_partial
     from spectrace.core.spec.typed.capacities import (

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from spectrace.core.interface.lazy import import_on_use
 
 if TYPE_CHECKING:
+    # A module as a `StateMachine`, and its plain values
     from spectrace.core.models.tla.named import Expectations, Expected, NamedTlaMachine
     from spectrace.core.models.tla.plain import (
         JSON_SCALARS,
@@ -19,6 +20,8 @@ if TYPE_CHECKING:
         PlainReader,
     )
     from spectrace.core.models.tla.presenter import TlaPresenter, present_module
+
+    # Showing results and values
     from spectrace.core.report.tla.account import list_untaken
     from spectrace.core.report.tla.check import TlaReport
     from spectrace.core.report.tla.coverage import ActionCoverage
@@ -26,11 +29,15 @@ if TYPE_CHECKING:
     from spectrace.core.report.tla.traces import ShownBehaviour
     from spectrace.core.report.tla.values import expand as expand_shown
     from spectrace.core.report.tla.values import to_python
+
+    # Modules and configurations
     from spectrace.core.tla.language import syntax
     from spectrace.core.tla.language.config import Assignment, Word, format_assignment, parse_config
     from spectrace.core.tla.language.constants import quote_value
     from spectrace.core.tla.language.load import LoadedSpec, load
     from spectrace.core.tla.language.text import make_source
+
+    # Checking a behaviour
     from spectrace.core.tla.replay import (
         Behaviour,
         Failure,
@@ -39,6 +46,8 @@ if TYPE_CHECKING:
         reads_history,
         silence,
     )
+
+    # Terms, values and the evaluator
     from spectrace.core.tla.semantics.builtins import defined_in
     from spectrace.core.tla.semantics.errors import EVALUATOR_LIMITS, EvaluationError
     from spectrace.core.tla.semantics.evaluator import Evaluator
