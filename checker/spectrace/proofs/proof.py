@@ -180,8 +180,5 @@ class Proof:
 def find_switches(instance: Instance) -> dict[str, Any]:
     """The values of the bool and enum parameters."""
     params = instance.model.params
-    return {
-        n: instance.sizes[n]
-        for n, d in params.items()
-        if isinstance(d.type, types.Bool | types.Enum)
-    }
+    names = [n for n, d in params.items() if isinstance(d.type, types.Bool | types.Enum)]
+    return {name: instance.sizes[name] for name in names}

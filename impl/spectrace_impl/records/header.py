@@ -97,9 +97,8 @@ def clients_of(header: LogLine, reader: JsonDecoder) -> Clients:
         log = own.get(clients.entries.log)
         until = clients.entries.until
         part = clients.entries.part
-        if not isinstance(log, types.Seq) or (
-            until is not None and not isinstance(own.get(until), types.Int)
-        ):
+        has_bad_end = until is not None and not isinstance(own.get(until), types.Int)
+        if not isinstance(log, types.Seq) or has_bad_end:
             raise _damage_error(
                 header,
                 "`service` should name a sequence (`log`) and a number (`until`) of "

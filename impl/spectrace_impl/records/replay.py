@@ -485,10 +485,9 @@ class Replay(LineChecks):
         def choose(site: int) -> Value:
             at: Any = sites[site]
             pair = next(rest, None)
-            if not isinstance(pair, list) or len(pair) != 2 or pair[0] != ir.base_name(at.name):
-                raise LineRejected(
-                    "behaviour", f"the choice of `{ir.base_name(at.name)}` is missing"
-                )
+            chosen = ir.base_name(at.name)
+            if not isinstance(pair, list) or len(pair) != 2 or pair[0] != chosen:
+                raise LineRejected("behaviour", f"the choice of `{chosen}` is missing")
             return self.value(at.type, pair[1], pair[0])
 
         return choose

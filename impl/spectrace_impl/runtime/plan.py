@@ -125,9 +125,8 @@ def size_name_of(ident: Any, model: Model) -> str | None:
     """The sort or parameter that says how many identities there are of this type."""
     if isinstance(ident, types.Sort):
         return ident.name
-    used = (
-        sorted(used_sizes(ident.hi) & model.params.keys()) if isinstance(ident, types.Int) else []
-    )
+    mentioned = used_sizes(ident.hi) if isinstance(ident, types.Int) else ()
+    used = sorted(model.params.keys() & mentioned)
     return used[0] if len(used) == 1 else None
 
 

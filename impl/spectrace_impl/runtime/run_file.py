@@ -89,9 +89,8 @@ def find_definition(model: Model, name: str) -> Def | None:
 def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
     """The action that takes a command, and the sort of commands. Raises UsageError."""
     assert isinstance(decided.body.type, types.Seq)
-    entry_sorts = {
-        t.name for t in _field_types(decided.body.type.elem) if isinstance(t, types.Sort)
-    }
+    field_types = _field_types(decided.body.type.elem)
+    entry_sorts = {t.name for t in field_types if isinstance(t, types.Sort)}
     candidates = {
         a.name: t.name for a in model.actions if (t := _parameter_sort(a)) and t.name in entry_sorts
     }

@@ -117,9 +117,8 @@ class HistoryInstance:
         self.ids: dict[str, int] = {}
         written = [*(operation.given for operation in operations), *initial]
         self.written_texts = {str(x) for x in written if is_text(x) and x != ""}
-        self.has_sequences = any(
-            isinstance(t, types.Seq) for a in model.actions for _, t in a.params
-        )
+        parameter_types = (t for a in model.actions for _, t in a.params)
+        self.has_sequences = any(isinstance(t, types.Seq) for t in parameter_types)
         self._pattern = self._make_splitter()
         self._collect_identities(operations, initial)
         self.instance = self._bind_instance(instance, members)

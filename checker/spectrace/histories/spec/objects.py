@@ -122,14 +122,11 @@ class TypedObject(SpecObject):
 
     def _overwrites(self, action: Action) -> bool:
         if action.name not in self.overwriting:
-            assigned = {
-                s.var for s in action.origin.body if isinstance(s, ir.Assign) and not s.path
-            }
+            body = action.origin.body
+            assigned = {s.var for s in body if isinstance(s, ir.Assign) and not s.path}
             read = (e for s in statements(action.origin.body) for e in expressions_of(s))
             reads_state = any(any(reads_at(self.instance, e, frozenset())) for e in read)
-            is_unconditional = not any(
-                isinstance(s, ir.Require | ir.Choose) for s in action.origin.body
-            )
+            is_unconditional = not any(isinstance(s, ir.Require | ir.Choose) for s in body)
             self.overwriting[action.name] = (
                 is_unconditional and not reads_state and assigned >= set(self.shown)
             )

@@ -45,9 +45,8 @@ def _unwritten(program: Program, state: dict[str, Sym]) -> Iterator[Bit]:
     """Variables that no action writes keep their initial value. This includes unused channels."""
     executed = [s for a in program.instance.actions for s in statements(a.body)]
     written = {s.var for s in executed if isinstance(s, ir.Assign)}
-    written |= {
-        program.instance.messages[s.message].var for s in executed if isinstance(s, ir.Send)
-    }
+    messages = program.instance.messages
+    written |= {messages[s.message].var for s in executed if isinstance(s, ir.Send)}
     constant: list[str] = []
     for var in sort_by_dependency(program.instance.vars.values()):
         if var.name not in written and reads(var.init) <= set(constant):

@@ -45,9 +45,8 @@ class Small:
         tied = tied_parameters(model)
         sizes = {name: v for name, v in self.instance.sizes.items() if name not in tied}
         sorts = {s: min(MAX_SORT_SIZE, sizes[s]) for s in model.sorts}
-        free = [
-            n for n, d in model.params.items() if isinstance(d.type, types.Int) and n not in tied
-        ]
+        integers = [n for n, d in model.params.items() if isinstance(d.type, types.Int)]
+        free = [name for name in integers if name not in tied]
         numbers = dict.fromkeys(free, MAX_PARAMETER)
         # With one value, even a broken protocol has agreement.
         pairs = {name: 2 for name, size in sorts.items() if size == 1}
