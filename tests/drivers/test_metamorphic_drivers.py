@@ -156,3 +156,25 @@ def test_nothing_hides_a_failure_that_was_seen(where: str, tmp_path: Path) -> No
     except pytest.skip.Exception:
         pytest.fail("the failure has become a skip")
     assert result.verdict == "reject" and "seen once" in str(result)
+
+
+@pytest.mark.parametrize(("setting", "name"), [("hide seen", "Unseen"), ("view n", "Stops")])
+def test_a_property_that_the_instance_drops_is_listed(
+    setting: str, name: str, tmp_path: Path
+) -> None:
+    file = tmp_path / "flip.spec"
+    file.write_text(
+        "protocol flip\nvar n: 0..1 = 0\nghost seen: bool = false\n"
+        "action Flip\n    n := 1 - n\n    seen := true\n"
+        "invariant Unseen: not seen\nliveness Stops: eventually always n == 0\n"
+        f"instance only:\n    {setting}\n"
+    )
+
+    class Flip(Driver, spec=file):
+        checks_itself = True
+
+        def perform(self, step: object) -> None:
+            pass
+
+    result = spectrace.drive(Flip, steps=5, saved=False)
+    assert name in [entry.subject for entry in result.not_checked if not entry.intended]

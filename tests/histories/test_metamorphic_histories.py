@@ -185,3 +185,11 @@ def test_the_fields_around_a_history_and_an_unknown_status_are_listed(tmp_path: 
     (tmp_path / "history").write_text(json.dumps({"history": lines, "initial": 5}))
     entries = spectrace.linearizable(tmp_path / "history").not_checked
     assert [entry.subject for entry in entries] == ["initial", "status"]
+
+
+def test_the_value_beside_the_outcome_of_a_cas_is_listed(tmp_path: Path) -> None:
+    write = {"f": "write", "value": 3, "start": 0, "end": 1}
+    cas = {"f": "cas", "value": [3, 4], "result": {"ok": True, "value": 8}, "start": 2, "end": 3}
+    (tmp_path / "history").write_text(f"{json.dumps(write)}\n{json.dumps(cas)}")
+    entries = spectrace.linearizable(tmp_path / "history").not_checked
+    assert [entry.subject for entry in entries] == ["result.value"]

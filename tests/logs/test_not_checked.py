@@ -7,6 +7,9 @@ import pytest
 
 import spectrace
 from spectrace.core.base.errors import UsageError
+from spectrace.core.interface.loading import LoadOptions
+from spectrace.logs.api.new_binding import draft_binding
+from spectrace.testing import Driver
 
 MODULE = r"""---- MODULE Lamp ----
 EXTENDS Naturals
@@ -214,3 +217,47 @@ def test_a_silent_step_needs_no_field_of_every_line(silent):
     binding = f'names.goal = "goal"\nsilent = [{{ {silent} }}]'
     lines = [ON, {"ev": "On", "node": "den", "goal": 1, "uses": 5}]
     assert validate(lines, binding).place == "log:2"
+
+
+def test_only_fields_are_declared_by_the_name_of_their_object():
+    lines = [{**ON, "Off": {"why": 1}}, {"ev": "Off"}]
+    assert listed(validate(lines, 'not_checked = ["Off"]')) == ["argument:Off.r"]
+
+
+@pytest.mark.parametrize("spec", ["Lamp.tla", "lamps.spec"])
+def test_a_line_break_in_a_name_adds_nothing_to_a_draft(spec):
+    log = write([{**ON, 'w\n[[silent]]\ndo = "On"\n#': 1}])
+    assert "\n[[silent]]" not in draft_binding(log, spec, LoadOptions(), "b.toml").text
+
+
+def test_every_command_on_real_runs_lists_idle_entries_of_a_configuration():
+    Path("Lamp.cfg").write_text(CONFIG + "CONSTANT Rooms = 3 POSTCONDITION Done")
+    Path("Lamp.tla").write_text(MODULE.replace("====", "Done == FALSE\n===="))
+
+    class Lamp(Driver, spec=Path("Lamp.tla").resolve()):
+        checks_itself = True
+
+        def perform(self, step):
+            pass
+
+    history = write([{"process": 1, "f": "on", "value": "den", "start": 0, "end": 1}])
+    results = [
+        spectrace.watch("Lamp.tla"),
+        spectrace.linearizable(history, "Lamp.tla"),
+        spectrace.drive(Lamp, steps=5, max_transitions=5, saved=False),
+    ]
+    for result in results:
+        assert {"configuration:Rooms", "property:Done"} <= set(listed(result))
+
+
+def test_translations_do_not_apply_to_each_other():
+    binding = 'values.all = { hall = "den", den = "hall" }'
+    for last, verdict in [("hall", "accept"), ("den", "reject")]:
+        assert validate([ON, {"ev": "Off", "node": last}], binding).verdict == verdict
+
+
+def test_a_property_of_a_hidden_ghost_is_listed():
+    ghost = "    used := true\nghost used: bool = false\ninvariant Unused: not used\n"
+    Path("lamps.spec").write_text(f"{SPEC}{ghost}instance lean: Room = 1\n    hide used\n")
+    lines = [{"room": "den", "bulb": {"lit": True}}]
+    assert listed(validate(lines, SPEC_RULES, "lamps.spec", instance="lean")) == ["property:Unused"]

@@ -29,6 +29,8 @@ def list_unused(result: DriveResult, player: Player) -> list[NotChecked]:
     if result.reproduced is None:  # a replay is meant to take only its own steps
         _enter_steps(account, result, graph)
         _enter_properties(account, graph)
+        for entry in graph.spec.list_omissions():
+            account.supply(entry)
     _enter_members(account, graph.methods)
     _enter_comparisons(account, result, player)
     for entry in result.not_checked:  # it says more

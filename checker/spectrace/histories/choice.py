@@ -130,6 +130,7 @@ def choose_objects(
         obj = TlaObject(tla, operations, initial.values)
         places = {prop.name: prop.place for prop in obj.machine.properties}
         _omit_properties(history, {**places, **obj.machine.liveness}, obj.machine.intended)
+        history.omissions += obj.unapplied
         return [(obj, {"": operations} if obj.has_keys else groups)]
     is_long = len(operations) >= quick_search.MIN_OPERATIONS
     if is_long and spec in tuple(ACTIONS) and not instance:

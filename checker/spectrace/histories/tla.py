@@ -66,6 +66,7 @@ class TlaObject(SpecObject):
     ) -> None:
         self._presenter = present_module(options)
         self._machine = machine = self._presenter.machine
+        self.unapplied = self._presenter.list_unapplied()
         if not machine.reader.list_meanings(None):
             for value in machine.reader.find_named(["empty"]):
                 machine.reader.translate("null", value)

@@ -17,7 +17,7 @@ def list_unchecked_properties(
     instance: Instance, follower: Follower | None, reason: str, remedy: str = USE_CHECK
 ) -> list[NotChecked]:
     """`reason` and `remedy` are for the safety properties that the follower, if any, lacks."""
-    model = instance.model
+    model = instance.unhidden or instance.model
     safety = {x.name: model.place(x) for x in model.properties if x.kind != "reachable"}
     others = model.locate_behavioural()
     places = safety | others

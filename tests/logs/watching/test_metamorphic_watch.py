@@ -82,8 +82,9 @@ def test_break_one_thing(seed: int, tmp_path: Path) -> None:
     seen = case.watch().seen
     assert seen.exit != 0, seen
     if seen.verdict == "accept":
-        assert [entry["subject"] for entry in seen.data()["not_checked"]] == [item]
-        assert item in str(seen) and case.watch(not_checked=[item]).seen.exit == 0
+        items = [item, "Turn.by"] if item == "amount" else [item]
+        assert [entry["subject"] for entry in seen.data()["not_checked"]] == items
+        assert item in str(seen) and case.watch(not_checked=items).seen.exit == 0
 
 
 @pytest.mark.parametrize("seed", SEEDS[6:])
@@ -100,3 +101,20 @@ def test_a_strict_block_fails_for_an_unread_field(tmp_path: Path) -> None:
     watcher = Case(0, tmp_path).watch()
     with pytest.raises(AssertionError, match="not checked: field speed"), watcher.watching():
         watcher.structlog()(None, "info", {"event": "turn", "speed": 3})
+
+
+@pytest.mark.parametrize("seed", [0, 1])
+def test_an_open_argument_is_listed_unless_that_was_asked_for(seed: int, tmp_path: Path) -> None:
+    watcher = Case(seed, tmp_path).watch()
+    watcher.did("Turn", ...)
+    watcher.structlog(fields={"by": None})(None, "info", {"event": "turn"})
+    assert watcher.seen.exit == 0
+    watcher.did("Turn")
+    assert [(x.kind, x.subject) for x in watcher.not_checked] == [("argument", "Turn.by")]
+
+
+def test_a_misspelt_event_is_listed_and_no_field_declares_it(tmp_path: Path) -> None:
+    case = Case(0, tmp_path)
+    case.events += [{"event": "tunr", "by": 1}, {"event": "turn", "by": 1, "field": 1, "x": 1}]
+    entries = case.watch(not_checked=["field"]).not_checked
+    assert [x.subject for x in entries if not x.intended] == ["tunr", "x"]

@@ -94,11 +94,17 @@ class Account:
 
 
 def mark_intended(entries: Iterable[NotChecked], declarations: Sequence[str]) -> list[NotChecked]:
-    """Applies the user's declarations, from a binding, a driver or an instance."""
-    return [
-        replace(entry, intended=True) if any(map(entry.matches, declarations)) else entry
-        for entry in entries
-    ]
+    """Applies the user's declarations, from a binding, a driver or an instance.
+
+    A word that names an item, such as a field `event`, does not also stand for the kind `event`.
+    """
+    entries = list(entries)
+    items = {x.subject for x in entries if x.subject != x.kind or x.kind is Unchecked.FIELD}
+
+    def is_declared(entry: NotChecked) -> bool:
+        return any(entry.subject == x if x in items else entry.matches(x) for x in declarations)
+
+    return [replace(entry, intended=True) if is_declared(entry) else entry for entry in entries]
 
 
 def format_not_checked(entries: Iterable[NotChecked], strict: bool = False) -> list[str]:

@@ -19,7 +19,12 @@ if TYPE_CHECKING:
         mark_intended,
     )
     from spectrace.core.report import text
-    from spectrace.core.report.account import NO_DEADLOCK, intend, list_omitted_properties
+    from spectrace.core.report.account import (
+        NO_DEADLOCK,
+        intend,
+        list_dropped_properties,
+        list_omitted_properties,
+    )
     from spectrace.core.report.document import (
         InterruptedFiles,
         TextDocument,

@@ -83,6 +83,13 @@ def list_omitted_properties(instance: Instance, walks: Result | None = None) -> 
     return account.list_unused()
 
 
+def list_dropped_properties(instance: Instance) -> list[NotChecked]:
+    """The claims about real runs that an instance loses, by `hide` or `view`."""
+    scenarios = {each.name for each in (instance.unhidden or instance.model).scenarios}
+    entries = list_omitted_properties(instance)
+    return [x for x in entries if x.subject not in scenarios and x.reason != ASKED_ELSEWHERE]
+
+
 def _find_properties(owner: Model | Instance) -> dict[str, Span | None]:
     groups: tuple[Sequence[Any], ...]
     groups = (owner.properties, owner.temporal, owner.refinements, owner.scenarios)

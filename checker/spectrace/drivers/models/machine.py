@@ -19,6 +19,7 @@ from spectrace.core.interface.machine import (
     StepTable,
     UnreadableValue,
 )
+from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Rec, State
 from spectrace.drivers.models.shapes import Shape, Value
@@ -128,6 +129,10 @@ class DrivenModel(ABC):
 
     @abstractmethod
     def make_label(self, number: int) -> Label: ...
+
+    def list_omissions(self) -> Sequence[NotChecked]:
+        """What the files supply, and the instance has left out."""
+        return self.presenter.omissions
 
     def is_known(self, key: Key) -> bool:
         """False for a state beyond the bound whose values are not the true ones."""

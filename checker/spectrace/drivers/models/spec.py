@@ -9,6 +9,7 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.machine import Key, StepLabel, StepTable, make_table
+from spectrace.core.interface.reports import NotChecked, list_dropped_properties
 from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import (
     BEYOND,
@@ -104,6 +105,9 @@ class DrivenSpec(DrivenModel):
             for name, var in instance.vars.items()
             if var.hidden != "network" and not describes_cut(name)
         }
+
+    def list_omissions(self) -> Sequence[NotChecked]:
+        return list_dropped_properties(self.instance)
 
     def _shape(self, t: types.Type) -> TypedShape:
         if t not in self._shapes:

@@ -106,7 +106,8 @@ def _list_spare(f: str, taken: tuple[str, ...], is_reply: bool, *names: str) -> 
     parts = dict.fromkeys(map(fields.field_name, names))
     read: list[str | None] = list(map(fields.field_name, taken))
     if is_reply:
-        read += [fields.first_name(parts, CONTENTS), *PRESENCE, "unknown"]
+        contents = (*fields.CHANGED, "ok", *CONTENTS) if kind(f) == "cas" else CONTENTS
+        read += [fields.first_name(parts, contents), *PRESENCE, "unknown"]
         read += [*STATUS_FIELDS, *fields.OUTCOMES, *(EXISTED if is_delete(f) else ())]
     elif not taken and kind(f) == "cas":
         read += _list_old_and_new(parts)

@@ -87,7 +87,6 @@ def watch(
         from spectrace.logs.tla.watched import WatchedTla  # slow to import
 
         model = WatchedTla(module, settings)
-        model.omitted = model.machine.liveness
     else:
         whole = model_of(spec)
         bound = bind_for_watching(whole, instance, dict(sizes or {}), settings)

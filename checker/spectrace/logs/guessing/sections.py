@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from spectrace.logs.files.lines import json_text
 from spectrace.logs.guessing.field_statistics import HEADER, MAX_LISTED, FieldStatistics
 
@@ -34,6 +36,11 @@ def write_order(stats: FieldStatistics, has_pairs: bool = True) -> list[str]:
         else [f'by = "file"  # or {others}']
     )
     return ["[order]", *by, *([f'node = "{stats.node}"'] if stats.node else []), ""]
+
+
+def join_lines(lines: Iterable[str]) -> str:
+    """A line break in a name from the log must not end a comment."""
+    return "".join(line.replace("\n", "\\n") + "\n" for line in lines)
 
 
 def quote(text: str) -> str:

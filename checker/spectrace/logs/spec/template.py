@@ -28,7 +28,13 @@ from spectrace.logs.guessing.field_statistics import (
     similar_field,
     value_at,
 )
-from spectrace.logs.guessing.sections import quote, write_fields, write_head, write_order
+from spectrace.logs.guessing.sections import (
+    join_lines,
+    quote,
+    write_fields,
+    write_head,
+    write_order,
+)
 
 RESTART_EVENT = re.compile(r"restart|recover|reboot", re.I)
 DEFAULT_NUMBER = 100  # a value for parameters that the log does not give
@@ -48,7 +54,7 @@ def make_template(file: str, model: Model | None, log: Log) -> str:
         _messages(stats, model),
         _events(stats, model),
     ]
-    return "\n".join(x for part in parts for x in part) + "\n"
+    return join_lines(x for part in parts for x in part)
 
 
 def _head(stats: FieldStatistics, file: str, model: Model | None) -> list[str]:

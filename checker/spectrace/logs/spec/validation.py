@@ -7,7 +7,7 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked, Unchecked, list_dropped_properties
 from spectrace.core.interface.spec import (
     Instance,
     Model,
@@ -136,6 +136,7 @@ class SpecValidation(Validation):
         safety = [p.name for p in instance.properties if p.kind != "reachable"]
         others = [p.name for p in instance.temporal] + [p.name for p in instance.refinements]
         yield from self._list_properties([*safety, *others], {*safety} - {*self.binding.skip})
+        yield from list_dropped_properties(instance)
         for name, fault in search.machine.checker.overflowed.items():
             place = instance.model.place(fault.node)
             reason = f"not checked in every state: {fault.text}"

@@ -20,7 +20,13 @@ from spectrace.logs.guessing.field_statistics import (
     similar_field,
     value_at,
 )
-from spectrace.logs.guessing.sections import quote, write_fields, write_head, write_order
+from spectrace.logs.guessing.sections import (
+    join_lines,
+    quote,
+    write_fields,
+    write_head,
+    write_order,
+)
 from spectrace.logs.tla.nodes import find_node_argument
 from spectrace.logs.tla.rules import INITIAL, NODE, list_field_names
 
@@ -40,7 +46,7 @@ def make_tla_template(file: str, options: TlaOptions, log: Log) -> str:
         lines += _write_rules(stats, machine, log)
     actions = chain.from_iterable(machine.named_actions.values())
     steps = [f"#   {a.name}({', '.join(a.parameters)})".removesuffix("()") for a in actions]
-    return "\n".join([*lines, f"# The steps of {machine.name}:", *dict.fromkeys(steps)]) + "\n"
+    return join_lines([*lines, f"# The steps of {machine.name}:", *dict.fromkeys(steps)])
 
 
 def _write_default_format(stats: FieldStatistics, machine: NamedTlaMachine) -> Iterator[str]:

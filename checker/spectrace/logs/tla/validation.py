@@ -20,7 +20,7 @@ from spectrace.core.interface.machine import (
     is_bool,
     is_collection,
 )
-from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.tla import (
     NamedTlaMachine,
     TlaPresenter,
@@ -186,10 +186,7 @@ class TlaValidation(Validation):
         checked = {prop.name for prop in self.machine.properties} - {*temporal}
         names = [*self.binding.skip, *temporal, *(x.name for x in model.postconditions)]
         yield from self._list_properties(names, checked)
-        for name in self._list_bounds():
-            reason = "a real run is not bounded or reduced by it"
-            yield NotChecked(Unchecked.CONFIGURATION, name, reason, "list it in `not_checked`")
-        yield from model.omissions
+        yield from self.presenter.list_unapplied()
 
     def _list_bounds(self) -> list[str]:
         model = self.instance

@@ -58,6 +58,8 @@ class WatchedTla(WatchedModel):
         self._presenter = present_module(module)
         self.machine = machine = self._presenter.machine
         self.variables = machine.variables
+        self.omitted = machine.liveness
+        self.unapplied = self._presenter.list_unapplied()
         temporal = [formula.name for formula in machine.model.temporal_properties]
         options.check_skip(machine.name, [prop.name for prop in machine.properties] + temporal)
         machine.properties = [prop for prop in machine.properties if prop.name not in options.skip]

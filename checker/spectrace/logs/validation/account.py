@@ -25,7 +25,7 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
         if result.verdict == "accept":  # otherwise the rest of the log may have used them
             entries += [*_list_arguments(result), *_list_rules(result)]
     declared = [*result.binding.not_checked, *result.validation.instance.intended]
-    parts = [f"{name}{separator}*" for name in declared for separator in ".["]
+    parts = [f"field:{x.removeprefix('field:')}{sign}*" for x in declared for sign in ".["]
     return mark_intended(entries, [*declared, *parts])
 
 

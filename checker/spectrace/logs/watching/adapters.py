@@ -59,9 +59,11 @@ class Translator:
             self._sources = {s: self._find_sources(s, fields or {}, reserved) for s in steps}
         except UnreadableValue as error:
             raise arguments.InvalidArgumentError(f"`events`: {error}", error.hint) from None
-        left_out = [name for name, field in (fields or {}).items() if field is None]
-        expected = {key, "event", *reserved, *left_out}
+        self._left_out = [name for name, field in (fields or {}).items() if field is None]
+        expected = {key, "event", *reserved, *self._left_out}
         self._read = {s: expected | {x for _, x, _ in self._sources[s]} for s in self._sources}
+        sources = {field for each in self._sources.values() for _, field, _ in each}
+        self._signs = sources if key is None else {key}  # of an event that is meant as a step
         known = {name for step in steps for name in reader.signature(step).arguments}
         known |= reader.variables.keys()
         for name in (fields or {}).keys() - known:
@@ -110,8 +112,8 @@ class Translator:
         return self._by_spelling.get(event) or self._by_spelling.get(_normalise(event))
 
     def ignore(self, event: object, fields: Fields) -> None:
-        """Counts an event that is no step if it has a key, as its name may be misspelt."""
-        if self.key in fields:
+        """Counts an event that is no step if it looks like one, as its name may be misspelt."""
+        if not self._signs.isdisjoint(fields):
             self.monitor.note_ignored(event)
 
     def lacks_field(self, step: str, fields: Fields) -> bool:
@@ -126,6 +128,10 @@ class Translator:
             for name, field, is_optional in self._sources[step]
             if field in fields and (is_optional or fields[field] is not None)
         }
+        for name in self._left_out:
+            types = self.reader.signature(step).arguments
+            if name in types and not self.reader.model.is_key(types[name]):
+                named[name] = ...
         if not self._read[step].issuperset(fields):
             for field in fields:
                 if field not in self._read[step] and fields[field] is not None:

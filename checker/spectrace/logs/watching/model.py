@@ -15,6 +15,7 @@ from spectrace.core.interface.machine import (
     Type,
     Value,
 )
+from spectrace.core.interface.reports import NotChecked
 
 Names = Mapping[tuple[str, str], Value]  # a sort and a name in the code → the identity
 Given = Sequence[tuple[str, Type, Any]]  # arguments or variables, with their values in the code
@@ -56,6 +57,8 @@ class WatchedModel(ABC):
     """The properties that have needed a value that is too large."""
     omitted: Mapping[str, str] = {}
     """The properties of the spec that a watcher does not evaluate, with their places."""
+    unapplied: Sequence[NotChecked] = ()
+    """What else the files supply to no effect."""
     errors_hide_steps = True
     """Does an evaluation error end the steps of an action?"""
 

@@ -88,6 +88,8 @@ class Monitor:
         except Exception as error:  # also from methods of the values
             self.refuse(key, form.signature.name, error, span)
             return
+        for tally in self.tallies if form.open else ():
+            tally.open.update(form.open)
         if self.span_sources:
             record.names = names
             self._add_interval(key, record, step, span)
@@ -165,7 +167,7 @@ class Monitor:
             self.findings.append(f"{self.model.machine.name}: not checked: {why}")
 
     def note_ignored(self, name: object) -> None:
-        """Counts an event that has a key but is no step. This takes the lock itself."""
+        """Counts an event that looks like a step but is none. This takes the lock itself."""
         with self.lock:
             for tally in self.tallies:
                 tally.add_ignored(describe_value(name)[:MAX_NAME])

@@ -37,6 +37,7 @@ class Form:
     key_position: int | None
     arguments: tuple[tuple[int, str, Type], ...]  # with their positions among all values
     variables: tuple[tuple[int, str, Type], ...]
+    open: tuple[str, ...]  # the parameters that it leaves out, as `Step.name`
 
 
 def _is_scalar(kind: type) -> bool:
@@ -120,7 +121,8 @@ class ReportReader:
                     f"`{given}` is neither an argument of {name} nor a variable",
                     suggest_name(given, known) or f"there are {', '.join(known)}",
                 )
-        return Form(signature, key_position, tuple(arguments), tuple(variables))
+        left_out = tuple(f"{name}.{slot}" for slot in slots[count:])
+        return Form(signature, key_position, tuple(arguments), tuple(variables), left_out)
 
     def read(
         self, form: Form, values: Sequence[Any], key: str, names: Names

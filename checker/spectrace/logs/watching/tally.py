@@ -34,8 +34,9 @@ class Seen(CommandResult):
         self.rejected = 0
         self.rejections: list[Rejection] = []  # the first ones
         self.unchecked = Counter[str]()  # steps that may be wrong although they passed, by reason
-        self.ignored = Counter[str]()  # events that have a key but are no step, by name
+        self.ignored = Counter[str]()  # events that look like a step but are none, by name
         self.unread = Counter[str]()  # fields of the events that are steps, by name
+        self.open: set[str] = set()  # parameters that a report has left out, as `Step.name`
         self.edges = Counter[int]()  # by what they cover
         self._model = model
         self._options = options
@@ -77,10 +78,15 @@ class Seen(CommandResult):
             entries.append(NotChecked(Unchecked.STATES, "steps", "none was reported", "call `did`"))
         for name in self.ignored.copy():
             remedy = f"name its step in `events`, or {DECLARE}"
-            entries.append(NotChecked(Unchecked.EVENT, name, "it has a key but no step", remedy))
+            entries.append(NotChecked(Unchecked.EVENT, name, "it is no step", remedy))
         for name in self.unread.copy():
             remedy = f"name its argument or variable in `fields`, or {DECLARE}"
             entries.append(NotChecked(Unchecked.FIELD, name, "its step does not read it", remedy))
+        for name in sorted(self.open.copy()):
+            reason = "a report does not give it, so any value is accepted"
+            remedy = f"report it, pass `...` for it, or {DECLARE}"
+            entries.append(NotChecked(Unchecked.ARGUMENT, name, reason, remedy))
+        entries += self._model.unapplied
         for name, place in self._model.omitted.items():
             if name not in skipped:
                 remedy = f"leave it to `spectrace check`, and {DECLARE}"

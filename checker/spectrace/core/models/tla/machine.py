@@ -54,7 +54,8 @@ class TlaMachine(StateMachine):
             initial=model.initial_properties,
             step=model.action_properties,
         )
-        self.liveness = {each.name: each.location.place for each in model.temporal_properties}
+        whole = (*model.temporal_properties, *model.postconditions)
+        self.liveness = {each.name: each.location.place for each in whole}
         self.intended = model.intended
         self.bounds = self._make_properties(bound=model.constraints, step=model.action_constraints)
         self.terminal = Property("terminal", "terminal", "", lambda *_: not model.check_deadlock)

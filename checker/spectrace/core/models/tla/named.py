@@ -366,13 +366,16 @@ class NamedTlaMachine(TlaMachine):
     def translate(self, meanings: Mapping[str, str]) -> None:
         """Lets scalars of the log stand for constant expressions, or else for other names."""
         self.read_scalar.cache_clear()
+        values = {}
         for written, text in meanings.items():
             try:
                 is_name = text in self.model.model_values
                 value = None if is_name else self.evaluator.evaluate(self.opened.parse(text))
             except (SpecErrors, EvaluationError):
                 value = None
-            self.reader.translate(written, self.reader.convert(text) if value is None else value)
+            values[written] = self.reader.convert(text) if value is None else value
+        for written, value in values.items():  # only now, so that no meaning is translated again
+            self.reader.translate(written, value)
 
     def _enter(self, state: State) -> Environment:
         return dict(zip(self.evaluator.unprimed, state.values()))

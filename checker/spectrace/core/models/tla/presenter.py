@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from spectrace.core.base.errors import UsageError
-from spectrace.core.base.not_checked import mark_intended
+from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
 from spectrace.core.engines import results
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.models.labelled_scenarios import follow_labels
@@ -81,6 +81,16 @@ class TlaPresenter(Presenter):
         self.caveat = self.report.caveat
         self.omissions = mark_intended(model.omissions, model.intended)
         self.file = model.sources[0].name
+
+    def list_unapplied(self) -> list[NotChecked]:
+        """The entries of the configuration that have no effect on following a real run."""
+        model = self._model
+        reason = "a real run is not bounded or reduced by it"
+        entries = [
+            NotChecked(Unchecked.CONFIGURATION, formula.name, reason, "list it in `not_checked`")
+            for formula in filter(None, (*model.bounds, model.view, model.symmetry))
+        ]
+        return mark_intended([*entries, *model.omissions], model.intended)
 
     # ── traces ──
 
