@@ -19,7 +19,8 @@ EXAMPLES = REPO / "examples"
 
 def drive(target: str, bug: str | None = None, **options: Any) -> Any:
     with load_driver(str(EXAMPLES / target)) as driver:
-        return spectrace.drive(type("Example", (driver,), {"bug": bug}), saved=False, **options)
+        members = {"bug": bug} if bug else {}
+        return spectrace.drive(type("Example", (driver,), members), saved=False, **options)
 
 
 @pytest.mark.slow
