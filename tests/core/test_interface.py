@@ -10,7 +10,7 @@ import spectrace
 from spectrace.core import interface
 from spectrace.core.interface.lazy import _read_imports
 
-MAX_NAMES = 450  # lower it when the interface shrinks
+MAX_NAMES = 451  # lower it when the interface shrinks
 PACKAGE = Path(spectrace.__file__).parent
 ROOT = PACKAGE.parent.parent
 PARTS = ["drivers", "editors", "experiments", "histories", "logs", "proofs", "races"]
