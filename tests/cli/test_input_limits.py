@@ -136,6 +136,22 @@ def test_other_nesting_in_tla(cli: Command, body: str, line: int) -> None:
     assert re.search(rf"E109.*\n *--> Test.tla:{line}:", cli("check", "Test.tla").err)
 
 
+@pytest.mark.parametrize(
+    "body",
+    [
+        *("Safe == " + f"/\\ {word} " * 400 + "TRUE" for word in ("n @@", "[ ]", "LET", "}", "'")),
+        "THEOREM TRUE BY <999>1\n" + nest_proofs(400),
+        nest_proofs(400).replace("<", "<0000000000"),
+        "THEOREM TRUE\n" + ": PROOF THEOREM <*> TRUE\n" * 400,
+    ],
+    ids=range(8),
+)
+def test_nesting_that_is_hard_to_see(cli: Command, body: str) -> None:
+    """Each of these texts overruns the buffer of the parser's scanner."""
+    write_module(body)
+    assert cli("check", "Test.tla").code == 2
+
+
 VALIDATE = "validate Test.tla input"
 
 

@@ -57,8 +57,13 @@ def _load_language() -> tree_sitter.Language:
 
 def parse_tree(code: Code) -> Node:
     """The node of the one module in `code`. Raises SpecErrors."""
-    check_nesting(code)
-    data = _PREDEFINED_NAME.sub(_disguise, code.data)
+    if without_lists := check_nesting(code):
+        _parse_module(code, without_lists)
+    return _parse_module(code, code.data)
+
+
+def _parse_module(code: Code, data: bytes) -> Node:
+    data = _PREDEFINED_NAME.sub(_disguise, data)
     root = _run_parser(data)
     if root.has_error:
         root = _run_parser(_SELECTED_SYMBOL.sub(_disguise, data))

@@ -1,7 +1,7 @@
 """Refuses TLA+ that is nested too deeply for the parser.
 
 The scanner of tree-sitter-tlaplus saves 3 bytes for each open list and 4 for each open proof in a
-buffer of 1,024 bytes, and does not check its end.
+buffer of 1,024 bytes, and does not check its end. Open lists have different columns.
 """
 
 from __future__ import annotations
@@ -19,25 +19,34 @@ MAX_PROOFS = 50
 _TOKEN = re.compile(
     rf"""{STRING} | (?P<opening>[(\[{{⟨〈]|<<) | (?P<closing>[)\]}}⟩〉]|>>)
     | (?P<bullet>/\\|\\/|[∧∨])
-    | (?P<step>(?P<keyword>PROOF\s+)?<(?P<level>\d{{1,9}}|[+*])>[\w.]*\s*) | (?P<end>\bQED\b)""",
+    | (?P<keyword>PROOF) | <(?P<level>\d+|[+*])>[\w.]*\s*(?P<end>QED\b)?""",
     re.VERBOSE,
 )
 # The end of a text after which `/\` is no infix operator
 _BEFORE_BULLET = re.compile(
-    r"""( [^\w)\]}>⟩〉"'@′ℕℤℝ] | [^>]> | \\[a-zA-Z]+ | \[\] | \([-+./]\) | \(\\X\) | <[\d+*]+>\w*
+    r"""( [^\w)\]}>⟩〉"'@′ℕℤℝ] | [^>]> | @@ | \\[a-zA-Z]+ | \[\] | \([-+./]\) | \(\\X\)
+    | <[\d+*]+>\w*
     | \b(IF|THEN|ELSE|IN|CASE|ENABLED|UNCHANGED|SUBSET|UNION|DOMAIN|PROVE|SUFFICES|HAVE|TAKE|BY|USE
         |HIDE|ONLY|WITNESS|ASSUME|ASSUMPTION|AXIOM|THEOREM|LEMMA|PROPOSITION|COROLLARY) )\Z""",
     re.VERBOSE,
 )
 _LOOK_BACK = 16  # characters
+_MOST_DIGITS = 9  # of a level that the scanner reads correctly
 
 
-def check_nesting(code: Code) -> None:
-    """Raises SpecErrors."""
+def check_nesting(code: Code) -> bytes | None:
+    """Raises SpecErrors.
+
+    After a syntax error, any bullet may open a list. If that could be too many, this returns the
+    text with other operators for the bullets, which must be parsed first.
+    """
     text = code.data.decode()
     lists: list[tuple[int, int]] = []  # the column of each, and the number of brackets around it
     proofs: list[int] = []  # their levels
-    brackets = level = previous = 0
+    columns: set[int] = set()
+    flat: list[str] = []
+    brackets = previous = 0
+    has_keyword = False
     for token in _TOKEN.finditer(text):
         if token["opening"]:
             brackets += 1
@@ -46,28 +55,32 @@ def check_nesting(code: Code) -> None:
             lists = [entry for entry in lists if entry[1] <= brackets]
         elif token["bullet"]:
             column = token.start() - text.rfind("\n", 0, token.start())
-            before = text[previous : token.start()].rstrip()[-_LOOK_BACK:]
-            if _BEFORE_BULLET.search(before):
+            columns.add(column)
+            before = text[previous : token.start()]
+            is_first = _BEFORE_BULLET.search(f"~{before}".rstrip()[-_LOOK_BACK:])
+            if is_first:
                 lists = [*(entry for entry in lists if entry[0] < column), (column, brackets)]
-            previous = token.start()
-        elif token["step"]:
-            level = _read_level(token, proofs)
-            if not proofs or level > proofs[-1]:
-                proofs.append(level)
-        elif token["end"]:
-            proofs = [outer for outer in proofs if outer < level]
+            flat += [before, ("~" if is_first else "&&").ljust(len(token[0].encode()))]
+            previous = token.end()
+        elif token["keyword"]:
+            has_keyword = True
+        elif token["level"]:
+            level = _read_level(token["level"], proofs, has_keyword)
+            has_keyword = False
+            proofs = [x for x in proofs if x < level] if token["end"] else sorted({*proofs, level})
         if brackets > MAX_NESTING:
             raise _refuse(code, text, token, "brackets", MAX_NESTING)
         if len(lists) > MAX_LISTS:
             raise _refuse(code, text, token, "bulleted lists", MAX_LISTS)
         if len(proofs) > MAX_PROOFS:
             raise _refuse(code, text, token, "proofs", MAX_PROOFS)
+    return "".join([*flat, text[previous:]]).encode() if len(columns) > MAX_LISTS else None
 
 
-def _read_level(step: re.Match[str], proofs: list[int]) -> int:
-    if step["level"].isdecimal():
-        return int(step["level"])
-    begins_proof = step["level"] == "+" or step["keyword"] is not None
+def _read_level(level: str, proofs: list[int], has_keyword: bool) -> int:
+    if level.isdecimal() and len(level) <= _MOST_DIGITS:
+        return int(level)
+    begins_proof = level != "*" or has_keyword
     return proofs[-1] + begins_proof if proofs else 0
 
 
