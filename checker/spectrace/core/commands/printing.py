@@ -73,5 +73,6 @@ class Printer(NamedTuple):
             elif lines is None:
                 lines = result.verbose() if self.verbose else result.lines()
             styled = [line.styled if isinstance(line, StyledLine) else line for line in lines]
-            print_lines(styled, aside, wrap=result.is_prose and not self.brief)
+            print_lines(styled[:1], aside)  # unbroken, so that the verdict is the second line
+            print_lines(styled[1:], aside, wrap=result.is_prose and not self.brief)
         return int(result.exit)
