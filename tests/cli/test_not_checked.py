@@ -81,6 +81,7 @@ def test_the_item_of_an_instance_is_formatted(cli: Command, tmp_path: Path) -> N
             "Low == x < 2",
             [("states", "states", True), ("action", "Back", False)],
         ),
+        ("N = 2 _PERIODIC No", "No == FALSE", [("configuration", "No", True)]),
         ("N = 2 CHECK_DEADLOCK FALSE", "", [("deadlock", "deadlock", True)]),
     ],
 )
@@ -90,6 +91,45 @@ def test_a_configuration(config: str, body: str, entries: list) -> None:
     run = spectrace.tlc([module])
     assert run.exit == 0 and summarise(run) == entries
     assert ("Warning:" in str(run)) == any(not is_intended for *_, is_intended in entries)
+
+
+@pytest.mark.parametrize(
+    ("fairness", "bound", "properties", "code"),
+    [("WF_x(Tick)", 2, ["Live"], 20), ("WF_x(Tick)", 3, [], 0), ("TRUE", 2, ["Live"], 0)],
+)
+def test_a_temporal_property_within_a_constraint(
+    fairness: str, bound: int, properties: list[str], code: int
+) -> None:
+    Path("M.tla").write_text(
+        "---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\nTick == x' = (x + 1) % 3\n"
+        f"Spec == x = 0 /\\ [][Tick]_x /\\ {fairness}\nLow == x < {bound}\nLive == <>(x = 0)\n===="
+    )
+    Path("M.cfg").write_text("SPECIFICATION Spec PROPERTY Live CONSTRAINT Low")
+    for result in (spectrace.check("M.tla", strict=True), spectrace.tlc(["M"], strict=True)):
+        assert [name for kind, name, _ in summarise(result) if kind == "property"] == properties
+        assert (result.verdict, result.exit) == ("holds", code)
+
+
+@pytest.mark.parametrize(
+    ("body", "is_listed"),
+    [
+        ("Same == INSTANCE Sized", False),
+        ("Empty == INSTANCE Sized WITH N <- 0", True),
+        ("Of(n) == INSTANCE Sized WITH N <- n", True),
+        ("Big == INSTANCE Sized WITH N <- 9\nASSUME Big!Positive", False),
+        (
+            "A == INSTANCE Sized WITH N <- 9\nB == INSTANCE Sized WITH N <- 0\nASSUME A!Positive",
+            True,
+        ),
+    ],
+)
+def test_an_assumption_counts_once_for_each_instance(body: str, is_listed: bool) -> None:
+    sized = "EXTENDS Naturals\nCONSTANT N\nASSUME Positive == N > 0"
+    Path("Sized.tla").write_text(f"---- MODULE Sized ----\n{sized}\n====")
+    Path("M.tla").write_text(f"---- MODULE M ----\nEXTENDS Sized\n{body}\n====")
+    Path("M.cfg").write_text("CONSTANT N = 1")
+    entries = [("assumption", "Sized!Positive", False)] if is_listed else []
+    assert summarise(spectrace.check("M.tla")) == entries
 
 
 def test_a_value_from_the_command_line_that_nothing_reads() -> None:

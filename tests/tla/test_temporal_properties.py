@@ -105,7 +105,8 @@ def test_a_constraint_can_make_a_property_vacuous(tmp_path, engine):
         tmp_path, counter(1), "WF_vars(Next)", "<>(x = 9)", "CONSTRAINT Few", engine=engine
     )
     assert result.exit == 0
-    assert "never leave the constraints" in str(result)
+    assert str(result).count("never leave the constraints") == 1
+    assert "never leave the constraints" in result.data()["warnings"][-1]
 
 
 @pytest.mark.parametrize("engine", ENGINES)

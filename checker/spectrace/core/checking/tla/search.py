@@ -26,6 +26,7 @@ from spectrace.core.checking.tla.liveness import audit_liveness, check_liveness
 from spectrace.core.engines.python import tla as reference
 from spectrace.core.engines.results import Limits, Result, Verdict
 from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.report.tla.account import list_narrowed_properties
 from spectrace.core.report.tla.trace_specs import MAX_DEEPEST, may_follow_log
 from spectrace.core.system.clocks import perf_counter
 from spectrace.core.tla.effects import (
@@ -298,6 +299,8 @@ def complete_search(
             conclusion.failure = check_postconditions(evaluator)
     if conclusion.holds and model.temporal_properties and EffectRule(model).obstacles:
         conclusion.stop("effects")
+    if conclusion.holds:
+        result.omit(*list_narrowed_properties(model, result))
 
 
 def _list_draws(model: Model) -> list[NotChecked]:

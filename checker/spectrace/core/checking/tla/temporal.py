@@ -1,8 +1,8 @@
 """Checks the temporal properties of a TLA+ model after its whole search.
 
 TLC looks for cycles in the graph that SYMMETRY has reduced, which can give a wrong verdict. Here
-the states are searched again without it. CONSTRAINT and VIEW are treated as by TLC, and the outcome
-says what that means for the verdict. Everything here evaluates the plain model of tla/effects.py.
+the states are searched again without it. CONSTRAINT and VIEW are treated as by TLC. Everything here
+evaluates the plain model of tla/effects.py.
 """
 
 from __future__ import annotations
@@ -54,14 +54,6 @@ if TYPE_CHECKING:
 MAX_REFERENCE_STATES = 2_000  # for more, compiling the second search pays
 MAX_REPLAYS = 200  # of a lasso, if several steps lead to the same VIEW; of a step with chance
 
-CONSTRAINT_CAVEAT = (
-    "Temporal properties were checked only on behaviours that never leave the constraints. "
-    "Fairness may leave few of those, or none."
-)
-VIEW_CAVEAT = (
-    "Temporal properties were checked on one state for each value of the VIEW. A violation can be "
-    "missed if they, or the fairness conditions, depend on what it hides."
-)
 VIEW_CYCLE_CAVEAT = "The cycle returns to a state with the same VIEW, not to the same state."
 VIEW_UNKNOWN_CAVEAT = (
     "{} is violated on the states that the VIEW keeps, but no behaviour was found that confirms "
@@ -237,7 +229,6 @@ class TemporalCheck:
         fairness: Formula,
         properties: list[tuple[Property, Formula]],
     ) -> TemporalOutcome:
-        model = self.model
         graph = PartialGraph(built, self.translator)
         self.caveats = [SYMMETRY_CAVEAT.format(len(graph.ends) - 1)] if self.has_symmetry else []
         formula_search = FormulaSearch(graph, fairness)
@@ -249,17 +240,13 @@ class TemporalCheck:
             except (ReplayError, EvaluationError) as error:
                 if self.current in self.rule.obstacles:
                     continue
-                if model.view is None or isinstance(error, EvaluationError):
+                if self.model.view is None or isinstance(error, EvaluationError):
                     raise
                 unconfirmed.append(VIEW_UNKNOWN_CAVEAT.format(self.current.name))
                 continue
             if outcome is not None:
                 return outcome
-        if unconfirmed:
-            return TemporalOutcome(stopped_by="view", caveats=tuple(unconfirmed))
-        if model.bounds:
-            self.caveats.append(CONSTRAINT_CAVEAT)
-        return TemporalOutcome(caveats=(VIEW_CAVEAT,) if model.view else ())
+        return TemporalOutcome(None, "view" if unconfirmed else None, tuple(unconfirmed))
 
     def _check(
         self, graph: PartialGraph, finder: FormulaSearch, fairness: Formula, formula: Formula

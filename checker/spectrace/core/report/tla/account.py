@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked, Unchecked
@@ -41,6 +42,9 @@ def list_omitted_formulas(model: Model, used: Collection[Formula | None]) -> Ite
                 is_harmless = formula in (model.view, model.symmetry)  # they only merge states
                 place = formula.location.place
                 yield NotChecked(kind, formula.name, reason, remedy, place, is_harmless)
+    if model.periodic:
+        reason = "evaluated only now and then, in a long run"
+        yield intend(Unchecked.CONFIGURATION, model.periodic.name, reason, "use a POSTCONDITION")
 
 
 def list_cut_states(model: Model, result: Result) -> Iterator[NotChecked]:
@@ -49,6 +53,21 @@ def list_cut_states(model: Model, result: Result) -> Iterator[NotChecked]:
     if result.viewed:
         reason = "all but one for each value of the view"
         yield intend(Unchecked.STATES, "states", reason, "remove the VIEW")
+
+
+def list_narrowed_properties(model: Model, result: Result) -> Iterator[NotChecked]:
+    """A constraint is meant to bound a search, not to leave it without fair behaviours."""
+    for formula in model.temporal_properties:
+        entry = partial(NotChecked, Unchecked.PROPERTY, formula.name, place=formula.location.place)
+        if result.cut or result.excluded:
+            reason = "checked only on fair behaviours that never leave the constraints, if any"
+            remedy = "bound the actions with guards, or list it as `not_checked`"
+            warning = f"Temporal properties were {reason}."
+            yield entry(reason, remedy, intended=not model.fairness, warning=warning)
+        if result.viewed:
+            reason = "checked on one state for each value of the VIEW, which can hide a violation"
+            warning = f"Temporal properties were {reason}."
+            yield entry(reason, "remove the VIEW", intended=True, warning=warning)
 
 
 def list_untaken(

@@ -15,13 +15,20 @@ def list_skipped_assumptions(
     modules: Iterable[syntax.Module], used: Collection[syntax.Symbol]
 ) -> Iterator[NotChecked]:
     """TLC evaluates neither an AXIOM nor the ASSUME of an instantiated module."""
+    modules = list(modules)
     for module in modules:
-        nested = (unit for unit in module.units if isinstance(unit, syntax.Module))
-        yield from list_skipped_assumptions(nested, used)
+        modules += [unit for unit in module.units if isinstance(unit, syntax.Module)]
+    instances = [instance for module in modules for instance in module.instances]
+    for module in modules:
         for unit in module.units:
             if not isinstance(unit, syntax.Statement) or unit.is_theorem:
                 continue
-            if unit.definition not in used:
+            views = [
+                each.member(unit.definition)
+                for each in instances
+                if unit.definition in each.module.assumptions and _changes_constants(each, module)
+            ]
+            if any(symbol not in used for symbol in (unit.definition, *views)):
                 yield NotChecked(
                     Unchecked.ASSUMPTION,
                     f"{module.name}!{unit.definition.name or 'ASSUME'}",
@@ -29,6 +36,15 @@ def list_skipped_assumptions(
                     "name it, and ASSUME that name in the root module",
                     unit.definition.body.location.place,
                 )
+
+
+def _changes_constants(instance: syntax.Instance, module: syntax.Module) -> bool:
+    """If it does, the assumptions of the module say something else in the instance."""
+    return any(
+        not (isinstance(value, syntax.Reference) and value.symbol is declaration)
+        for declaration, value in instance.substitutions.items()
+        if declaration in module.declarations and not declaration.is_variable
+    )
 
 
 def describe_entry(name: Word, reason: str, remedy: str, warning: str = "") -> NotChecked:
