@@ -43,19 +43,16 @@ class SpecSearch(LogSearch):
         self.direct = DirectSteps(self.delivery, self.machine.checker, self.statistics)
         # a receipt may need the last step of a killed process
         self.expects_unsent_ids = rules.messages.paired
+        self.max_unsent = 1  # how many receipts may do so; the cheap search only guesses
 
     def make_footprints(self, exact: bool) -> Footprints:
         return SpecFootprints(self.rules, exact)
 
     def look_ahead(self, lookahead: Lookahead, growing: bool, unexplained: set[int]) -> None:
         super().look_ahead(lookahead, growing, unexplained)
-        # An id that some line sends is taken to come from that line. So if the lines send all that
-        # is received, no receipt needs a step that left no line. In a bag, each needs its own copy.
-        if self.delivery.set_network:
-            are_all_sent = lookahead.receipts.keys() <= lookahead.sends.keys()
-        else:
-            are_all_sent = lookahead.receipts <= lookahead.sends
-        self.expects_unsent_ids &= growing or not are_all_sent
+        unsent = lookahead.count_unsent(has_copies=not self.delivery.set_network)
+        self.max_unsent = max(unsent, 1)
+        self.expects_unsent_ids &= growing or unsent > 0
 
     def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
         return self.direct.take(config, decoded)
@@ -73,8 +70,10 @@ class SpecSearch(LogSearch):
 
     def _identify(self, attempt: Attempt, run: EventProgress) -> Hashable:
         has_copies = not self.delivery.set_network
-        counts_matter = has_copies and not attempt.is_hidden and attempt.decoded.sent is not None
+        counts_matter = has_copies and attempt.decoded.sent is not None
         sent = frozenset(run.sent.items() if counts_matter else run.sent)
+        if attempt.is_hidden:  # a further copy matters only if a receipt is left to give it an id
+            sent = frozenset((m, min(n, self.max_unsent)) for m, n in run.sent.items())
         received = frozenset(Counter(run.received).items()) if run.received and has_copies else None
         return tuple(run.state.values()), sent, run.taken, frozenset(run.discarded), received
 

@@ -76,6 +76,7 @@ class Config:
     killed: tuple[KilledProcess, ...] = ()  # processes whose last step may have left no line
     consumed: tuple[Value, ...] = ()  # messages that such steps took from a bag, under whichever id
     covered: int = 0  # the actions and branches on the way here; see `Step.covered`
+    is_wrong_start: bool = False  # an initial state that violates a property, unless a line sets it
 
 
 @dataclass(slots=True)

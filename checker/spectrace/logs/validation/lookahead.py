@@ -8,7 +8,7 @@ tried: a partial-order reduction.
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Hashable, Iterator
 from contextlib import suppress
 from dataclasses import replace
@@ -68,8 +68,8 @@ class Lookahead:
         self.index: dict[tuple[Hashable, Mode], dict[Any, Chains]] = defaultdict(dict)
         self.restarts: dict[Any, list[RestartEvent]] = defaultdict(list)
         self.last: LogEvent | None = None
-        self.sends: Counter[Any] = Counter()  # by id, only with [unlogged]
-        self.receipts: Counter[Any] = Counter()
+        self.sends: dict[Any, list[LogEvent]] = defaultdict(list)  # by id, only with [unlogged]
+        self.receipts: dict[Any, list[LogEvent]] = defaultdict(list)
 
     def read(self, logs: list[Log]) -> None:
         """Reads the logs up to their end or their first error, which the search reports if it
@@ -88,17 +88,33 @@ class Lookahead:
                         restart = RestartEvent(decoded, previous.get(e.node, -1), footprint)
                         self.restarts[e.node].append(restart)
                     if self.rules.unlogged and self.rules.has_message_ids:
-                        self._count_ids(e)
+                        self._add_ids(e)
                     if self.order.reorders:
                         self._add(e, self.footprint(self.rules.decode(e, kind)))
                 previous[e.node] = e.seq
         self.conflicts = self.footprints.find_conflicts(self.index)
 
-    def _count_ids(self, e: LogEvent) -> None:
+    def _add_ids(self, e: LogEvent) -> None:
         sent_ids, received_id = self.order.message_ids
-        self.sends.update(sent_ids(e.data))
+        light = replace(e, lines=[], data={})
+        for message_id in sent_ids(e.data):
+            self.sends[message_id].append(light)
         if (message_id := received_id(e.data)) is not MISSING:
-            self.receipts[message_id] += 1
+            self.receipts[message_id].append(light)
+
+    def count_unsent(self, has_copies: bool) -> int:
+        """The number of receipts that no send of their id precedes in every order.
+
+        Only these can need a step that left no line. With `has_copies`, each needs its own send.
+        """
+        count = 0
+        for message_id, receipts in self.receipts.items():
+            sends = self.sends[message_id]
+            for n, receipt in enumerate(receipts):
+                send = next(iter(sends[n : n + 1] if has_copies else sends), None)
+                if send is None or send.seq >= receipt.seq or self.order.may_wait(send, receipt):
+                    count += 1
+        return count
 
     def _add(self, e: LogEvent, footprint: Footprint) -> None:
         light = replace(e, lines=[], data={})  # `may_wait` reads neither
@@ -156,7 +172,9 @@ class Lookahead:
         first_open = min(waiting, default=position + 1)
         for restarts in self.restarts.values():
             start = bisect_left(restarts, first_open, key=lambda r: r.decoded.event.seq)
-            for restart in restarts[start : start + len(waiting) + 1]:
+            # Of those that were not read yet, only the first can be the next event.
+            end = bisect_right(restarts, position, key=lambda r: r.decoded.event.seq) + 1
+            for restart in restarts[start:end]:
                 own = restart.decoded.event.seq
                 is_next = restart.previous <= position and restart.previous not in waiting
                 if is_next and (own > position or own in waiting):

@@ -52,8 +52,6 @@ class PlanRunner:
         self.notes: list[RejectionNote] | None = None
         self.position = -1  # of the event that was read last
         self.checks_properties = True
-        # All initial states violate a property, and no line has set another one yet.
-        self.start_violates = False
         self.lookahead: Lookahead | None = None
         # where something that footprints leave out first refused a step
         self.first_order_sensitive: int | None = None
@@ -91,8 +89,7 @@ class PlanRunner:
         if self._agrees(config, decoded, state, "after") and not self._violates(
             config, None, state
         ):
-            self.start_violates = False
-            yield replace(config, state=state)
+            yield replace(config, state=state, is_wrong_start=False)
 
     def assign(self, state: State, decoded: DecodedEvent) -> State:
         """The state with the initial values that an event sets."""

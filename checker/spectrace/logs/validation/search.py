@@ -138,7 +138,7 @@ class LogSearch(PlanRunner):
         return (
             len(frontier) == 1
             and not self.thorough  # it also keeps what hidden steps and other orders lead to
-            and not self.start_violates  # `happen` has to check the state before the event
+            and not frontier[0].is_wrong_start  # `happen` has to check the state before the event
             and self.notes is None  # a diagnosis needs a note from each step that does not match
             and not frontier[0].waiting  # these may have to precede the event, or can follow it
         )
@@ -187,8 +187,7 @@ class LogSearch(PlanRunner):
 
     def happen(self, configs: list[Config], decoded: DecodedEvent) -> list[Config]:
         """The configurations after an event, which happens before those that wait."""
-        is_wrong_start = self.start_violates and not decoded.sets
-        if is_wrong_start and all(self._violates(c, None, c.state) for c in configs):
+        if not decoded.sets and all(map(self._cannot_start, configs)):
             return []
 
         # A thorough search has only one start. The cheap one may skip the later ones, since its
@@ -197,6 +196,9 @@ class LogSearch(PlanRunner):
             if successors := self.tracker.advance(start, lambda c: self.explain(c, decoded)):
                 return successors
         return []
+
+    def _cannot_start(self, config: Config) -> bool:
+        return config.is_wrong_start and self._violates(config, None, config.state)
 
     def explain(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
         """The configurations that an event can lead to, without hidden steps before it."""
@@ -278,6 +280,8 @@ class LogSearch(PlanRunner):
         plans: SilentPlans,
         restarts: list[DecodedEvent],
     ) -> Iterator[HiddenRun]:
+        if self._cannot_start(config):
+            return
         for i, plan in plans:
             limits = self.rules.silent_rules[i].silent
             if config.used[i] >= limits.limit or runs[i] >= limits.run:

@@ -355,8 +355,7 @@ class Validation(ABC):
         used = (0,) * len(search.rules.silent_rules)
         initial = [replace(config, used=used) for config in self._list_initial(search)]
         valid = [c for c in initial if search.machine.find_violation(None, c.state) is None]
-        search.start_violates = not valid
-        return valid or initial
+        return valid or [replace(config, is_wrong_start=True) for config in initial]
 
     def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
         """The events that are not ignored."""
