@@ -190,7 +190,23 @@ def test_a_node_is_one_of_the_spec_and_agrees_with_its_argument():
     assert validate([ON | {"r": "hall"}]).exit == 0
     assert listed(validate([ON | {"node": "client", "r": "hall"}])) == ["field:node"]
     with pytest.raises(UsageError, match="log:1: `node` and `r` differ"):
-        validate([ON | {"r": "den"}])
+        validate([ON | {"r": "den", "lit": False}])
+
+
+@pytest.mark.parametrize("state", [{}, {"uses": 2}, {"lit": {"hall": True, "den": True}}])
+def test_a_named_argument_wins_over_the_node(state):
+    lines = [ON | {"r": "hall"}, ON | {"r": "den"} | state]
+    result = validate(lines)
+    assert (result.verdict, listed(result)) == ("accept", ["field:node"])
+    assert result.not_checked[0].place == "log:2"
+    assert listed(validate([ON | {"r": "den"}])) == ["field:node"]
+    assert validate(lines, 'not_checked = ["node"]').exit == 0
+
+
+def test_clocks_that_begin_again_get_a_remedy():
+    lines = [ON | {"vc": {"hall": 7}}, {"ev": "Off", "node": "hall", "vc": {"hall": 1}}]
+    assert '`by = "file"`' in validate(lines).data()["diagnosis"]["reasons"][0]
+    assert validate(lines, 'order.by = "file"').verdict == "accept"
 
 
 def test_a_translated_number_loses_its_own_meaning():

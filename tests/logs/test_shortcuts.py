@@ -130,3 +130,16 @@ def test_the_last_steps_send_several_copies(last, got, verdict):
 def test_an_id_of_a_last_step_is_sent_again_after_the_restart(network, last, verdict):
     lines = [event("b", "get", id=1), event("a", "boot"), event("a", "send", sent=[1])]
     assert validate(PINGS.format(network=network), PINGS_RULES.format(last=last), lines) == verdict
+
+
+def test_an_independent_event_waits_for_a_valid_initial_state():
+    """Only the complete search tries the `look` before the `fill`."""
+    spec = TANK + "action Grow\n    size += 1\n"
+    rules = TANK_RULES + '[[event]]\nwhen = "ev == \'grow\'"\ndo = "Grow"\n'
+    lines = [
+        event("b", "grow", ts=1),
+        event("a", "start", ts=1, level=2),
+        event("b", "fill", ts=5),
+        event("a", "look", ts=5, level=2),
+    ]
+    assert validate(spec, rules, lines) == "accept"

@@ -213,13 +213,13 @@ class Diagnoser:
     def _try_missing_step(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries a step that left no line."""
         start = self.configs[0]
-        for label, config in chain(
+        for step in chain(
             self.reasons.steps(start, event[0], self.search.machine.actions),
             self.reasons.faults(start, event[0]),
         ):
-            broken = self.search.machine.find_violation(start.state, config.state)
-            if broken is None and self._explains([config], [event], after):
-                yield f"a step before it that left no line: {label}", False
+            broken = self.search.machine.find_violation(start.state, step.after.state)
+            if broken is None and self._explains([step.after], [event], after):
+                yield f"a step before it that left no line: {step.label}", False
 
     def _try_drop(self, event: RuledEvent, after: Events) -> Iterator[tuple[str, bool]]:
         """Tries to leave out the rejected event."""

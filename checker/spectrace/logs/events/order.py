@@ -160,7 +160,8 @@ class Ordering:
                 if is_early and not any(name in log.checked_fields for log in self.reader.logs):
                     e.clock_error = (
                         f"its vector clock says that it happened before {first[e.node].place}; "
-                        '`by = "file"` in [order] of a binding disregards the clocks'
+                        "if the lines are in order, as when clocks begin again after a restart, "
+                        'write `by = "file"` in [order] of a binding'
                     )
                 own[e.node] = clock[e.node]
             for node, count in clock.items():

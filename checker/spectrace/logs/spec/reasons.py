@@ -46,7 +46,7 @@ from spectrace.logs.spec.search import SpecSearch
 from spectrace.logs.spec.state_expressions import overlap
 from spectrace.logs.validation.configs import Config, RejectionNote
 from spectrace.logs.validation.plans import ActionCall
-from spectrace.logs.validation.reasons import Reasons
+from spectrace.logs.validation.reasons import EnabledStep, Reasons
 from spectrace.logs.validation.rules import StateComparison
 from spectrace.logs.validation.validate import StopPoint
 
@@ -262,7 +262,7 @@ class SpecReasons(Reasons):
 
     def steps(
         self, config: Config, e: LogEvent, actions: Iterable[Action]
-    ) -> Iterator[tuple[str, Config]]:
+    ) -> Iterator[EnabledStep]:
         env = self.search.rules.phrase_reader.readable_env(e)
         names = self.search.rules.phrase_reader.names
         for action in actions:
@@ -272,7 +272,7 @@ class SpecReasons(Reasons):
             for message in self._messages(action.origin, config, own.get("self")):
                 yield from self._steps(action, config, own, message)
 
-    def faults(self, config: Config, e: LogEvent) -> Iterator[tuple[str, Config]]:
+    def faults(self, config: Config, e: LogEvent) -> Iterator[EnabledStep]:
         """The enabled crashes and losses of the kinds that the binding does not declare."""
         try:
             other = _with_other_faults(Same(self.instance))
@@ -287,10 +287,11 @@ class SpecReasons(Reasons):
             if v.name not in config.state and isinstance(v.init, ir.Const)
         }
         inside = replace(config, state={**config.state, **extra})
-        for label, d in with_faults.steps(
+        for step in with_faults.steps(
             inside, e, [a for a in machine.actions if a.kind in ("crash", "loss")]
         ):
-            yield label, replace(d, state={k: v for k, v in d.state.items() if k in config.state})
+            state = {k: v for k, v in step.after.state.items() if k in config.state}
+            yield step._replace(after=replace(step.after, state=state))
 
     def _messages(self, action: Transition, config: Config, me: Value) -> list[Rec | None]:
         if action.receive is None:
@@ -301,7 +302,7 @@ class SpecReasons(Reasons):
 
     def _steps(
         self, action: Action, config: Config, own: dict[str, Value], message: Rec | None
-    ) -> Iterator[tuple[str, Config]]:
+    ) -> Iterator[EnabledStep]:
         in_flight = config.in_flight
         if self.machine.network_outside and not self.search.delivery.set_network:
             received_id = next((k for k, m in in_flight.items() if m == message), None)
@@ -322,7 +323,14 @@ class SpecReasons(Reasons):
                     out.state,
                 )
                 after = replace(config, state=out.state, in_flight=in_flight)
-                yield self.display.label(step, config.state), after
+                values = dict(out.arguments)
+                yield EnabledStep(
+                    self.display.label(step, config.state),
+                    after,
+                    action=(action.name.partition("#")[0], action.process, values.get("self")),
+                    arguments=(message, *(values[name] for name, _ in action.origin.params)),
+                    receives=message is not None,
+                )
                 if count >= 8:
                     return
 

@@ -33,7 +33,7 @@ def find_node_argument(
         if sets and sets == _list_sets(machine, leading, name):  # there, `node` is in this set
             return name
         # A number is in many sets that are not those of nodes.
-        is_subject = leading or is_key(action, name)
+        is_subject = leading or list_indexed(action, name)
         found = [x for node in nodes for x in select_arguments(machine, action, name, node)]
         if any(is_subject or type(x) is not int for x in found):
             return name
@@ -48,14 +48,15 @@ def select_arguments(machine: NamedTlaMachine, action: Action, name: str, node: 
     return [x for each in sets for x in machine.reader.select(node, each)]
 
 
-def is_key(action: Action, name: str) -> bool:
-    """Does the action read or change the entry of a variable for this argument?"""
-    return any(
-        term.operands[0].kind is Kind.VARIABLE and _is_named(route, term.operands[1], name)
+def list_indexed(action: Action, name: str) -> set[str]:
+    """The variables whose entry for this argument the action reads or changes."""
+    return {
+        term.operands[0].data.name
         for route in action.origin
         for term in walk([route.formula])
         if term.kind in (Kind.APPLY, Kind.EXCEPT)
-    )
+        if term.operands[0].kind is Kind.VARIABLE and _is_named(route, term.operands[1], name)
+    }
 
 
 def is_record(action: Action, name: str) -> bool:

@@ -14,13 +14,13 @@ from typing import Any
 
 from spectrace.core.interface.errors import SpecErrors, UsageError, suggest_name
 from spectrace.core.interface.machine import Action, Expression, Type, Value
-from spectrace.core.interface.reports import truncate
+from spectrace.core.interface.reports import NotChecked, Unchecked, truncate
 from spectrace.core.interface.tla import NamedTlaMachine, boolean
 from spectrace.logs.events.binding import Binding, EventSection
 from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, FieldCompiler, Getter
 from spectrace.logs.events.values import FieldDecoder
-from spectrace.logs.tla.nodes import find_node_argument, is_key, is_record, select_arguments
+from spectrace.logs.tla.nodes import find_node_argument, is_record, list_indexed, select_arguments
 from spectrace.logs.validation.plans import ActionCall, PlanItem, PlanParser
 from spectrace.logs.validation.rules import (
     BindingRules,
@@ -151,6 +151,7 @@ class DefaultRules(TlaRules):
         self._rules: dict[Hashable, EventRule] = {}
         self._variables: dict[tuple[str, bool], StateComparison] = {}
         self._find_argument = lru_cache(4096)(self._find_node_argument)
+        self._list_indexed = lru_cache(4096)(list_indexed)
         self._keys: dict[str, str] = {}  # by action, the parameter that replaces a missing `node`
         # by the id of a rule, the argument for which its lines have both a field and `node`
         self._named_nodes: dict[int, str] = {}
@@ -204,7 +205,8 @@ class DefaultRules(TlaRules):
         if calls and not has_node and NODE not in self.machine.variables:
             action = calls[0].action
             first = next(iter(action.types), "")
-            has_node = first in e.data and is_key(action, first) and not is_record(action, first)
+            is_key = first in e.data and bool(list_indexed(action, first))
+            has_node = is_key and not is_record(action, first)
             if has_node:
                 self._keys[name] = first
         variables = [variable for variable in self.machine.variables if variable in fields]
@@ -251,19 +253,31 @@ class DefaultRules(TlaRules):
         return decoded
 
     def _check_node(self, e: LogEvent, kind: EventRule, argument: str) -> None:
-        """Raises UsageError if `node` and the field of an argument give it different values."""
+        """The field of an argument wins over `node`, which may be the sender in `Send(to)`.
+
+        Raises UsageError if the line then gives another entry of a variable than the step uses.
+        """
         node = self._get_node(e.data)
         (call,) = kind.last_calls
         named = call.args[argument][1](e.data)
         if named is MISSING or named == node:
             return
-        for value in select_arguments(self.machine, call.action, argument, node):
-            if not self.machine.reader.matches(named, value):
+        values = select_arguments(self.machine, call.action, argument, node)
+        if all(self.machine.reader.matches(named, value) for value in values):
+            return
+        remedy = "say what `node` means with an [[event]] rule in a binding"
+        for variable in sorted(self._list_indexed(call.action, argument)):
+            # A list or an object may be the whole variable.
+            if isinstance(self.reader.field(variable)(e.data), str | int | float):
                 raise UsageError(
-                    f"{e.place}: `node` and `{argument}` differ, "
-                    f"but both give the argument `{argument}` of {kind.title}",
-                    "if `node` means something else, write an [[event]] rule in a binding",
+                    f"{e.place}: `node` and `{argument}` differ, so `{variable}` may be "
+                    f"`{variable}[node]` or `{variable}[{argument}]`",
+                    remedy,
                 )
+        reason = f"it differs from `{argument}`, which gives the argument of {kind.title}"
+        remedy += ", or list it in `not_checked`"
+        entry = NotChecked(Unchecked.FIELD, NODE, reason, remedy, e.place)
+        self.reader.skipped.setdefault(NODE, entry)
 
     def list_uses(self, decoded: DecodedEvent) -> Iterator[Getter]:
         yield self._get_name

@@ -45,7 +45,7 @@ from spectrace.logs.validation.configs import (
 )
 from spectrace.logs.validation.plan_runner import TooManyInstances
 from spectrace.logs.validation.plans import ActionCall
-from spectrace.logs.validation.reasons import Reasons
+from spectrace.logs.validation.reasons import EnabledStep, Reasons
 from spectrace.logs.validation.rules import (
     BindingRules,
     DecodedEvent,
@@ -235,7 +235,7 @@ class TlaReasons(Reasons):
 
     def steps(
         self, config: Config, e: LogEvent, actions: Iterable[Action]
-    ) -> Iterator[tuple[str, Config]]:
+    ) -> Iterator[EnabledStep]:
         """Those whose first argument is the event's node come first."""
         machine = self.search.machine
         if len(machine.actions) == 1:  # as in `Next == (A \/ B) /\ history' = ...`
@@ -250,4 +250,6 @@ class TlaReasons(Reasons):
                     if step.state and step.state != config.state and label not in labels:
                         labels.add(label)
                         if not machine.find_violation(config.state, step.state):
-                            yield label, replace(config, state=step.state)
+                            call = self.presenter.name_step(config.state, step)
+                            after = replace(config, state=step.state)
+                            yield EnabledStep(label, after, call.action, arguments=label)

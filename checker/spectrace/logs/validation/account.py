@@ -78,7 +78,8 @@ def _list_fields(result: LogResult) -> Iterator[NotChecked]:
             remedy = f"the binding has `{misspelt[name]}`"
             warning = f"`{name}` in the log is not read; {remedy}"
             entry = replace(entry, remedy=remedy, warning=warning)
-        yield entry
+        if path not in result.rules.reader.skipped:  # otherwise it is listed with a better reason
+            yield entry
 
 
 def _list_arguments(result: LogResult) -> list[NotChecked]:

@@ -36,6 +36,7 @@ Chains = dict[Any, list[LogEvent]]  # the events of each node, which cannot over
 # Every event has this access. It is also the key under which all cells of a variable are listed.
 EVERYTHING = Access(("everything",), ANY, Mode.WRITE)
 VISIBLE = Access(("properties",), ANY, Mode.WRITE)  # the event changes what a property reads
+START = Access(("start",), ANY, Mode.READ)  # the event needs a valid initial state
 
 
 @dataclass(frozen=True)
@@ -68,6 +69,7 @@ class Lookahead:
         self.index: dict[tuple[Hashable, Mode], dict[Any, Chains]] = defaultdict(dict)
         self.restarts: dict[Any, list[RestartEvent]] = defaultdict(list)
         self.last: LogEvent | None = None
+        self.has_wrong_start = False  # then every event depends on those that set the initial state
         self.sends: dict[Any, list[LogEvent]] = defaultdict(list)  # by id, only with [unlogged]
         self.receipts: dict[Any, list[LogEvent]] = defaultdict(list)
 
@@ -127,6 +129,8 @@ class Lookahead:
 
     def footprint(self, decoded: DecodedEvent) -> Footprint:
         footprint = self.footprints.of_event(decoded)
+        if self.has_wrong_start:
+            footprint |= {START._replace(mode=Mode.WRITE) if decoded.sets else START}
         if self.checked_from is not None and self.footprints.is_visible(footprint):
             return footprint | {VISIBLE}
         return footprint

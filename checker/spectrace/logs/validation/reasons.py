@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Iterator
+from collections.abc import Hashable, Iterable, Iterator
 from contextlib import suppress
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.machine import Action, ModelError, TooManyOpenValues, Type, Value
@@ -21,6 +21,16 @@ from spectrace.logs.validation.search import LogSearch
 RANK: tuple[str, ...] = ("foreign", "property", "after", "sent", "twice", "fault", "blocked")
 RANK += ("astray", "received", "before", "late", "early")
 MAX_LINES = 14
+
+
+class EnabledStep(NamedTuple):
+    """A step that a diagnosis offers."""
+
+    label: str
+    after: Config
+    action: Hashable  # with its process, if it has one
+    arguments: Hashable  # and the received message, but not what the step chooses
+    receives: bool = False
 
 
 class Reasons(ABC):
@@ -45,10 +55,10 @@ class Reasons(ABC):
     @abstractmethod
     def steps(
         self, config: Config, e: LogEvent, actions: Iterable[Action]
-    ) -> Iterator[tuple[str, Config]]:
-        """Some enabled steps of the event's process, as (label, configuration after it)."""
+    ) -> Iterator[EnabledStep]:
+        """Some enabled steps of the event's process."""
 
-    def faults(self, config: Config, e: LogEvent) -> Iterator[tuple[str, Config]]:
+    def faults(self, config: Config, e: LogEvent) -> Iterator[EnabledStep]:
         """Likewise the faults that the binding could declare."""
         return iter(())
 
@@ -144,12 +154,11 @@ class Reasons(ABC):
 
         At most two for each action, and one for steps that differ only in a choice.
         """
-        by_action: dict[str, dict[str, str]] = {}
+        by_action: dict[Hashable, dict[Hashable, EnabledStep]] = {}
         logged_actions = [
             a for a in self.search.machine.actions if a.name not in self.search.rules.unlogged_only
         ]
-        for label, _ in self.steps(config, e, logged_actions):
-            name = label.split(", choosing")[0]
-            by_action.setdefault(name.split("(")[0], {}).setdefault(name, label)
-        shown = [label for labels in by_action.values() for label in list(labels.values())[:2]]
-        return sorted(shown, key=lambda x: " receives " not in x)[:8]
+        for step in self.steps(config, e, logged_actions):
+            by_action.setdefault(step.action, {}).setdefault(step.arguments, step)
+        shown = [step for steps in by_action.values() for step in list(steps.values())[:2]]
+        return [step.label for step in sorted(shown, key=lambda step: not step.receives)[:8]]

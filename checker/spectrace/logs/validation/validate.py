@@ -103,6 +103,7 @@ class Validation(ABC):
         self.reader = FieldCompiler(binding.fields, binding, logs)
         self.binding = binding
         self.logs = logs
+        self.has_wrong_start = False  # all initial states violate a property
         self.following = False
         self.shared_ids: set[Any] = set()
         # positions of the events on which the last search failed
@@ -249,6 +250,7 @@ class Validation(ABC):
         search.order.max_read_ahead = inf
         footprints = search.make_footprints(exact=checked_from is not None)
         lookahead = Lookahead(search.rules, search.order, footprints, checked_from)
+        lookahead.has_wrong_start = self.has_wrong_start
         lookahead.read(self.logs)
         # they were not known when their first sends were read
         if search.order.shared_ids != self.shared_ids:
@@ -355,6 +357,7 @@ class Validation(ABC):
         used = (0,) * len(search.rules.silent_rules)
         initial = [replace(config, used=used) for config in self._list_initial(search)]
         valid = [c for c in initial if search.machine.find_violation(None, c.state) is None]
+        self.has_wrong_start = not valid
         return valid or [replace(config, is_wrong_start=True) for config in initial]
 
     def events(self, search: LogSearch, result: LogResult) -> Iterator[tuple[LogEvent, EventRule]]:
