@@ -324,11 +324,14 @@ class SpecReasons(Reasons):
                 )
                 after = replace(config, state=out.state, in_flight=in_flight)
                 values = dict(out.arguments)
+                arguments = message, *(values[name] for name, _ in action.origin.params)
+                if action.kind in ("loss", "duplication", "byzantine"):  # it chooses its message
+                    arguments = out.arguments
                 yield EnabledStep(
                     self.display.label(step, config.state),
                     after,
                     action=(action.name.partition("#")[0], action.process, values.get("self")),
-                    arguments=(message, *(values[name] for name, _ in action.origin.params)),
+                    arguments=arguments,
                     receives=message is not None,
                 )
                 if count >= 8:
