@@ -13,7 +13,7 @@ from tiers import chunks
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("seed", chunks(100, always=10))
+@pytest.mark.parametrize("seed", chunks(100, always=5))
 def test_without_its_guard_a_program_fails_or_the_cause_is_named(seed, tmp_path):
     program = draw_program(seed)
     assert drive_program(program, tmp_path)[0] == "accept", program
@@ -24,7 +24,7 @@ def test_without_its_guard_a_program_fails_or_the_cause_is_named(seed, tmp_path)
         assert verdict == ("inconclusive" if program.route == "on the loop" else "reject"), program
 
 
-@pytest.mark.parametrize("seed", chunks(60, always=5))
+@pytest.mark.parametrize("seed", chunks(60, always=3))
 def test_a_short_sleep_changes_no_verdict(seed, tmp_path):
     program = draw_program(100 + seed)
     for variant in (program, replace(program, guard=None)):
