@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.core.interface.reports import Account, NotChecked, Unchecked, mark_intended
-from spectrace.histories.objects.account import list_unused
+from spectrace.histories.objects.account import list_assumed, list_unused
 from spectrace.histories.objects.caveats import reading_warnings
 from spectrace.histories.objects.initial_values import InitialValues
 from spectrace.histories.objects.operations import History
@@ -34,7 +34,7 @@ class AccountedResult(ReportedResult):
         """Makes the account and the warnings, once the verdict is known."""
         history = self.history
         entries = [*history.omissions, *list_unread_fields(history, self.verdict)]
-        entries += [*initial.list_unused(keys), *doubts]
+        entries += [*initial.list_unused(keys), *doubts, *list_assumed(history)]
         self.warnings = [entry.warning for entry in entries if entry.warning]
         self.warnings += reading_warnings(history, keys)
         account = Account()

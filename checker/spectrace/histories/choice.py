@@ -144,6 +144,7 @@ def choose_objects(
     if spec is not None or not operations:
         typed = _load_object(spec or OBJECTS[0], operations, instance, initial)
         if spec not in (None, *OBJECTS):
+            typed.is_custom = True
             model = typed.model
             places = {x.name: model.place(x) for x in model.properties if x.kind != "reachable"}
             places |= model.locate_behavioural()

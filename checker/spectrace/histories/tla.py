@@ -61,6 +61,8 @@ class Operation(NamedTuple):
 class TlaObject(SpecObject):
     """Raises UsageError, SpecErrors and AssumptionFails."""
 
+    is_custom = True
+
     def __init__(
         self, options: TlaOptions, operations: list[ClientOperation], initial: tuple[Any, ...]
     ) -> None:
@@ -148,7 +150,13 @@ class TlaObject(SpecObject):
             return
         what = f"{name} = {self.value(value)} is not in {self.value(collection):.100}"
         hint = "make the set larger in the configuration; it may be infinite: `Value <- Int`"
+        if value.plain is operation.given and type(value.plain) is dict:
+            hint = f"call the field `{name}`; if the whole object is the argument, {hint}"
         raise UsageError(f"{operation.at.place}: `{operation.f}`: {what}", hint)
+
+    def _may_stand_in(self, t: Type, x: Any) -> bool:
+        """An object with several fields is a record."""
+        return type(x) is dict and len(x) <= 1
 
     def read_value(self, t: Type, plain: Any) -> Value:
         if plain is MISSING or (plain is None and not self._machine.reader.list_meanings(None)):

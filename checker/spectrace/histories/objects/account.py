@@ -34,6 +34,20 @@ def list_unused(history: History) -> Iterator[NotChecked]:
     yield from _list_unused_values(history.operations)
 
 
+def list_assumed(history: History) -> Iterator[NotChecked]:
+    """What the lines do not give, although the verdict rests on it. A rejection may, too."""
+    first = {(op.title, name): op for op in reversed(history.operations) for name in op.assumed}
+    for (title, name), op in sorted(first.items()):
+        if name == "result":
+            reason = "not logged, so it was taken for true"
+            remedy = f"log it as `result`, or {DECLARE}"
+            yield NotChecked(Unchecked.RESULT, title, reason, remedy, results.place_of(op))
+        else:
+            reason = "not given, so null or a whole object was taken for its value"
+            remedy = f"give it in a field `{name}`, or {DECLARE}"
+            yield NotChecked(Unchecked.ARGUMENT, f"{title}.{name}", reason, remedy, op.at.place)
+
+
 def _list_always_read(history: History) -> set[str]:
     """Of several names for one thing, the first is read in each line that has it."""
     groups: list[tuple[str, ...]] = [fields.NAMES, fields.CLIENTS, fields.KEYS]

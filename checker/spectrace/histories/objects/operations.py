@@ -50,6 +50,7 @@ class ClientOperation:
     # the fields that a spec has read of its argument, line and envelope; None without a spec
     taken: tuple[str, ...] | None = None
     is_echo_dropped: bool = False  # its action has a result, but the reply was taken for an echo
+    assumed: tuple[str, ...] = ()  # the parameters, or `result`, for which the line has no value
 
     @property
     def known(self) -> bool:

@@ -38,6 +38,13 @@ def is_echo(operation: ClientOperation) -> bool:
     return operation.given is not MISSING and is_same(operation.answer, operation.given)
 
 
+def is_unstated(operation: ClientOperation) -> bool:
+    """Has the reply neither a result nor a field that says whether it changed anything?"""
+    if operation.explicit or operation.changed not in (None, MISSING):
+        return False
+    return operation.answer in (None, MISSING) or is_echo(operation)
+
+
 def succeeded(operation: ClientOperation) -> bool:
     """The result of an operation that returns true or false. Raises UsageError.
 

@@ -32,6 +32,7 @@ class CallReader(ABC):
     """Reads for one machine and one history."""
 
     has_named_arguments = True  # may `{"x": 1}` give the only parameter `x`?
+    is_custom = False  # a user has written it, so the conventions of shipped objects may not fit
 
     def __init__(
         self,
@@ -51,6 +52,7 @@ class CallReader(ABC):
         self.result_fields = {name for x in objects_in(replies) for name in x}
         # The operations whose lines have real results in the field of the argument.
         self.answering = {op.f for op in operations if op.known and _has_implicit_result(op)}
+        self.stating = {op.f for op in operations if op.known and not results.is_unstated(op)}
 
     @abstractmethod
     def read_value(self, t: Type, plain: Any) -> Value:
@@ -68,13 +70,17 @@ class CallReader(ABC):
         """Is a value a record or a map of this type?"""
         return False
 
+    @abstractmethod
+    def _may_stand_in(self, t: Type, x: Any) -> bool:
+        """Would null, or an object that does not name its parameter, pass as some other value?"""
+
     def read_call(self, operation: ClientOperation) -> Call:
         """The action of an operation, with its arguments and result. Raises UsageError."""
         action = self._action(operation)
         types = action.types
         parameters = [(n, types[n]) for n in action.parameters if n not in ("process", "result")]
         values = {}
-        operation.taken = ()
+        operation.taken = operation.assumed = ()
         if "process" in action.parameters:
             values["process"] = self._read(operation, types["process"], operation.process)
         values |= self._arguments(operation, parameters)
@@ -141,6 +147,10 @@ class CallReader(ABC):
                 f"({names}), not {value_text(given)}",
                 PAIR_HINT if operation.has_paired_key else None,
             )
+        for (name, t), x in zip(parameters, given, strict=True) if self.is_custom else ():
+            is_unnamed = x is operation.given and type(x) is dict and not self.result_fields & {*x}
+            if (is_unnamed or x in (None, [], {})) and self._may_stand_in(t, x):
+                operation.assumed += (name,)
         return {n: self._read(operation, t, x) for (n, t), x in zip(parameters, given, strict=True)}
 
     def _sole_argument(self, operation: ClientOperation, name: str, t: Type) -> Any:
@@ -174,6 +184,11 @@ class CallReader(ABC):
         if kind is bool:
             if is_absent and not is_update and operation.changed is MISSING:
                 raise results.missing_result(operation)
+            if self.is_custom and results.is_unstated(operation):
+                if operation.f in self.stating:
+                    raise results.missing_result(operation)
+                if operation.done is operation.at or not results.is_echo(operation):
+                    operation.assumed += ("result",)
             return results.succeeded(operation)
         if kind is int and is_update:
             if (

@@ -174,7 +174,8 @@ class SpecObject(CallReader):
         """An operation with its arguments and result, for messages."""
         _, values = self.calls[c]
         given = [self.value(v) for n, v in values.items() if n != "result"]
-        answer = f" → {self.value(values['result'])}" if "result" in values else ""
+        is_logged = "result" in values and "result" not in operation.assumed
+        answer = f" → {self.value(values['result'])}" if is_logged else ""
         if operation.written_as and operation.f == "cas":  # a delete that returns the value
             answer = f" → {given[0]}"
         return f"{operation.title}({'' if operation.written_as else ', '.join(given)}){answer}"

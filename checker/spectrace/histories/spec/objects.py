@@ -120,6 +120,9 @@ class TypedObject(SpecObject):
             return False
         return True
 
+    def _may_stand_in(self, t: types.Type, x: Any) -> bool:
+        return isinstance(t.elem if isinstance(t, types.Option) and x else t, types.Sort)
+
     def _overwrites(self, action: Action) -> bool:
         if action.name not in self.overwriting:
             body = action.origin.body
