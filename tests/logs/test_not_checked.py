@@ -277,3 +277,50 @@ def test_a_property_of_a_hidden_ghost_is_listed():
     Path("lamps.spec").write_text(f"{SPEC}{ghost}instance lean: Room = 1\n    hide used\n")
     lines = [{"room": "den", "bulb": {"lit": True}}]
     assert listed(validate(lines, SPEC_RULES, "lamps.spec", instance="lean")) == ["property:Unused"]
+
+
+def list_open(result):
+    return [entry.title for entry in result.not_checked if not entry.intended]
+
+
+def test_a_log_without_a_checked_event_does_not_pass_strictly():
+    result = validate([ON], """ignore = ["ev == 'On'"]\nnot_checked = ["event", "rule"]""")
+    assert result.exit == 20 and list_open(result) == ["event none at all"]
+    assert validate([ON], 'ignore = ["true"]\nnot_checked = ["event none at all"]').exit == 0
+
+
+@pytest.mark.parametrize(("field", "code"), [("meta.level", 0), ("meta.levl", 20), ("mta", 20)])
+def test_ignoring_by_a_field_that_no_line_has_is_not_intended(field, code):
+    lines = [ON, {"ev": "Tick", "meta": {"level": "debug"}}]
+    binding = f"""ignore = ["ev == 'Tick' and {field} != 'audit'"]"""
+    assert validate(lines, binding).exit == code
+
+
+@pytest.mark.parametrize(
+    ("name", "entries"), [("dir/Lamp.tla", []), ("Fan", ["configuration spec"])]
+)
+def test_a_binding_for_another_spec_is_listed(name, entries):
+    assert list_open(validate([ON], f'spec = "{name}"')) == entries
+
+
+@pytest.mark.parametrize(
+    ("spec", "binding"),
+    [
+        ("Lamp.tla", "sizes.rooms = 2"),
+        ("Lamp.tla", 'instance = "None.cfg"'),
+        ("lamps.spec", 'volatile = ["blub"]' + SPEC_RULES),
+    ],
+)
+def test_an_error_names_the_binding_that_causes_it(spec, binding):
+    with pytest.raises(UsageError, match=r"^b\.toml:1: "):
+        validate([{"room": "hall"}], binding, spec)
+
+
+@pytest.mark.parametrize("table", ["after", "event.after"])
+def test_a_compared_field_that_no_line_of_one_rule_has_is_listed(table):
+    rule = """[[event]]\nwhen = "ev == '{0}'"\ndo = "{0}"\n"""
+    compared = f'[{table}]\nuses = "n"\n'
+    binding = rule.format("On") + compared + rule.format("Off") + compared * (table != "after")
+    on = {"ev": "On", "n": 1}
+    assert "rule uses = n of Off" in list_open(validate([on, {"ev": "Off"}], binding))
+    assert "rule" not in str(list_open(validate([on, {"ev": "Off", "n": 1}], binding)))

@@ -56,6 +56,8 @@ class ChosenSpec:
         find = find_binding if isinstance(self.source, Model) else find_nearby_binding
         found = given or find(self.name, traces) or Binding("", "")
         binding = found if isinstance(found, Binding) else load_binding(found)
+        if binding.spec and Path(binding.spec).stem == Path(self.name).stem:
+            binding = replace(binding, spec=None)  # the file's name need not be the protocol's
         if not binding.states_order:
             binding = replace(binding, order=_find_order(binding, traces))
         return replace(binding, sizes={**binding.sizes, **self.sizes})

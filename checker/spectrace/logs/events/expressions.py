@@ -233,7 +233,7 @@ class FieldCompiler:
             return lambda _: text
         code, is_costly = self.codes.get(text) or self._code(self._parse(text, near), text, near)
         for log in self.logs:
-            log.used_fields |= self._list_fields(text)
+            log.used_fields |= self.list_fields(text)
         if shortcut := self._shortcut(text):
             return shortcut
         value = self._guard(code, text, near)
@@ -261,7 +261,7 @@ class FieldCompiler:
         if not isinstance(text, str):
             return value
         for log in self.logs:
-            log.checked_fields |= self._list_fields(text)
+            log.checked_fields |= self.list_fields(text)
         keys = keys_of(_parse_cached(text), self.names, {})
         if text == "missing" or (keys is not None and len(keys) < 2):
             return value
@@ -307,7 +307,7 @@ class FieldCompiler:
                 Unchecked.COMPARISON, subject, f"skipped, as {why}", remedy, place, warning=warning
             )
 
-    def _list_fields(self, text: str) -> set[str]:
+    def list_fields(self, text: str) -> set[str]:
         """The names of the fields and their parts that an expression reads."""
         direct = _list_names(text)
         named = direct & self.defined.keys()

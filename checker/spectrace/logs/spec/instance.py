@@ -51,6 +51,10 @@ def instance_for(
         raise binding.error(
             f"{model.name} has no instance `{name}`", name, suggest_name(name, model.instances)
         )
+    for variable in (*binding.volatile, *binding.durable):
+        if variable not in model.vars:
+            hint = suggest_name(variable, model.vars)
+            raise binding.error(f"{model.name} has no variable `{variable}`", variable, hint)
     base = model.instances[name] if name else InstanceDecl("trace")
     sizes, names = _sizes(model, binding, logs, reader)
     decl = replace(

@@ -57,7 +57,15 @@ class TlaValidation(Validation):
         if binding.instance and not options.config:
             options = replace(options, config=Path(binding.instance))
         self.sizes = binding.sizes | find_sizes(binding, logs, self.reader)
-        opened = self._open(options)
+        try:
+            opened = self._open(options)
+        except UsageError as error:
+            given = [x for x in self.sizes if x not in options.constants]
+            given += filter(None, [binding.instance])
+            near = next((x for x in given if re.search(rf"\b{re.escape(x)}\b", error.text)), None)
+            if near is None or error.text.startswith(binding.file):
+                raise
+            raise binding.error(error.text, near, error.hint) from None
         opened.check_assumptions()
         self.instance = model = opened.model
         self.name = model.name

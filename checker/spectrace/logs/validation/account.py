@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
+from pathlib import Path
 
 from spectrace.core.interface.reports import (
     Account,
@@ -13,9 +14,11 @@ from spectrace.core.interface.reports import (
     mark_intended,
 )
 from spectrace.logs.events.expression_errors import find_misspelt_fields
+from spectrace.logs.validation.rules import EventRule, StateComparison, list_keys
 from spectrace.logs.validation.validate import LogResult
 
 DECLARE = "or list it in `not_checked`"
+NO_EVENT = "none at all"
 
 
 def list_not_checked(result: LogResult) -> list[NotChecked]:
@@ -25,17 +28,34 @@ def list_not_checked(result: LogResult) -> list[NotChecked]:
         if result.verdict == "accept":  # otherwise the rest of the log may have used them
             entries += [*_list_arguments(result), *_list_rules(result)]
     declared = [*result.binding.not_checked, *result.validation.instance.intended]
-    parts = [f"field:{x.removeprefix('field:')}{sign}*" for x in declared for sign in ".["]
-    return mark_intended(entries, [*declared, *parts])
+    entries = mark_intended([*entries, *_list_other_spec(result)], declared)
+    if result.verdict == "accept" and not result.events:
+        reason = "no line of the log was checked"
+        entry = NotChecked(Unchecked.EVENT, NO_EVENT, reason, "log some, or narrow `ignore`")
+        entries += mark_intended([entry], [x for x in declared if NO_EVENT in x])  # not by its kind
+    return entries
+
+
+def _list_other_spec(result: LogResult) -> Iterator[NotChecked]:
+    binding = result.binding
+    name = result.validation.name
+    if binding.spec and Path(binding.spec).stem.lower() != name.lower():
+        reason = f"the binding is for `{binding.spec}`, not for `{name}`"
+        remedy = f"correct it or give another --binding, {DECLARE}"
+        yield NotChecked(Unchecked.CONFIGURATION, "spec", reason, remedy, binding.file)
 
 
 def _list_lines(result: LogResult) -> Iterator[NotChecked]:
     """What was left out while the lines were read."""
     rules = result.rules
     logs = rules.reader.logs
+    present = set(list_keys([decoded.event.data for decoded, _, _ in result.survey.samples]))
     for condition, count in rules.ignored.items():
         reason = f"{format_count(count, 'line')} ignored"
-        yield NotChecked(Unchecked.EVENT, condition, reason, "narrow `ignore`", intended=True)
+        if absent := rules.absent[condition] - present:
+            reason += f", but no line has `{min(absent)}`"
+        remedy = f"correct `ignore`, {DECLARE}"
+        yield NotChecked(Unchecked.EVENT, condition, reason, remedy, intended=not absent)
     for message in rules.unknown_messages:
         reason = "a message that is not in the spec"
         yield NotChecked(Unchecked.EVENT, message, reason, f"map it in [message], {DECLARE}")
@@ -105,6 +125,8 @@ def _list_arguments(result: LogResult) -> list[NotChecked]:
 def _list_rules(result: LogResult) -> Iterator[NotChecked]:
     binding = result.binding
     has_receipts = any(decoded.received for decoded, _, _ in result.survey.samples)
+    comparisons = [x for kind in result.rules.kinds for x in (*kind.before, *kind.after)]
+    compared = {(x.text, x.field) for x in comparisons if x.seen}
     account = Account()
 
     def supply(subject: str, reason: str, line: int, warning: str = "") -> None:
@@ -123,6 +145,9 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
             supply(subject, reason, kind.rule.at, f"`{subject}` was {reason}")
             if comparison.seen:
                 account.use(Unchecked.RULE, subject)
+            if (comparison.text, comparison.field) in compared and _lacks(result, kind, comparison):
+                reason = "no line of this rule has the field"
+                supply(f"{subject} of {kind.short_title}", reason, kind.rule.at)
     for n, rule in enumerate(binding.agree):
         if n not in result.search.order.agreement.applied:
             supply(rule.field, "no line has both fields of this [[agree]]", rule.at)
@@ -130,6 +155,16 @@ def _list_rules(result: LogResult) -> Iterator[NotChecked]:
         if not (any(decoded.kind.plans) or decoded.before or decoded.after or decoded.sets):
             account.supply(_describe_idle_event(result, decoded.kind.title, decoded.event.place))
     yield from account.list_unused()
+
+
+def _lacks(result: LogResult, kind: EventRule, comparison: StateComparison) -> bool:
+    """Does a comparison apply to lines of a rule, and has none of them its field?"""
+    lines = [decoded for decoded, _, _ in result.survey.samples if decoded.kind is kind]
+    general = [x for table in result.rules.general for x in table]
+    if any(x is comparison for x in general) and any(d.before or d.after for d in lines):
+        return False  # the top-level tables are for lines that each have some of their fields
+    applies = any(comparison.expr.names <= decoded.env.keys() for decoded in lines)
+    return applies and all(x is not comparison for d in lines for x, _ in (*d.before, *d.after))
 
 
 def _describe_idle_event(result: LogResult, title: str, place: str) -> NotChecked:

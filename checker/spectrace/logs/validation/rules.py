@@ -173,6 +173,8 @@ class BindingRules:
         # a call and the arguments that were given → the first such event
         self.given: dict[tuple[Any, ...], LogEvent] = {}
         self.ignore = [(text, self.reader.read(text)) for text in binding.ignore]
+        # for each of these, the names that it reads and that no ignored line has had
+        self.absent = {text: self.reader.list_fields(text) for text in binding.ignore}
         self.general = self._comparisons(binding.before), self._comparisons(binding.after)
         self.kinds = [self._kind(r) for r in binding.event]
         if binding.receive.when != "false":
@@ -267,6 +269,8 @@ class BindingRules:
         for text, when in self.ignore:
             if when(e.data):
                 self.ignored[text] += len(e.lines)
+                for names in filter(None, self.absent.values()):
+                    names.difference_update(list_keys(e.data))
                 return None
         for k in self._declared:
             if k.when(e.data):
@@ -451,3 +455,14 @@ def _is_stated(comparison: StateComparison, data: Fields) -> bool:
 
 def _as_list(texts: str | list[str]) -> list[str]:
     return [texts] if isinstance(texts, str) else texts
+
+
+def list_keys(value: Any) -> Iterator[str]:
+    """The names of the fields of a line, also nested ones."""
+    pending = [value]
+    for part in pending:
+        if type(part) is dict:
+            yield from part
+            pending += part.values()
+        elif type(part) is list:
+            pending += part
