@@ -10,6 +10,7 @@ import pytest
 from called import Command
 
 import spectrace
+from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
 
 DIAL = """protocol dial
 param resets: bool = true
@@ -56,7 +57,8 @@ def test_an_action_that_never_happens(instance: str, code: int, engine) -> None:
     result = spectrace.check("dial.spec", instance, engine=engine, strict=True)
     assert summarise(result) == [("action", "Reset", code == 0)]
     assert (result.verdict, result.exit) == ("holds", code)
-    assert str(result).count("Reset") == 1 and ("--strict" in str(result)) == bool(code)
+    account, _, advice = str(result).partition("--strict: exit code 20, unless you declare ")
+    assert account.count("Reset") == 1 and advice.startswith("`action Reset`") == bool(code)
 
 
 def test_the_item_of_an_instance_is_formatted(cli: Command, tmp_path: Path) -> None:
@@ -181,3 +183,27 @@ def test_a_sweep_stores_its_entries() -> None:
         store.execute("UPDATE runs SET figures = json_remove(figures, '$.not_checked')")
     result = spectrace.sweep(plan, jobs=1, store="runs.sqlite")
     assert (result.ran, result.exit) == (0, 0) and summarise(result) == [("result", "dial", False)]
+
+
+@pytest.mark.parametrize(
+    ("declaration", "marked"),
+    [
+        ("action Go", [0]),
+        ("action Stop,field Go", [1, 2]),
+        ("rule f(a, Go, b) = n, Stop", [1, 3]),
+        ("rule g(a, Go, b)", []),
+        ("event x, Stop", [4]),
+        ("action G", []),
+    ],
+)
+def test_a_declaration_may_be_written_as_it_is_printed(declaration: str, marked: list[int]) -> None:
+    titles = ["action Go", "action Stop", "field Go", "rule f(a, Go, b) = n", "event x, Stop"]
+    parts = (title.split(" ", 1) for title in titles)
+    entries = [NotChecked(Unchecked(kind), subject, "", "") for kind, subject in parts]
+    assert [n for n, x in enumerate(mark_intended(entries, [declaration])) if x.intended] == marked
+
+
+def test_a_configuration_declares_no_whole_kind_by_the_printed_form() -> None:
+    config = "SPECIFICATION Spec CONSTANT N = 2 M = 1 K = 1 \\* not_checked: configuration M"
+    entries = summarise(spectrace.check(write_module(config, "")))
+    assert sorted(entries) == [("configuration", "K", False), ("configuration", "M", True)]

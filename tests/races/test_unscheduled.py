@@ -85,6 +85,14 @@ def test_strict_needs_the_lines_to_be_switched_or_declared(drive):
     assert drive(strict=True, switch_in=[__name__], Add=add_atomically).exit == 0
 
 
+def test_an_action_that_was_never_taken_asks_for_more_schedules(tmp_path):
+    (tmp_path / "idle.spec").write_text(SPEC + "action Reset\n    require n == 7\n    n := 0\n")
+    members = {"Reset": action("Reset")(lambda self: None), "preconditions": ["Reset"]}
+    driver = type("Tally", (Tally,), members, spec=spectrace.bind(tmp_path / "idle.spec"))
+    result = spectrace.drive(driver, threads=2, schedules=1, depth=1, saved=False, step_timeout=60)
+    assert "more `schedules`" in next(x.remedy for x in result.not_checked if x.subject == "Reset")
+
+
 def add_atomically(self):
     with LOCK:
         self.n = self.n + 1

@@ -23,11 +23,11 @@ UNITS_PER_STEP = 20
 DECLARE = "list it in the driver's `not_checked`"
 
 
-def list_unused(result: DriveResult, player: Player) -> list[NotChecked]:
+def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[NotChecked]:
     graph = player.graph
     account = Account()
     if result.reproduced is None:  # a replay is meant to take only its own steps
-        _enter_steps(account, result, graph)
+        _enter_steps(account, result, graph, "schedules" if has_threads else "steps")
         _enter_properties(account, graph)
         for entry in graph.spec.list_omissions():
             account.supply(entry)
@@ -38,7 +38,7 @@ def list_unused(result: DriveResult, player: Player) -> list[NotChecked]:
     return account.list_unused()
 
 
-def _enter_steps(account: Account, result: DriveResult, graph: InputGraph) -> None:
+def _enter_steps(account: Account, result: DriveResult, graph: InputGraph, budget: str) -> None:
     # The coverage tells the handlers of one message apart, but it has no faults.
     gaps = result.coverage.data()["never_taken"]
     places = {x["action"]: f"{x['file']}:{x['line']}" for x in gaps if x["kind"] != "branch"}
@@ -53,7 +53,7 @@ def _enter_steps(account: Account, result: DriveResult, graph: InputGraph) -> No
             continue
         is_skipped = signature in graph.methods.skipped
         reason = "in `skip`" if is_skipped else "never taken"
-        remedy = f"choose an instance or more `steps` that reach it, or {DECLARE}"
+        remedy = f"choose an instance or more `{budget}` that reach it, or {DECLARE}"
         account.supply(NotChecked(Unchecked.ACTION, name, reason, remedy, place, is_skipped))
 
 

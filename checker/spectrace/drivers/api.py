@@ -132,7 +132,7 @@ def drive(
     else:
         result.add_not_checked(*_list_thread_settings(driver), warns=True)
     if result.verdict in ("accept", "inconclusive") and result.stopped_by != "interrupt":
-        result.add_not_checked(*list_unused(result, player))
+        result.add_not_checked(*list_unused(result, player, bool(threads)))
     result.declare_intended([*graph.methods.intended, *spec.machine.intended])
     return result
 

@@ -6,6 +6,7 @@ used. The rest is the result's `not_checked`. So code that forgets an item repor
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import asdict, field, replace
 from enum import StrEnum
@@ -15,6 +16,9 @@ from spectrace.core.base.escaping import one_line
 from spectrace.core.base.fast_dataclass import dataclass
 
 MAX_SUBJECTS = 8  # that one line of text names; JSON has all
+MAX_DECLARATIONS = 3  # that the line of `--strict` shows
+# Up to a comma that is outside quotes and brackets.
+DECLARATION = r"""(?:"[^"]*"|'[^']*'|\([^)]*\)|\[[^]]*]|\{[^}]*}|[^,])+"""
 
 
 class Unchecked(StrEnum):
@@ -60,11 +64,18 @@ class NotChecked:
     warning: str = field(default="", repr=False, compare=False)
     """Its text in the result's `warnings`, if programs look for it there."""
 
+    @property
+    def title(self) -> str:
+        """Its kind and subject, as a report prints them."""
+        return self.subject if self.subject == self.kind else f"{self.kind} {self.subject}"
+
     def matches(self, declaration: str) -> bool:
-        """Does `kind`, `subject` or `kind:subject` name it? A final `*` stands for any text."""
-        names = (self.kind.value, self.subject, f"{self.kind}:{self.subject}")
+        """Does its kind, its subject, or both name it? A final `*` stands for any text."""
+        names = (self.kind.value, self.subject, f"{self.kind}:{self.subject}", self.title)
         if declaration.endswith("*"):
             return any(name.startswith(declaration[:-1]) for name in names[1:])
+        if self.kind is Unchecked.FIELD and declaration not in names:  # perhaps a part of it
+            return any(self.matches(f"{declaration}{sign}*") for sign in ".[")
         return declaration in names
 
     def data(self) -> dict[str, Any]:
@@ -93,6 +104,10 @@ class Account:
         return [entry for key, entry in self._supplied.items() if key not in self._used]
 
 
+def split_declarations(text: str) -> list[str]:
+    return [part.strip() for part in re.findall(DECLARATION, text) if part.strip()]
+
+
 def mark_intended(entries: Iterable[NotChecked], declarations: Sequence[str]) -> list[NotChecked]:
     """Applies the user's declarations, from a binding, a driver or an instance.
 
@@ -100,9 +115,13 @@ def mark_intended(entries: Iterable[NotChecked], declarations: Sequence[str]) ->
     """
     entries = list(entries)
     items = {x.subject for x in entries if x.subject != x.kind or x.kind is Unchecked.FIELD}
+    names = []
+    for text in declarations:
+        is_one = any(entry.matches(text) for entry in entries)  # a subject may have commas
+        names += [text] if is_one else split_declarations(text)
 
     def is_declared(entry: NotChecked) -> bool:
-        return any(entry.subject == x if x in items else entry.matches(x) for x in declarations)
+        return any(entry.subject == x if x in items else entry.matches(x) for x in names)
 
     return [replace(entry, intended=True) if is_declared(entry) else entry for entry in entries]
 
@@ -118,7 +137,10 @@ def format_not_checked(entries: Iterable[NotChecked], strict: bool = False) -> l
         groups.setdefault(key, []).append(entry)
     lines = [one_line(_format_group(group)) for group in groups.values()]
     if strict:
-        lines.append("--strict: exit code 20, as not all of this is declared as intended")
+        titles = {x.title: None for group in groups.values() for x in group if not x.intended}
+        shown = ", ".join(f"`{title}`" for title in list(titles)[:MAX_DECLARATIONS])
+        more = " and the others" if len(titles) > MAX_DECLARATIONS else ""
+        lines.append(one_line(f"--strict: exit code 20, unless you declare {shown}{more}"))
     return lines
 
 

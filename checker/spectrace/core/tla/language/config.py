@@ -10,6 +10,7 @@ from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.nesting import MAX_NESTING, TOO_DEEP
+from spectrace.core.base.not_checked import split_declarations
 from spectrace.core.base.source import Source
 from spectrace.core.tla.language import errors
 from spectrace.core.tla.language.text import STRING, locate_offset, parse_number, skip_comment
@@ -138,7 +139,7 @@ class _Parser:
             if token[0] == "(*":
                 position = skip_comment(source, token.start())
             elif declaration := _INTENDED.match(token[0]):
-                config.intended += declaration[1].replace(",", " ").split()
+                config.intended += split_declarations(declaration[1])
             elif not token[0].startswith("\\*"):
                 self.words.append(Word(token[0], locate_offset(source, *token.span())))
                 depth += (token[0] == "{") - (token[0] == "}")
