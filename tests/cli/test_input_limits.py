@@ -6,6 +6,7 @@ import json
 import random
 import re
 import sys
+from functools import partial
 from importlib import import_module
 from pathlib import Path
 
@@ -131,7 +132,9 @@ def test_what_is_long_but_flat_is_read() -> None:
     ],
     ids=range(5),
 )
-def test_other_nesting_in_tla(cli: Command, body: str, line: int) -> None:
+def test_other_nesting_in_tla(cli: Command, body: str, line: int, request) -> None:
+    request.addfinalizer(partial(sys.setrecursionlimit, sys.getrecursionlimit()))
+    sys.setrecursionlimit(1000)  # other tests raise it, and then deeper modules are read
     write_module(body)
     assert re.search(rf"E109.*\n *--> Test.tla:{line}:", cli("check", "Test.tla").err)
 

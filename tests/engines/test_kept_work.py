@@ -127,13 +127,13 @@ def test_walks_do_not_refute_a_reduced_search_by_a_full_network(write):
     ("target", "deadlock", "missing"),
     [
         ("checking.auditing.search.SearchAudit.run", False, "not audited"),
-        ("engines.native.vacuous.warn_about_actions", False, "no warnings"),
+        ("engines.native.vacuous.describe_dead", False, "no warnings"),
         ("report.spec.suggest_next_step", True, "no hint"),
         ("report.spec.SpecReport._explain", True, "no explanation"),
     ],
 )
 def test_a_crash_after_the_search(write, monkeypatch, target, deadlock, missing):
-    monkeypatch.setattr(f"spectrace.{target}", crash)
+    monkeypatch.setattr(f"spectrace.core.{target}", crash)
     result = spectrace.check(write("tally", COUNTER), deadlock=deadlock)
     data = json.loads(json.dumps(result.data()))
     assert (data["verdict"], data["distinct_states"]) == ("deadlock" if deadlock else "holds", 4)

@@ -37,8 +37,8 @@ INSTANCES = [
 ]
 BASES = {s.Node, s.Decl, s.Item, s.TypeExpr, s.Stmt, s.Expr}
 NOT_PARSED = {s.Argument, s.ArgumentDecl}  # `import` makes them
-# Scenarios have no counterpart in TLA+.
-NOT_EXPORTED = {s.ScenarioDecl, s.Event, s.Who, s.Listing}
+# Scenarios, and declarations of what is not checked, have no counterpart in TLA+.
+NOT_EXPORTED = {s.ScenarioDecl, s.Event, s.Who, s.Listing, s.NotCheckedItem}
 # operators that only the lowering generates
 GENERATED = {"endless", "in_set", "fits", "inject", "is", "project"}
 

@@ -184,23 +184,6 @@ after = { n = "new_total" }
 ONE, OTHER = "1.000000000000000001", "1.000000000000000002"
 
 
-@pytest.mark.parametrize(
-    "text",
-    [
-        '{"op": "put", "value": A, "start": 1, "end": 2}\n'
-        '{"op": "get", "result": B, "start": 3, "end": 4}',
-        "0 :invoke :put A\n0 :ok :put A\n0 :invoke :get nil\n0 :ok :get B",
-        "op,value,start,end\nput,[A],1,2\nget,[B],3,4",
-        "op,value,start,end\nput,{'x': -A},1,2\nget,{'x': -B},3,4",
-    ],
-)
-def test_a_history_keeps_all_digits(text: str) -> None:
-    for read, verdict in [(ONE, "accept"), (OTHER, "reject"), ("1", "reject")]:
-        Path("history").write_text(text.replace("A", ONE).replace("B", read))
-        result = spectrace.linearizable("history")
-        assert json.loads(json.dumps(result.data()))["verdict"] == verdict
-
-
 def test_a_log_keeps_all_digits() -> None:
     Path("log").write_text(f'{{"ev": "up", "ts": 1, "new_total": {ONE}}}\n')
     with pytest.raises(UsageError, match=f"{ONE} is not of type"):

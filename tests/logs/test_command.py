@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from called import command, environment
+from called import REPO, command, environment
 
 from spectrace.cli import run
 
-from .test_traces import TRACES
+TRACES = REPO / "traces"
 
 BINDING = str(TRACES / "two_phase_commit/binding.toml")
 GOOD = TRACES / "two_phase_commit/accepted/commit.ndjson"

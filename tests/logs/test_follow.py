@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from called import REPO
 
 import spectrace
 from spectrace.cli import run
@@ -19,7 +20,7 @@ from spectrace.logs.api.validate import validate
 from spectrace.logs.events.binding import load_binding
 from spectrace.logs.files.following import FollowedLog
 
-from .test_traces import TRACES
+TRACES = REPO / "traces"
 
 BINDING = TRACES / "two_phase_commit/binding.toml"
 GOOD = TRACES / "two_phase_commit/accepted/commit.ndjson"

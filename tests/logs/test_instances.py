@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-import spectrace
 from spectrace.core.base.source import Source
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
@@ -23,15 +22,6 @@ action Send
     send Big(1, 2)
     send Small
     done := true
-"""
-GUARDED = """protocol guarded
-sort Client
-param owner: Client
-var writes: 0..9 = 0
-action write(process: Client, result: bool)
-    require result == (process == owner)
-    if result
-        writes += 1
 """
 
 
@@ -50,25 +40,3 @@ def test_a_trace_has_the_network_variables_of_check(
     validation = ItfValidation(model, Log(str(trace)), None)
     assert validation.instance.vars.keys() == variables.keys()
     assert validation.run().verdict == "accept"
-
-
-@pytest.mark.parametrize(
-    ("results", "verdict"),
-    [
-        ([True, False], "accept"),
-        ([False, True], "accept"),
-        ([False, False], "accept"),
-        ([True, True], "reject"),
-    ],
-)
-def test_an_identity_parameter_of_an_object_is_any_identity(
-    tmp_path: Path, results: list[bool], verdict: str
-) -> None:
-    history = tmp_path / "history.ndjson"
-    lines = [
-        {"client": f"c{n}", "op": "write", "result": result, "start": 2 * n, "end": 2 * n + 1}
-        for n, result in enumerate(results)
-    ]
-    history.write_text("".join(json.dumps(line) + "\n" for line in lines))
-    model = load_model(Source("guarded.spec", GUARDED))
-    assert spectrace.linearizable(history, model).verdict == verdict

@@ -5,14 +5,12 @@ files and time formats.
 from __future__ import annotations
 
 import gzip
-import json
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from spectrace.core.base.errors import UsageError
-from spectrace.histories.api import linearizable
 from spectrace.logs.events.extract import extract_events
 from spectrace.logs.events.extract_rules import read_rules
 
@@ -82,38 +80,6 @@ def test_parts_of_fields(events: Any) -> None:
     """
     (event,) = events(rules, line)
     assert (event["ts"], event["term"], event["state"], event["whole"]) == (AT, 7, "x", "ELECTION")
-
-
-def test_spans_as_a_history(events: Any, tmp_path: Path) -> None:
-    """The OpenTelemetry collector writes many spans in one line."""
-
-    def span(name: str, value: Any, start: int) -> dict[str, Any]:
-        attributes = [{"key": "value", "value": {"intValue": str(value)}}]
-        times = {"startTimeUnixNano": str(start * 10**9), "endTimeUnixNano": str(start * 10**9 + 5)}
-        return {"spanId": f"{start}", "name": name, "attributes": attributes, **times}
-
-    rules = """
-    each = "[s for r in resourceSpans for x in r.scopeSpans for s in x.spans]"
-    time = "startTimeUnixNano"
-    [fields]
-    told = "{a.key: a.value.intValue for a in attributes}"
-    [[event]]
-    match = { name = '^(?P<op>read|write)$' }
-    give = { op = "op", value = "told.value", start = "startTimeUnixNano", end = "endTimeUnixNano" }
-    """
-    for seen, verdict in [(1, "reject"), (2, "accept")]:
-        spans = [
-            span("write", 1, 1),
-            span("write", 2, 2),
-            span("ping", 0, 3),
-            span("read", seen, 4),
-        ]
-        extracted = events(
-            rules, json.dumps({"resourceSpans": [{"scopeSpans": [{"spans": spans}]}]})
-        )
-        assert [e["op"] for e in extracted] == ["write", "write", "read"]
-        (tmp_path / "h").write_text("".join(json.dumps(e) + "\n" for e in extracted))
-        assert linearizable(tmp_path / "h").verdict == verdict
 
 
 def test_rotated_files_are_one_log(tmp_path: Path) -> None:

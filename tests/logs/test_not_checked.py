@@ -9,7 +9,6 @@ import spectrace
 from spectrace.core.base.errors import UsageError
 from spectrace.core.interface.loading import LoadOptions
 from spectrace.logs.api.new_binding import draft_binding
-from spectrace.testing import Driver
 
 MODULE = r"""---- MODULE Lamp ----
 EXTENDS Naturals
@@ -244,26 +243,6 @@ def test_only_fields_are_declared_by_the_name_of_their_object():
 def test_a_line_break_in_a_name_adds_nothing_to_a_draft(spec):
     log = write([{**ON, 'w\n[[silent]]\ndo = "On"\n#': 1}])
     assert "\n[[silent]]" not in draft_binding(log, spec, LoadOptions(), "b.toml").text
-
-
-def test_every_command_on_real_runs_lists_idle_entries_of_a_configuration():
-    Path("Lamp.cfg").write_text(CONFIG + "CONSTANT Rooms = 3 POSTCONDITION Done")
-    Path("Lamp.tla").write_text(MODULE.replace("====", "Done == FALSE\n===="))
-
-    class Lamp(Driver, spec=Path("Lamp.tla").resolve()):
-        checks_itself = True
-
-        def perform(self, step):
-            pass
-
-    history = write([{"process": 1, "f": "on", "value": "den", "start": 0, "end": 1}])
-    results = [
-        spectrace.watch("Lamp.tla"),
-        spectrace.linearizable(history, "Lamp.tla"),
-        spectrace.drive(Lamp, steps=5, max_transitions=5, saved=False),
-    ]
-    for result in results:
-        assert {"configuration:Rooms", "property:Done"} <= set(listed(result))
 
 
 def test_translations_do_not_apply_to_each_other():

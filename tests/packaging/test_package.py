@@ -74,11 +74,11 @@ def test_the_contents_of_the_wheel(python: Path) -> None:
     assert not [name for name in names if name.endswith(".pyc")]
     for name in (
         "py.typed",
-        "spec/semantics/interpreter.py",
+        "core/spec/semantics/interpreter.py",
         "specs/raft/raft.spec",
         "traces/etcd_raft/binding.toml",
-        "spec/language/parsing/grammar/expressions.lark",
-        "spec/language/parsing/grammar/tables.json",
+        "core/spec/language/parsing/grammar/expressions.lark",
+        "core/spec/language/parsing/grammar/tables.json",
         "docs/how-to/prove.md",
     ):
         assert f"spectrace/{name}" in names
