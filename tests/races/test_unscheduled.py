@@ -422,3 +422,27 @@ def test_a_run_leaves_no_hook_behind(tmp_path):
     (tmp_path / "tally.spec").write_text(SPEC)
     (tmp_path / "program.py").write_text(AFTERWARDS)
     subprocess.run([sys.executable, "program.py"], cwd=tmp_path, check=True, timeout=300)
+
+
+# CPUs
+
+
+@pytest.mark.skipif(not hasattr(os, "sched_getaffinity"), reason="threads are pinned on Linux")
+def test_the_code_keeps_all_its_cpus(drive):
+    cpus = os.sched_getaffinity(0)
+    seen = []
+
+    def look():
+        seen.append(os.sched_getaffinity(0))
+
+    def work(self):
+        look()
+        helper = threading.Thread(target=look)
+        helper.start()
+        helper.join()
+        look()
+
+    assert drive(work=work, teardown=lambda self: look()).verdict == "accept"
+    look()
+    assert len(seen) > 100
+    assert all(each == cpus for each in seen)

@@ -38,8 +38,12 @@ class CallContext:
     """Is such work expected now, and not yet held back?"""
     attributes: dict[tuple[object, str], object] = field(default_factory=dict)
     """Its own values for the attributes of test clients."""
-    opened: ExitStack = field(default_factory=ExitStack)
-    """What is closed when it ends."""
+    opened: ExitStack | None = None
+    """What is closed when it ends. Most calls have nothing, and a stack is slow to make."""
+
+    def open_stack(self) -> ExitStack:
+        self.opened = self.opened or ExitStack()
+        return self.opened
 
 
 CALL: ContextVar[CallContext] = ContextVar("call")

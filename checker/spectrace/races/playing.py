@@ -165,7 +165,8 @@ class Run(ABC):
     def _end(self, position: int, result: Any = None, error: BaseException | None = None) -> bool:
         """False if the error is a failure."""
         context = CALL.get()
-        context.opened.close()
+        if context.opened:
+            context.opened.close()
         call = self.calls[position]
         self._ended += 1
         call.end = len(self.schedule.events)

@@ -34,6 +34,7 @@ from spectrace.core.interface.runtime import perf_counter
 from spectrace.drivers.aio.background import Scope
 from spectrace.drivers.aio.watchdog import POLL_SECONDS, Interrupted, Watchdog
 from spectrace.races.adoption import list_other_threads
+from spectrace.races.affinity import pin_thread, unpin_thread
 from spectrace.races.children import Children
 from spectrace.races.clocks import SKIPPED
 from spectrace.races.findings import Findings, Limit
@@ -218,11 +219,12 @@ class Scheduler:
         if not (task.is_stopped or task.is_released):
             self._resume(self._pick_or_fail(task))
 
-    def _resume(self, task: Task) -> None:
+    def _resume(self, task: Task, cpus: set[int] | None = None) -> None:
+        """cpus: what this thread could use before it was pinned, which a new one inherits."""
         self.running = task
         release(task.gate)
         if not task.is_started:  # a caller that is never chosen needs no thread
-            task.is_started = True
+            task.is_started, task.cpus = True, cpus
             try:
                 _start(task.thread)
             except RuntimeError as error:  # no further thread can be started
@@ -274,10 +276,14 @@ class Scheduler:
             raise Stuck
 
     def _await_turn(self, task: Task, chosen: Task) -> None:
-        self._resume(chosen)
-        # With a timeout, the watchdog can interrupt any thread that calls `drive`.
-        while not acquire(task.gate, True, POLL_SECONDS if task is self.main else -1):
-            pass
+        cpus = pin_thread()
+        try:
+            self._resume(chosen, cpus)
+            # With a timeout, the watchdog can interrupt any thread that calls `drive`.
+            while not acquire(task.gate, True, POLL_SECONDS if task is self.main else -1):
+                pass
+        finally:
+            unpin_thread(cpus)
 
     def _pick_or_fail(self, last: Task) -> Task:
         try:
@@ -462,8 +468,12 @@ class Scheduler:
         for task in fresh:
             task.is_stopped = True
         with uncontrolled():
-            for task in sorted(fresh, key=lambda task: task is not self.running):
-                self._unwind(task)
+            cpus = pin_thread() if fresh else None
+            try:
+                for task in sorted(fresh, key=lambda task: task is not self.running):
+                    self._unwind(task)
+            finally:
+                unpin_thread(cpus)
             self.running = self.main
             acquire(self.main.gate, False)
 
@@ -493,6 +503,7 @@ class Scheduler:
 
 def _run(task: Task, body: Callable[[], object]) -> None:
     acquire(task.gate)
+    unpin_thread(task.cpus)
     is_relaying, task.is_relaying = task.is_relaying, False
     try:
         try:

@@ -18,6 +18,7 @@ from spectrace.drivers.methods import list_members
 from spectrace.drivers.player import Player
 from spectrace.drivers.runner import SHRINK_SECONDS
 from spectrace.races.adoption import ADOPTION, list_other_threads, release_threads
+from spectrace.races.affinity import restoring_cpus
 from spectrace.races.aliases import ALIASES
 from spectrace.races.async_calls import AsyncRun
 from spectrace.races.children import CHILDREN
@@ -113,7 +114,7 @@ class Searcher:
         runtime = self.player.runtime
         runtime.background.follows_threads = False
         # The aliases come first, since the runtime hides all objects from the garbage collector.
-        with ALIASES, runtime, ExitStack() as stack:
+        with ALIASES, runtime, restoring_cpus(), ExitStack() as stack:
             for context in PATCHES:
                 stack.enter_context(context)
             if self.tracer:

@@ -91,6 +91,8 @@ class Task:
     """Does it outlive the schedule?"""
     errand: Callable[[], object] | None = None
     """What a lasting thread has to do in the middle of its wait."""
+    cpus: set[int] | None = None
+    """Those that it may use, if the thread that has started it was pinned."""
     is_started: bool = True
     is_stopped: bool = False
     is_released: bool = False
@@ -306,7 +308,10 @@ class uncontrolled:
     def __call__(self, function: Callable[P, T]) -> Callable[P, T]:
         @wraps(function)
         def call(*args: P.args, **kwargs: P.kwargs) -> T:
-            with uncontrolled():
+            task, local.task = local.task, None
+            try:
                 return function(*args, **kwargs)
+            finally:
+                local.task = task
 
         return call

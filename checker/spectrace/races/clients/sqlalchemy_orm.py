@@ -50,7 +50,7 @@ def _use_session(original: Any, session: Any, bind: Any, *args: Any, **kwargs: A
                 text = f"overlapping requests share one `{name}` of SQLAlchemy"
                 note_sharing(text, "open one for each request, also in `dependency_overrides`")
             transactions.users[used] = call
-            call.opened.callback(transactions.users.pop, used, None)
+            call.open_stack().callback(transactions.users.pop, used, None)
     return original(session, bind, *args, **kwargs)
 
 

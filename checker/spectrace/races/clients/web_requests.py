@@ -13,7 +13,7 @@ from functools import partial
 from typing import Any
 
 from spectrace.drivers.aio.patches import wrapping
-from spectrace.races.events import AWAITED_AT, CALL, find_origin
+from spectrace.races.events import AWAITED_AT, CALL, CallContext, find_origin
 from spectrace.races.patching import require_members
 from spectrace.races.responses import note_response, note_served
 from spectrace.races.round_trips import find_round_trips
@@ -43,7 +43,7 @@ def _list_patches(module: Any) -> Iterator[AbstractContextManager[None]]:
         yield wrapping(module.Client, "run_wsgi_app", _send_wsgi)
         yield _keeping_per_call(module.FlaskClient, "preserve_context")
         yield _keeping_per_call(module.FlaskClient, "_new_contexts", lambda call: [])
-        yield _keeping_per_call(module.FlaskClient, "_context_stack", lambda call: call.opened)
+        yield _keeping_per_call(module.FlaskClient, "_context_stack", CallContext.open_stack)
     elif module.__name__ == "django.test.client":
         require_members(module.Client(), "exc_info", "extra")
         yield wrapping(sys.modules["django.http"].HttpResponseBase, "close", _close_response)
