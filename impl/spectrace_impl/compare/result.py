@@ -184,11 +184,12 @@ class Comparison(Sweep):
 def _format_table(cells: list[list[str]]) -> list[str]:
     """The lines of a table. If it is too wide, the differences go below it."""
     lines = fit_table(cells, keys=1)
-    if cells[0][-1] != DIFFERENCES or len(lines) == len(cells):
+    if cells[0][-1] != DIFFERENCES:
         return lines
-    values = fit_table([row[:-1] for row in cells], keys=1)
     claims = [f"    {row[0]}: {row[-1]}" for row in cells[1:] if row[-1]]
-    return [*values, *claims]
+    if claims and len(lines) == len(cells):
+        return lines
+    return [*fit_table([row[:-1] for row in cells], keys=1), *claims]
 
 
 def _format_names(properties: list[str]) -> str:
