@@ -13,6 +13,7 @@ from code_blocks import read_blocks, read_prose
 
 from spectrace.cli import COMMANDS, app
 from spectrace.core.base.exits import Exit
+from spectrace.core.base.not_checked import Unchecked
 from spectrace.core.base.source import Source
 from spectrace.core.manual.pages import read
 from spectrace.core.spec.instantiate.bind import bind
@@ -49,6 +50,13 @@ def test_every_exit_code_is_explained() -> None:
     assert [int(n) for n in re.findall(r"^\| (\d+) \|", text, flags=re.M)] == [
         int(code) for code in Exit
     ]
+
+
+def test_every_kind_of_omission_is_explained() -> None:
+    text = (DOCS / "reference" / "commands.md").read_text(encoding="utf-8")
+    table = text.partition("| kind | what is left out |")[2].partition("\n\n")[0]
+    cells = "".join(row.split("|")[1] for row in table.splitlines()[1:])
+    assert sorted(re.findall(r"`(\w+)`", cells)) == sorted(Unchecked)
 
 
 def test_flags_in_examples_exist() -> None:
