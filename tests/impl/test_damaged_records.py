@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import gzip
 import json
 from pathlib import Path
 from typing import Any
 
 import pytest
+from called import REPO
 from shipped import load
 
-from spectrace import Error
+from spectrace import Error, cli
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import RecordResult, validate_record
 
@@ -90,3 +92,18 @@ def test_another_damaged_event_is_rejected(
         tmp_path / "record", [lines[0] | {"part": True}, {"n": 2, "at": 0, **event}]
     )
     assert result.verdict == "reject" and result.place.endswith("record:2")
+
+
+def test_a_node_of_a_simulation_restarts_only_after_a_crash(capsys: Any, tmp_path: Path) -> None:
+    lines = (
+        gzip.decompress((REPO / "traces/multi_paxos/accepted/run.ndjson.gz").read_bytes())
+        .decode()
+        .splitlines()
+    )
+    node = next(x["node"] for x in map(json.loads, lines) if x.get("event") == "restart")
+    at = next(i for i, x in enumerate(lines) if '"event":"crash"' in x and node in x)
+    lines[at] = lines[at].replace(node, "Acceptor2")
+    file = tmp_path / "run.ndjson"
+    file.write_text("\n".join(lines) + "\n")
+    assert cli.run(["validate", "multi_paxos", str(file)]) == 14
+    assert f"{node} restarts without having crashed" in capsys.readouterr().out

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import gzip
 import io
 import json
 import subprocess
@@ -199,18 +198,3 @@ def test_itf_of_other_tools(capsys: Any, tmp_path: Path) -> None:
     capsys.readouterr()
     assert run_validate() == 1
     assert "RM is RM1, RM2, RM3; RMState is working, " in capsys.readouterr().err
-
-
-def test_a_node_of_a_simulation_restarts_only_after_a_crash(capsys: Any, tmp_path: Path) -> None:
-    lines = (
-        gzip.decompress((TRACES / "multi_paxos/accepted/run.ndjson.gz").read_bytes())
-        .decode()
-        .splitlines()
-    )
-    node = next(x["node"] for x in map(json.loads, lines) if x.get("event") == "restart")
-    at = next(i for i, x in enumerate(lines) if '"event":"crash"' in x and node in x)
-    lines[at] = lines[at].replace(node, "Acceptor2")
-    file = tmp_path / "run.ndjson"
-    file.write_text("\n".join(lines) + "\n")
-    assert run(["validate", "multi_paxos", str(file)]) == 14
-    assert f"{node} restarts without having crashed" in capsys.readouterr().out
