@@ -26,10 +26,12 @@ var edges: set[Edge] in subsets(Edge) where forall a, b: Node. (a, b) in edges i
 
 
 @pytest.mark.slow(drafts=True)
-def test_graphs() -> None:
+def test_graphs(monkeypatch: pytest.MonkeyPatch) -> None:
     """Of the 2^25 sets of pairs of five nodes, 1,024 are undirected graphs; 34 up to
     isomorphism.
     """
+    # The interpreter lists all sets, so only the clock ends its audit.
+    monkeypatch.setattr("spectrace.core.checking.auditing.budget.OVERRUN_SECONDS", 1.0)
     graphs = instance(GRAPHS, Node=5)
     assert spectrace.explore(graphs, symmetry=False).distinct_states == 1024
     assert spectrace.explore(graphs).distinct_states == 34
