@@ -13,6 +13,7 @@ from typing import Any
 import pytest
 from shipped import load
 
+import spectrace
 from spectrace.core.base.spec_files import shipped_specs
 from spectrace.core.spec.typed.values import Rec, Sparse
 from spectrace_impl.local_instance import find_obstacles
@@ -161,3 +162,11 @@ def test_a_lost_decision_is_repeated() -> None:
     run.send = sending  # type: ignore[method-assign]
     assert run.run(10).counts["return"] > 20
     assert lost[3] == 3
+
+
+def test_faults_may_be_written_as_on_the_command_line() -> None:
+    def count_steps(faults: object) -> int:
+        return spectrace.run("paxos", faults=faults, duration=2).data()["steps"]
+
+    assert count_steps("crash=0.5, loss") == count_steps({"crash": 0.5, "loss": None})
+    assert count_steps("crash=0.5, loss") != count_steps(())

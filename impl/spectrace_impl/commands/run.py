@@ -77,7 +77,7 @@ def command(
     """Run a spec as a cluster, over TCP or simulated.
 
     Exit codes: 0 no violation was found (which is not a proof), 12 violated, 14 the run diverged
-    from the spec, 75 spec fault.
+    from the spec, 75 spec fault. A real cluster does not look for violations: validate its record.
     """
     from spectrace_impl.runtime.simulation.faults import parse_rates
     from spectrace_impl.runtime.timers import parse_timers

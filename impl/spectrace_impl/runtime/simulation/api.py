@@ -60,7 +60,7 @@ def run(
     *,
     nodes: int | None = None,
     seed: int | None = 0,
-    faults: Mapping[str, float | None] | Iterable[str] = (),
+    faults: str | Mapping[str, float | None] | Iterable[str] = (),
     timers: Mapping[str, float | tuple[float, float]] | None = None,
     duration: float = 60.0,
     record: str | Path | None = None,

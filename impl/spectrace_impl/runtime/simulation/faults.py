@@ -73,7 +73,7 @@ def make_fault_rates(given: Mapping[str, float | None] | Iterable[str]) -> Fault
     """The named faults, with the given numbers or the default ones. Raises UsageError."""
     fault_rates = FaultRates()
     if isinstance(given, str):
-        given = [given]
+        given = parse_rates(given)
     rates = given if isinstance(given, Mapping) else dict.fromkeys(given)
     for name, number in rates.items():
         item = name if number is None else f"{name}={number}"
