@@ -8,6 +8,7 @@ import pytest
 
 import spectrace
 from spectrace.core import interface
+from spectrace.core.base.hooks import HOOKS, load_hook
 from spectrace.core.interface.lazy import _read_imports
 
 MAX_NAMES = 451  # lower it when the interface shrinks
@@ -55,3 +56,10 @@ def test_every_name_is_used():
 
 def test_the_interface_does_not_grow():
     assert len(DECLARED) <= MAX_NAMES
+
+
+def test_every_hook_exists_and_is_called():
+    """The type checker cannot follow these names."""
+    source = "".join(file.read_text("utf-8") for file in PACKAGE.rglob("*.py"))
+    assert set(re.findall(r'load_hook\(\s*"(\w+)"', source)) == set(HOOKS)
+    assert all(callable(load_hook(name)) for name in HOOKS)
