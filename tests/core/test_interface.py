@@ -9,7 +9,7 @@ import pytest
 import spectrace
 from spectrace.core import interface
 from spectrace.core.base.hooks import HOOKS, load_hook
-from spectrace.core.interface.lazy import _read_imports
+from spectrace.core.base.lazy import _read_imports
 
 MAX_NAMES = 480  # lower it when the interface shrinks
 PACKAGE = Path(spectrace.__file__).parent

@@ -12,7 +12,7 @@ import pytest
 from called import REPO
 
 import spectrace
-from spectrace.cli import COMMANDS, _command
+from spectrace.cli import COMMANDS, load_parser
 from spectrace.core.checking.test_results import Tests
 from spectrace.core.explorer.session import Explorer
 from spectrace.experiments.sweeps.result import Sweep
@@ -67,7 +67,7 @@ ONLY_IN_A_TERMINAL = {
 
 def flags_of(command: str) -> list[str]:
     """The long name of each flag, and the name of each argument."""
-    return [max(p.opts, key=len) for p in _command(command).params]
+    return [max(p.opts, key=len) for p in load_parser().load_command(command).params]
 
 
 @pytest.mark.parametrize("command", sorted(COMMANDS.keys() - NO_FUNCTION))

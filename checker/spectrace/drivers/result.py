@@ -10,14 +10,13 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from rich.text import Text
-
 from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
 from spectrace.core.interface.machine import Coverage, ShownTrace
 from spectrace.core.interface.reports import (
     STOPS,
     CommandResult,
     NotChecked,
+    Text,
     format_count,
     format_seconds,
     mark_intended,
@@ -327,7 +326,7 @@ class DriveResult(CommandResult):
         heading += [Text(f"  {line}") for line in self.format_not_checked()]
         lines = to_lines(heading)
         for warning in text.format_warnings(self.list_other_warnings()):
-            lines += to_lines(list(warning.split("\n")))  # one may end with the stacks of threads
+            lines += to_lines(warning.splitlines())  # one may end with the stacks of threads
         if self.report:
             lines += ["", *to_lines(self.report.lines())]
         if self.failure:

@@ -6,10 +6,15 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from rich.text import Text
-
 from spectrace.core.interface.diagrams import JsonEncoder
-from spectrace.core.interface.reports import STOPS, format_count, paragraph, text, with_verdict
+from spectrace.core.interface.reports import (
+    STOPS,
+    Text,
+    format_count,
+    paragraph,
+    text,
+    with_verdict,
+)
 from spectrace.core.interface.search import Result, Verdict
 from spectrace.core.interface.spec import Instance, SpecReport
 

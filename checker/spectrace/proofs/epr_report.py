@@ -6,9 +6,7 @@ from dataclasses import asdict, dataclass
 from itertools import pairwise
 from typing import Any
 
-from rich.text import Text
-
-from spectrace.core.interface.reports import CommandResult, text, to_lines
+from spectrace.core.interface.reports import CommandResult, Text, text, to_lines
 from spectrace.core.interface.spec import Instance
 from spectrace.proofs.smt.unbounded.encoding import Encoding
 from spectrace.proofs.smt.unbounded.epr import CHANGES, Edge, find_cycles, find_edges

@@ -9,11 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from rich.text import Text
-
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.reports import (
     NotChecked,
+    Text,
     format_count,
     format_not_checked,
     format_seconds,

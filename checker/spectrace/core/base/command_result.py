@@ -12,7 +12,7 @@ from spectrace.core.base.not_checked import NotChecked, format_not_checked
 from spectrace.core.base.thread_stack import deepen_methods
 
 if TYPE_CHECKING:
-    from rich.text import Text
+    from spectrace.core.base.styled_text import Text
 
 BRIEF_LINES = 40  # the most lines that `--brief` prints
 BRIEF_WIDTH = 240  # the most characters in each of them

@@ -7,13 +7,12 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Unpack
 
-from rich.text import Text
-
 from spectrace.core.base import arguments
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import NotChecked, Unchecked
+from spectrace.core.base.styled_text import Text
 from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.checking.options import find_end, loading_within, shorten_limits
 from spectrace.core.engines.results import Limits, Trace

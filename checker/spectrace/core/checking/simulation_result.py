@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import Any, overload
 
 import msgspec
-from rich.text import Text
 
 from spectrace.core.base import arguments
 from spectrace.core.base.command_result import CommandResult, to_lines
@@ -16,6 +15,7 @@ from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.spec_files import write
 from spectrace.core.base.stops import format_bugs
+from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.report import text as report
 from spectrace.core.report.search import SearchReport

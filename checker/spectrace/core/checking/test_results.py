@@ -6,13 +6,12 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
-from rich.text import Text
-
 from spectrace.core.base import arguments, spec_files
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.escaping import one_line
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import NotChecked, Unchecked, format_not_checked
+from spectrace.core.base.styled_text import Text
 from spectrace.core.checking import ci_reports
 from spectrace.core.checking.loading import LoadOptions, PlusCalChoice
 from spectrace.core.checking.testing import Case, run_cases
@@ -203,7 +202,7 @@ def format_case(case: Case, verbose: bool = False) -> list[Text]:
         f"  {case.expected if is_skipped else case.found}",
         (f"  {'slow' if is_skipped else _format_counts(case)}", DIM),
     )
-    row.rstrip()
+    row = row.rstrip()
     details = [one_line(problem) for problem in case.problems]
     if case.found == "holds" and (scope := _format_scope(case)):
         details.insert(0, scope)

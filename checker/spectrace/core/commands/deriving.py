@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from inspect import Parameter, Signature, signature
-from typing import Annotated, Any
-
-from typer import Argument, Option
+from inspect import Parameter, signature
+from typing import Any
 
 from spectrace.core.commands.flags import INHERITED, SHARED, Flag
 from spectrace.core.commands.printing import Printer
@@ -48,10 +46,8 @@ def derive_flags(
                 values["printer"].check_streams()
             return command(**{k: x for k, x in values.items() if x is not None or k in named})
 
-        parameters = [_to_typer(flag) for flag in declared.values()]
         run.__doc__ = command.__doc__
-        run.__annotations__ = {parameter.name: parameter.annotation for parameter in parameters}
-        vars(run).update(__signature__=Signature(parameters), flags=declared, function=function)
+        vars(run).update(flags=declared, function=function)
         return run
 
     return decorate
@@ -70,18 +66,6 @@ def _resolve_default(flag: Flag, default: Any) -> Flag:
         return flag._replace(default=False)
     can_be_typed = type(default) in (int, str) and default != "" and not flag.parse
     return flag._replace(default=default if can_be_typed or default is Parameter.empty else None)
-
-
-def _to_typer(flag: Flag) -> Parameter:
-    kind = flag.kind or (bool if not flag.metavar else str if flag.least is None else int)
-    make = Option if flag.spellings else Argument
-    declaration = make(
-        *flag.spellings, metavar=flag.metavar or None, help=flag.help, min=flag.least, max=flag.most
-    )
-    annotation = Annotated[kind | None if flag.default is None else kind, declaration]  # type: ignore[valid-type]
-    return Parameter(
-        flag.parameter, Parameter.KEYWORD_ONLY, default=flag.default, annotation=annotation
-    )
 
 
 def _convert(flag: Flag, given: Any) -> Any:

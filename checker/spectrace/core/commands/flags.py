@@ -43,6 +43,11 @@ class Flag(NamedTuple):
         return " ".join(word for word in self.usage.split() if not word.startswith("-"))
 
     @property
+    def given_type(self) -> Any:
+        """The type of its value on the command line."""
+        return self.kind or (bool if not self.metavar else str if self.least is None else int)
+
+    @property
     def is_negated(self) -> bool:
         return self.usage.startswith("--no-")
 

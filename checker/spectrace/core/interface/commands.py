@@ -6,7 +6,7 @@ A command declares its `Flag`s, gets them from `derive_flags`, and prints throug
 
 from typing import TYPE_CHECKING
 
-from spectrace.core.interface.lazy import import_on_use
+from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     from spectrace.core.base.hooks import load_hook

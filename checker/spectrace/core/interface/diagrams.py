@@ -5,7 +5,7 @@ Build a `Diagram`, and `render_diagram` writes it as HTML, SVG, Mermaid or Plant
 
 from typing import TYPE_CHECKING
 
-from spectrace.core.interface.lazy import import_on_use
+from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     from spectrace.core.report.diagrams.diagram import (

@@ -6,7 +6,7 @@ Raise `UsageError(text, hint)` for what the user can correct. Decorate a public 
 
 from typing import TYPE_CHECKING
 
-from spectrace.core.interface.lazy import import_on_use
+from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     from spectrace.core.base import arguments

@@ -5,7 +5,7 @@
 
 from typing import TYPE_CHECKING
 
-from spectrace.core.interface.lazy import import_on_use
+from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     from spectrace.core.base import spec_files

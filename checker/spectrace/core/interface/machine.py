@@ -6,7 +6,7 @@ observed code may be. A `PlainReader` converts the values of logs and of code.
 
 from typing import TYPE_CHECKING
 
-from spectrace.core.interface.lazy import import_on_use
+from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     # Steps

@@ -6,7 +6,7 @@ whose remainder is the result's `not_checked`.
 
 from typing import TYPE_CHECKING
 
-from spectrace.core.interface.lazy import import_on_use
+from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     from spectrace.core.base.command_result import CommandResult, to_lines
@@ -18,6 +18,7 @@ if TYPE_CHECKING:
         format_not_checked,
         mark_intended,
     )
+    from spectrace.core.base.styled_text import Text
     from spectrace.core.report import text
     from spectrace.core.report.account import (
         NO_DEADLOCK,

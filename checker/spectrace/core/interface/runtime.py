@@ -6,7 +6,7 @@ does not depend on the speed of the machine.
 
 from typing import TYPE_CHECKING
 
-from spectrace.core.interface.lazy import import_on_use
+from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     from spectrace.core.base import RESULT_OBSERVERS

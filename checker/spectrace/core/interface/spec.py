@@ -6,7 +6,7 @@ of expressions and statements, and `types` their types.
 
 from typing import TYPE_CHECKING
 
-from spectrace.core.interface.lazy import import_on_use
+from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     # An instance compiled to Python

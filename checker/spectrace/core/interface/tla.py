@@ -5,7 +5,7 @@ A loaded module is a `Model` whose formulas are `Term`s. `NamedTlaMachine` takes
 
 from typing import TYPE_CHECKING
 
-from spectrace.core.interface.lazy import import_on_use
+from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     # A module as a `StateMachine`, and its plain values

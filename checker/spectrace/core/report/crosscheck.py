@@ -5,9 +5,8 @@ from __future__ import annotations
 from dataclasses import field
 from typing import TYPE_CHECKING, Any
 
-from rich.text import Text
-
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import State
 from spectrace.core.report.display import Display
 from spectrace.core.report.text import BAD, DOUBT, Lines, format_state

@@ -91,8 +91,7 @@ class CommandFailure(CommandResult):
 
 def wrap_for_terminal(text: str, columns: int) -> str:
     """Wraps a text to the width of a terminal, except for quoted source lines."""
-    from rich.text import Text
-
+    from spectrace.core.base.styled_text import Text
     from spectrace.core.report.text.terminal import wrap_lines
 
     return "\n".join(map(str, wrap_lines(map(Text, text.split("\n")), columns - 1)))

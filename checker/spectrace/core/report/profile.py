@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from rich.text import Text
-
+from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.profiles import Profile
 from spectrace.core.report import text
 

@@ -13,12 +13,11 @@ from dataclasses import asdict
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from rich.text import Text
-
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
 from spectrace.core.base.source import LINES_PER_MODULE
 from spectrace.core.base.stops import format_bugs, recording_bugs
+from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.report import text
 from spectrace.core.report.account import NO_DEADLOCK

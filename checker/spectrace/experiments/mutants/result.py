@@ -6,11 +6,10 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any
 
-from rich.text import Text
-
 from spectrace.core.base.command_result import CommandResult, to_lines
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.not_checked import NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.reports import Text
 from spectrace.core.report import text as report
 from spectrace.core.report.account import NO_DEADLOCK, list_omitted_properties
 from spectrace.core.spec.typed.instance import Instance

@@ -6,9 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from textwrap import wrap
 
-from rich.text import Text
-
-from spectrace.core.interface.reports import CommandResult, text, to_lines, truncate
+from spectrace.core.interface.reports import CommandResult, Text, text, to_lines, truncate
 
 MAX_WIDTH = 200  # characters of a line
 COLUMNS = 80  # of the terminal on which a shortened report fits

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from rich.text import Text
-
-from spectrace.core.interface.reports import format_count, format_seconds, text
+from spectrace.core.interface.reports import Text, format_count, format_seconds, text
 from spectrace.proofs.lemmas.saving import format_lemmas
 
 if TYPE_CHECKING:  # importing it creates Z3 terms, and a report is written without the lock on Z3

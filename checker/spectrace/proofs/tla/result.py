@@ -8,12 +8,11 @@ from dataclasses import asdict, dataclass, field
 from functools import cached_property
 from typing import Any
 
-from rich.text import Text
-
 from spectrace.core.interface.errors import VERDICTS, Exit, format_bugs
 from spectrace.core.interface.reports import (
     CommandResult,
     NotChecked,
+    Text,
     format_count,
     format_not_checked,
     format_seconds,

@@ -7,26 +7,11 @@ from typing import Any
 from spectrace.core.base.errors import UsageError
 from spectrace.core.commands.deriving import derive_flags
 from spectrace.core.commands.flags import Flag
-from spectrace.core.commands.help import GroupedCommand
 from spectrace.core.report.output import print_json, write_stdout
 from spectrace.tlc_cli.api import tlc
 
 AS_JAVA = "--as-java"  # from the `bin/java` of --java-home, before a command line of Java
 OTHER_CLASSES = ("pcal.trans", "tla2sany.SANY")
-
-
-class Command(GroupedCommand):
-    """Leaves all words but its own flags as they are: `-config` is no group of short flags."""
-
-    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
-        if args[:1] == [AS_JAVA]:
-            return super().parse_args(ctx, ["--", *args])
-        args = ["--help" if word == "-help" else word for word in args]
-        own = {flag for param in self.get_params(ctx) for flag in param.opts if flag[0] == "-"}
-        flags = [word for word in args if word in own]
-        others = [word for word in args if word not in own]
-        return super().parse_args(ctx, [*flags, "--", *others])
-
 
 FLAGS = [
     Flag(
@@ -40,6 +25,15 @@ FLAGS = [
     Flag("--parse", "Only parse modules, with the flags and output of SANY."),
     Flag("--java-home", "Make a folder whose bin/java runs this, for the editor."),
 ]
+
+
+def arrange_words(words: list[str]) -> list[str]:
+    """Puts all words but the own flags after `--`: `-config` is no group of short flags."""
+    if words[:1] == [AS_JAVA]:
+        return ["--", *words]
+    words = ["--help" if word == "-help" else word for word in words]
+    own = {"-h", "--help", *(x for flag in vars(command)["flags"].values() for x in flag.spellings)}
+    return [*(x for x in words if x in own), "--", *(x for x in words if x not in own)]
 
 
 @derive_flags(tlc, FLAGS)

@@ -7,12 +7,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from rich.text import Text
-
 from spectrace.core.interface.diagrams import JsonEncoder
 from spectrace.core.interface.reports import (
     CommandResult,
     NotChecked,
+    Text,
     TraceNamer,
     format_count,
     mark_intended,

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from rich.text import Text
-
 from spectrace.core.base.escaping import quote_line
 from spectrace.core.base.source import Source, Span, line_name
+from spectrace.core.base.styled_text import Text
 from spectrace.core.report.display import Display
 from spectrace.core.report.explanations.explain import Reason, format_pairs
 from spectrace.core.report.explanations.refinement import RefinementMismatch

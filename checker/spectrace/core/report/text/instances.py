@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from rich.text import Text
-
+from spectrace.core.base.styled_text import Text
 from spectrace.core.report.display import Display
 from spectrace.core.report.explanations.explain import snippet
 from spectrace.core.report.text.styles import BOLD

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from rich.text import Text
-
+from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Verdict
 
 Lines = list[Text]

@@ -7,12 +7,12 @@ import re
 import sys
 from collections.abc import Iterable, Iterator
 from functools import cached_property
+from itertools import pairwise
 from typing import TYPE_CHECKING, TextIO
-
-from rich.text import Text
 
 from spectrace.core.base import cache
 from spectrace.core.base.escaping import one_line, write_stderr
+from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Progress
 from spectrace.core.report.forecast import forecast
 from spectrace.core.report.text.styles import COLUMNS
@@ -89,9 +89,9 @@ def wrap_lines(lines: Iterable[Text], width: int) -> Iterator[Text]:
             if word.end() > end and word.start() > indent:
                 breaks.append(word.start())
                 end = word.start() + width - len(margin)
-        for number, part in enumerate(line.divide(breaks)):
-            part.rstrip()
-            yield Text(margin) + part if number else part
+        for start, end in pairwise([0, *breaks, len(plain)]):
+            part = line[start:end].rstrip()
+            yield Text(margin) + part if start else part
 
 
 class ProgressLine:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
-from rich.text import Text
-
+from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import State, Step, Trace
 from spectrace.core.report.display import LOOP_HEADING, REMOVED, STUTTERING, Display, StateChange
 from spectrace.core.report.named_values import strip_names
@@ -66,7 +65,7 @@ def lay_out_trace(
     """
 
     def as_details(lines: Lines) -> Lines:
-        return [DetailText().append_text(line) for line in lines] if has_details else lines
+        return [DetailText.assemble(line) for line in lines] if has_details else lines
 
     lines = as_details(first)
     digits = len(str(len(steps)))

@@ -8,8 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from rich.text import Text
-
+from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Result, Verdict
 from spectrace.core.report.explanations.liveness import (
     describe_lasso,

@@ -8,14 +8,13 @@ from dataclasses import field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from rich.text import Text
-
 from spectrace.core.base.deadline import TimeLimitExceeded, enforce_deadline
 from spectrace.core.base.exits import VERDICTS, Exit
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.not_checked import NotChecked
 from spectrace.core.base.stops import recording_bugs
+from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.report import text
 from spectrace.core.report.explanations.explain import Reason

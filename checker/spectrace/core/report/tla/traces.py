@@ -8,10 +8,9 @@ from functools import cached_property
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
-from rich.text import Text
-
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import line_name
+from spectrace.core.base.styled_text import Text
 from spectrace.core.engines import results
 from spectrace.core.report.display import compare_texts
 from spectrace.core.report.text import traces as text
