@@ -64,6 +64,7 @@ nav:
           - how-to/real-systems.md
       - Run and measure:
           - how-to/run.md
+          - how-to/deploy.md
           - how-to/compare.md
           - how-to/choosing.md
           - how-to/sweep.md

@@ -19,6 +19,8 @@ from spectrace.core.base.errors import NoReplyError, UsageError
 from spectrace.core.models.loading.api import load
 from spectrace_impl.records.clients import began
 from spectrace_impl.runtime.folder import ClusterConfig
+from spectrace_impl.runtime.handshake import _prove
+from spectrace_impl.runtime.membership import read_credentials, write_secret
 from spectrace_impl.runtime.node.clients import ClientHandler
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.store.client import Session
@@ -42,6 +44,8 @@ class Nodes:
         self.replies = replies
         self.asked = list[str]()
         self.executed = 0
+        write_secret(folder)
+        self.credentials = read_credentials(folder, [], listens=True)
         self.servers = [
             socketserver.ThreadingTCPServer(("127.0.0.1", 0), self._handler(name))
             for name in replies
@@ -72,7 +76,11 @@ class Nodes:
     def _handler(nodes, name: str) -> type[socketserver.StreamRequestHandler]:
         class Handler(socketserver.StreamRequestHandler):
             def handle(self) -> None:
-                assert self.read() == CLIENT
+                hello = self.read()
+                assert hello[0] == CLIENT
+                proof = _prove(nodes.credentials, "node", *hello, name, b"nonce", b"")
+                self.wfile.write(encode_frame([b"nonce", b"", proof]))
+                self.read()
                 while (request := self.read()) and (reply := nodes.answer(name, *request[:2])):
                     self.wfile.write(encode_frame([request[1], *reply]))
 
@@ -190,6 +198,7 @@ def test_replies_of_other_programs_are_ignored(reply: bytes, tmp_path: Path) -> 
         Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         cluster = ClusterConfig("s", None, [], None, {"a": server.server_address})
         (tmp_path / "cluster.json").write_bytes(msgspec.json.encode(cluster))
-        with pytest.raises(UsageError, match="no node takes the request"):
+        write_secret(tmp_path)
+        with pytest.raises(UsageError, match=r"no node takes the request|does not belong"):
             Session(tmp_path, 0.2).ask("get", "k")
         server.shutdown()

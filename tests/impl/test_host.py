@@ -47,6 +47,7 @@ from spectrace_impl.records.clients import began
 from spectrace_impl.records.record import validate_record
 from spectrace_impl.runtime.cluster import spawn_node
 from spectrace_impl.runtime.folder import ClusterConfig, find_free_ports, prepare_folder
+from spectrace_impl.runtime.membership import read_credentials, write_secret
 from spectrace_impl.runtime.node.disk import Disk, DiskError, WriteBatch
 from spectrace_impl.runtime.node.host import Host
 from spectrace_impl.runtime.plan import ClusterPlan, make_plan
@@ -62,9 +63,16 @@ def hosts(plan: ClusterPlan, folder: Path, lines: list[bytes]) -> dict[str, Host
     ports = find_free_ports(len(plan.addresses))
     endpoints = {a: ("127.0.0.1", p) for a, p in zip(plan.addresses, ports, strict=True)}
     recorder = Recorder(plan, lines.append)
+    write_secret(folder)
+    credentials = read_credentials(folder, endpoints.values(), listens=True)
     return {
         a.name: Host(
-            plan, a, endpoints, Disk(folder / f"{a.name}.db", plan.process(a).vars), recorder
+            plan,
+            a,
+            endpoints,
+            Disk(folder / f"{a.name}.db", plan.process(a).vars),
+            recorder,
+            credentials=credentials,
         )
         for a in plan.addresses.values()
     }

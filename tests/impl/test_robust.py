@@ -27,10 +27,11 @@ from test_host import hosts, run_until
 from spectrace.cli import run
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import validate_record
+from spectrace_impl.runtime import handshake
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
 from spectrace_impl.runtime.plan import make_plan
 from spectrace_impl.runtime.store.client import Session
-from spectrace_impl.runtime.wire import encode_frame
+from spectrace_impl.runtime.wire import CLIENT, encode_frame
 
 ROOT = Path(__file__).parents[2]
 
@@ -41,28 +42,30 @@ def spectrace(capsys: Any, *argv: str) -> tuple[int, str]:
     return code, out + err
 
 
-def invalid_connections() -> list[bytes]:
-    """What other programs or broken nodes may send to a port."""
-    hello = encode_frame("Acceptor2")
-    me = encode_frame("a client")
+def invalid_connections() -> list[tuple[str | None, bytes]]:
+    """What other programs or broken nodes may send to a port, and as whom."""
     # takes eight times its size in memory
     huge_array = b"\xdd" + (1 << 24).to_bytes(4, "big") + b"\xc0" * (1 << 24)
     return [
-        b"GET / HTTP/1.1\r\nHost: here\r\n\r\n",
-        b"\xff" * 8,
-        (1 << 25).to_bytes(4, "big") + b"\x00" * 100,
-        b"\x00\x00\x01\x00half",
-        encode_frame([1, 2]),
-        encode_frame("nobody"),
-        len(huge_array).to_bytes(4, "big") + huge_array,
-        hello + len(huge_array).to_bytes(4, "big") + huge_array,
-        hello + encode_frame([1, b"no message"]),
-        hello + encode_frame([1, msgspec.msgpack.encode(["x.1.1", "Nothing", [], {}])]),
-        hello + encode_frame([1, msgspec.msgpack.encode(["x.1.1", "Prepare", ["text", None], {}])]),
-        hello + encode_frame([-1, b"\xc1"]),
-        me + encode_frame([1, 2, 3]),
-        me + encode_frame(["s@0", True, "get", "k"]),  # it would void its whole batch
-        me + b"\x00\x00\x10\x00" + b"\x91" * 4096,
+        (None, b"GET / HTTP/1.1\r\nHost: here\r\n\r\n"),
+        (None, b"\xff" * 8),
+        (None, (1 << 25).to_bytes(4, "big") + b"\x00" * 100),
+        (None, b"\x00\x00\x01\x00half"),
+        (None, encode_frame([1, 2])),
+        (None, encode_frame("nobody")),
+        (None, len(huge_array).to_bytes(4, "big") + huge_array),
+        ("Acceptor2", len(huge_array).to_bytes(4, "big") + huge_array),
+        ("Acceptor2", encode_frame([1, b"no message"])),
+        ("Acceptor2", encode_frame([1, msgspec.msgpack.encode(["x.1.1", "Nothing", [], {}])])),
+        (
+            "Acceptor2",
+            encode_frame([1, msgspec.msgpack.encode(["x.1.1", "Prepare", ["text", None], {}])]),
+        ),
+        ("Acceptor2", encode_frame([-1, b"\xc1"])),
+        (CLIENT, encode_frame([1, 2, 3])),
+        (CLIENT, encode_frame(["s@0", True, "get", "k"])),  # it would void its whole batch
+        (CLIENT, b"\x00\x00\x10\x00" + b"\x91" * 4096),
+        ("nobody", b""),
     ]
 
 
@@ -73,13 +76,18 @@ def test_invalid_frames_are_reported_and_harmless(tmp_path: Path) -> None:
     reports = list[str]()
     one.server.tell = lambda news: reports.append(news["odd"]) if "odd" in news else None
     done = threading.Event()
+    endpoint = one.server.endpoint
 
     def connect() -> None:
         while not one.listening.is_set():
             time.sleep(0.01)
-        for data in invalid_connections():
+        for caller, data in invalid_connections():
             one.server.next_report = 0.0
-            with socket.create_connection(one.server.endpoint) as s:
+            with (
+                handshake.connect(one.server.credentials, "Acceptor1", endpoint, 20, caller)
+                if caller
+                else socket.create_connection(endpoint)
+            ) as s:
                 s.settimeout(20)
                 try:
                     s.sendall(data)

@@ -58,6 +58,8 @@ ONLY_IN_A_TERMINAL = {
     "explore --port",
     "explore --terminal",
     "run --data",  # a real cluster is a server
+    "run --addresses",
+    "run --node",
     "run --no-record",
     "run --record-size",
     "run --simulate",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import asdict
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.commands import (
     SHARED,
@@ -23,6 +23,10 @@ from spectrace.core.interface.loading import model_of
 from spectrace.core.interface.reports import format_not_checked, mark_intended
 from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
+
+if TYPE_CHECKING:
+    from spectrace_impl.runtime.cluster import ClusterOptions
+    from spectrace_impl.runtime.plan import ClusterPlan
 
 ONLY_SIMULATED = ("clients", "bug", "faults", "timers")
 FLAGS = [
@@ -58,6 +62,11 @@ FLAGS = [
     Flag("--whole-state", "Record every variable of a node after each step."),
     Flag("--no-check", "Do not check the spec's properties along the run."),
     Flag("--data DIR", "Where real nodes keep their variables.", kind=Path),
+    Flag(
+        "--addresses LIST",
+        "Write the folder for several machines, and start nothing: NAME=HOST:PORT,…",
+    ),
+    Flag("--node NAMES", "Start only these nodes of the cluster in --data."),
     Flag("--clients N", "N clients use the key-value store (simulated).", least=0),
     Flag("--workload NAME", "Client workload: store or lock."),
     Flag("--bug NAME", "Inject a known bug into the runtime, to test its detection (simulated)."),
@@ -72,6 +81,8 @@ def command(
     keeps_records: bool,
     record_size: str = "100M",
     data: Path | None = None,
+    addresses: str | None = None,
+    node: str | None = None,
     **keywords: Any,
 ) -> int:
     """Run a spec as a cluster, over TCP or simulated.
@@ -92,8 +103,9 @@ def command(
             "--json and --record - both write to standard output", "give a file with --record"
         )
     if simulate:
-        if data:
-            raise UsageError("--data is for real nodes", "leave out --simulate, or --data")
+        for flag, given in {"--data": data, "--addresses": addresses, "--node": node}.items():
+            if given is not None:
+                raise UsageError(f"{flag} is for real nodes", f"leave out --simulate, or {flag}")
         keywords["faults"] = parse_rates(keywords["faults"])
         keywords["timers"] = parse_timers(keywords["timers"])
         return printer.print(run(**keywords, sizes=definitions), aside)
@@ -112,8 +124,15 @@ def command(
         record=record,
         whole_state=keywords["whole_state"],
         max_record_bytes=parse_memory(record_size) if keeps_records else None,
+        only=() if node is None else tuple(name.strip() for name in node.split(",")),
+        addresses={} if addresses is None else _parse_addresses(addresses),
     )
+    if options.only or options.addresses:
+        options = options.inherit_sizes()
+        definitions = parse_definitions(options.define)
     plan = plan_cluster(model_of(options.spec), options.instance, options.nodes, definitions)
+    if options.addresses:
+        return _write_addresses(printer, plan, options)
     if printer.json:
         summary = run_cluster(plan, options)
     else:
@@ -130,3 +149,30 @@ def command(
     else:
         print_lines([*summary.lines(), *format_not_checked(entries, fails_strictly)], aside)
     return code
+
+
+def _parse_addresses(text: str) -> dict[str, str]:
+    addresses = {}
+    for item in text.split(","):
+        name, equals, address = (part.strip() for part in item.partition("="))
+        if not equals or name in addresses:
+            raise UsageError(f"--addresses {item}: it takes NAME=HOST:PORT, once for each node")
+        addresses[name] = address
+    return addresses
+
+
+def _write_addresses(printer: Printer, plan: ClusterPlan, options: ClusterOptions) -> int:
+    from spectrace_impl.runtime.cluster import write_folder
+
+    if options.seconds is not None or options.record:
+        raise UsageError("--addresses starts nothing, so it takes neither --duration nor --record")
+    assert options.data
+    lines: list[str] = []
+    config = write_folder(plan, options.data, options, lines.append)
+    addresses = {name: f"{host}:{port}" for name, (host, port) in config.endpoints.items()}
+    if printer.json:
+        print_json({"data": str(options.data), "addresses": addresses, "exit": 0})
+    else:
+        lines += [f"{name} will listen at {address}" for name, address in addresses.items()]
+        print_lines([*lines, f"copy {options.data} to each machine, and run it with --node NAME"])
+    return Exit.OK

@@ -17,16 +17,17 @@ from spectrace.core.interface.files import Source, spec_files
 from spectrace.core.interface.spec import Instance, Model, Value, types
 
 FORMAT = 2  # the latest version, in which an entry of a log may have several commands
+FOLDER_FORMAT = 3  # that of cluster folders, whose nodes prove that they belong to the cluster
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
 
 
-def check_format(data: Any, what: str) -> int:
+def check_format(data: Any, what: str, latest: int = FORMAT) -> int:
     """The format of stored data. Raises UsageError if it is newer than this version."""
     version = data.get("format", 0) if isinstance(data, dict) else 0
     if type(version) is not int or version < 0:
         raise UsageError(f"{what} has an unknown format: {version}")
-    if version > FORMAT:
-        text = f"a later version of spectrace (format {version}; this one knows {FORMAT})"
+    if version > latest:
+        text = f"a later version of spectrace (format {version}; this one knows {latest})"
         raise UsageError(f"{what} was written by {text}", "use that version, or a later one")
     return version
 

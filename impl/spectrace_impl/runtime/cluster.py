@@ -1,4 +1,4 @@
-"""A real cluster on this machine: starts a process for each node, watches them, and stops them.
+"""The nodes of a real cluster on this machine: starts their processes, watches and stops them.
 
 A node that was killed is started again. A node with a disk error stays down; the others continue.
 """
@@ -11,8 +11,8 @@ import subprocess
 import tempfile
 import threading
 import time
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -26,12 +26,16 @@ from spectrace.core.interface.runtime import (
 )
 from spectrace_impl.runtime.folder import (
     ClusterConfig,
+    check_names,
     load_cluster_model,
     load_cluster_plan,
     lock_folder,
+    parse_endpoint,
     prepare_folder,
     read_config,
+    require_config,
 )
+from spectrace_impl.runtime.membership import is_copy, is_local, list_homes, write_secret
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.records.merge import merge_records
@@ -75,9 +79,17 @@ class Supervisor:
     """Starts the nodes of a cluster, restarts those that are killed, and stops them.
 
     tell: called with lines for the user.
+    names: the nodes that run here; by default, all.
     """
 
-    def __init__(self, folder: Path, plan: ClusterPlan, tell: Callable[[str], None]) -> None:
+    def __init__(
+        self,
+        folder: Path,
+        plan: ClusterPlan,
+        tell: Callable[[str], None],
+        names: Sequence[str] = (),
+    ) -> None:
+        self.names = list(dict.fromkeys(names or plan.addresses))
         self.folder = folder
         self.plan = plan
         self.tell = tell
@@ -93,9 +105,9 @@ class Supervisor:
 
     def start(self) -> None:
         """Starts every node and waits until each listens or has ended."""
-        for name in self.plan.addresses:
+        for name in self.names:
             self._start(name)
-        waiting = set(self.plan.addresses)
+        waiting = set(self.names)
         while waiting and not self.failure:
             waiting.discard(self._handle_next_report(None))
         self.started = not waiting
@@ -152,7 +164,7 @@ class Supervisor:
     def _on_failure(self, name: str, why: str, alone: bool) -> None:
         """Handles a node that cannot continue. `alone`: the other nodes can."""
         self.down[name] = why
-        if alone and len(self.down) < len(self.plan.addresses):
+        if alone and len(self.down) < len(self.names):
             self.tell(f"{why}; {name} stays down, and the others continue")
         else:
             self.failure = why
@@ -216,6 +228,29 @@ class ClusterOptions:
     whole_state: bool = False
     # The size limit of each node's record. None: the nodes keep no records.
     max_record_bytes: int | None = RECORD_BYTES
+    # The nodes to run here. Empty: all.
+    only: tuple[str, ...] = ()
+    # New addresses of nodes, each HOST:PORT.
+    addresses: Mapping[str, str] = field(default_factory=dict)
+
+    def inherit_sizes(self) -> ClusterOptions:
+        """Takes the instance, sizes and number of nodes from the folder, unless they are given."""
+        if self.data is None:
+            raise UsageError("--node and --addresses need the folder of the cluster", "give --data")
+        if self.only and self.addresses:
+            raise UsageError(
+                "--node and --addresses cannot both be given",
+                "write the folder once with --addresses, and copy it to each machine",
+            )
+        old = require_config(self.data) if self.only else read_config(self.data)
+        if old is None:
+            return self
+        return replace(
+            self,
+            instance=self.instance or old.instance,
+            define=self.define or tuple(old.define),
+            nodes=self.nodes or old.nodes,
+        )
 
     def to_config(self) -> ClusterConfig:
         """The part of `cluster.json` that the options determine."""
@@ -225,7 +260,7 @@ class ClusterOptions:
             instance=self.instance,
             define=list(self.define),
             nodes=self.nodes,
-            endpoints={},
+            endpoints={name: parse_endpoint(text) for name, text in self.addresses.items()},
             record=bool(self.max_record_bytes and (self.record or self.data)),
             whole=self.whole_state,
             most=self.max_record_bytes or RECORD_BYTES,
@@ -272,7 +307,8 @@ def run_cluster(
     plan: made from the spec, instance, sizes and number of nodes in `options`.
     report: called with lines for the user.
     """
-    count = len(plan.addresses)
+    check_names(options.only, plan.addresses)
+    count = len(options.only or plan.addresses)
     if count > MAX_PROCESSES:
         text = f"{count:,} nodes, and a real cluster has at most {MAX_PROCESSES} processes"
         raise UsageError(text, "--simulate runs more")
@@ -283,14 +319,17 @@ def run_cluster(
         if folder is None:
             folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="spectrace-")))
         read_config(folder)  # refuses a folder of a later version before anything is written
-        stack.enter_context(lock_folder(folder))
-        config = prepare_folder(plan, folder, options.to_config())
+        if not options.only:
+            stack.enter_context(lock_folder(folder))
+        config = write_folder(plan, folder, options, report)
+        if not options.only and is_local(config.endpoints.values()) and not list_homes(folder):
+            write_secret(folder)  # no other machine needs it, and copies made so far are left out
         if config.text != plan.nodes.instance.model.source.packed:
             plan = load_cluster_plan(config)
             protocol = plan.nodes.instance.model.name
             report(f"{folder} continues with {protocol} as it was when the folder was made")
         load_cluster_model(config)  # warms the cache, so that no node has to parse the spec
-        cluster = Supervisor(folder, plan, report)
+        cluster = Supervisor(folder, plan, report, options.only)
         with end_on_signal():
             cluster.start()
             cluster.watch(options.seconds)
@@ -298,10 +337,21 @@ def run_cluster(
         if cluster.failure:
             raise UsageError(cluster.failure)
         if options.record:
-            records = [folder / f"{name}.ndjson" for name in plan.addresses]
+            records = [folder / f"{name}.ndjson" for name in cluster.names]
             with open_replacement(options.record) as file:
                 file.writelines(merge_records(records))
     return _summarize(cluster, reports, options)
+
+
+def write_folder(
+    plan: ClusterPlan, folder: Path, options: ClusterOptions, report: Callable[[str], None]
+) -> ClusterConfig:
+    """Prepares the folder of a cluster, and starts nothing. Raises UsageError."""
+    was_copy = is_copy(folder)
+    config = prepare_folder(plan, folder, options.to_config(), alone=bool(options.only))
+    if was_copy and not options.only:
+        report(f"{folder} is a copy, and becomes a cluster of its own, with a new secret")
+    return config
 
 
 def _summarize(

@@ -2,7 +2,7 @@
 
 `cluster.json` holds the spec, its text and sizes, and the endpoint of each node. A folder keeps the
 text of a shipped spec, even if a later version of spectrace ships another one. A user's own spec
-file is read again at each start.
+file is read again at each start. membership.py describes the files that admit nodes and clients.
 
 Invariant: a start that fails leaves the folder as it was.
 """
@@ -10,8 +10,10 @@ Invariant: a start that fails leaves the folder as it was.
 from __future__ import annotations
 
 import contextlib
+import hashlib
+import re
 import socket
-from collections.abc import Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
@@ -22,10 +24,10 @@ from spectrace.core.interface.commands import parse_definitions, validate_sizes
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import NestingError, limit_json, replace_file
 from spectrace.core.interface.loading import load
-from spectrace.core.interface.runtime import lock_file
+from spectrace.core.interface.runtime import lock_file, locking_folder
 from spectrace.core.interface.spec import Model
 from spectrace_impl.records.versions import (
-    FORMAT,
+    FOLDER_FORMAT,
     check_format,
     is_shipped,
     load_stored_model,
@@ -33,12 +35,20 @@ from spectrace_impl.records.versions import (
     sizes_to_json,
     text_of,
 )
+from spectrace_impl.runtime.membership import (
+    Endpoint,
+    is_copy,
+    is_local,
+    write_certificate,
+    write_secret,
+)
 from spectrace_impl.runtime.plan import ClusterPlan, make_plan, plan_for
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.run_file import protocol_for, read_run_file
 
-Endpoint = tuple[str, int]
 HINT = "give an empty folder with --data"
+HOST_LABEL = re.compile(r"[\w:%-]{1,63}", re.ASCII)
+WITH_SECRET = 3  # the first format in which a folder has one
 
 
 @dataclass
@@ -64,6 +74,10 @@ class ClusterConfig:
     # The nodes that accept commands and those that execute them, if they differ.
     roles: tuple[list[str], list[str]] | None = None
 
+    def hash_spec(self) -> bytes:
+        """What all nodes of a cluster must agree on."""
+        return hashlib.sha256(msgspec.json.encode([self.text, self.sizes], order="sorted")).digest()
+
 
 def read_config(folder: Path) -> ClusterConfig | None:
     """The cluster of a folder; None if it has none. Raises UsageError."""
@@ -78,10 +92,48 @@ def read_config(folder: Path) -> ClusterConfig | None:
     if not data:
         return None
     try:
-        check_format(msgspec.json.decode(limit_json(data)), str(folder))
-        return msgspec.json.decode(data, type=ClusterConfig)
+        check_format(msgspec.json.decode(limit_json(data)), str(folder), FOLDER_FORMAT)
+        cluster = msgspec.json.decode(data, type=ClusterConfig)
     except (msgspec.DecodeError, UnicodeDecodeError, NestingError) as why:
         raise UsageError(f"{file} cannot be read: {why}", HINT) from None
+    check_endpoints(cluster.endpoints, str(file))
+    return cluster
+
+
+def require_config(folder: Path) -> ClusterConfig:
+    """Like `read_config`, for a folder that must have a cluster."""
+    if cluster := read_config(folder):
+        return cluster
+    raise UsageError(
+        f"{folder} has no cluster",
+        "write it once with `spectrace run SPEC --data DIR --addresses LIST`, and copy it",
+    )
+
+
+def parse_endpoint(text: str) -> Endpoint:
+    """HOST:PORT, with an IPv6 address in brackets. Raises UsageError."""
+    host, _, port = text.strip().rpartition(":")
+    if not (host and port.isdecimal() and len(port) < 6):
+        raise UsageError(f"`{text}` is not an address", "write HOST:PORT, as in 10.0.0.1:7000")
+    return host.strip("[]"), int(port)
+
+
+def check_endpoints(endpoints: Mapping[str, Endpoint], where: str) -> None:
+    """Raises UsageError unless each node has an address of its own, which others can call."""
+    owners: dict[Endpoint, str] = {}
+    for name, (host, port) in endpoints.items():
+        is_host = all(HOST_LABEL.fullmatch(x) for x in host.removesuffix(".").split("."))
+        if not is_host or not host.strip("0.:") or not 0 < port < 1 << 16:
+            raise UsageError(f"{where}: nobody can reach {name} at {host}:{port}")
+        if (other := owners.setdefault((host, port), name)) != name:
+            raise UsageError(f"{where}: {other} and {name} have the same address")
+
+
+def check_names(names: Iterable[str], known: Collection[str]) -> None:
+    """Raises UsageError if one is not the name of a node."""
+    for name in names:
+        if name not in known:
+            raise UsageError(f"the cluster has no node `{name}`", f"it has {', '.join(known)}")
 
 
 def load_cluster_model(cluster: ClusterConfig) -> Model:
@@ -105,17 +157,50 @@ def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
     )
 
 
-def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> ClusterConfig:
-    """Writes `cluster.json`. Raises UsageError.
+def prepare_folder(
+    plan: ClusterPlan, folder: Path, cluster: ClusterConfig, alone: bool = False
+) -> ClusterConfig:
+    """Writes `cluster.json`, the secret, and a certificate if one is needed. Raises UsageError.
 
-    If the folder already has this cluster, its endpoints and the text of a shipped spec are kept.
+    If the folder already has this cluster, the text of a shipped spec is kept, and the endpoints
+    that `cluster` does not give. A copy of a used folder becomes a new cluster, unless it is
+    prepared for some nodes `alone`.
     """
-    folder.mkdir(parents=True, exist_ok=True)
-    old = read_config(folder)
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        with locking_folder(folder):
+            old = read_config(folder)
+            if old and (alone or cluster.endpoints) and _is_same_name(old.spec, cluster.spec):
+                old.spec = cluster.spec  # on another machine, the spec is in another place
+            config = _complete_config(plan, folder, cluster, old)
+            if cluster.endpoints and not is_local(config.endpoints.values()):
+                write_certificate(folder)
+            lacks_secret = not (folder / "secret").exists()
+            if alone:
+                is_new = lacks_secret and old is not None and old.format < WITH_SECRET
+            else:
+                is_new = lacks_secret or is_copy(folder)
+            if is_new:
+                write_secret(folder)
+            replace_file(folder / "cluster.json", msgspec.json.encode(config))
+    except OSError as why:
+        raise UsageError(
+            f"cannot write into {folder}: {(why.strerror or str(why)).lower()}"
+        ) from None
+    return config
+
+
+def _is_same_name(one: str, other: str) -> bool:
+    return Path(one).name == Path(other).name
+
+
+def _complete_config(
+    plan: ClusterPlan, folder: Path, cluster: ClusterConfig, old: ClusterConfig | None
+) -> ClusterConfig:
     model = plan.nodes.instance.model
-    cluster = replace(
-        cluster, format=FORMAT, text=model.source.packed, sizes=sizes_to_json(plan.nodes.instance)
-    )
+    sizes = sizes_to_json(plan.nodes.instance)
+    cluster = replace(cluster, format=FOLDER_FORMAT, text=model.source.packed, sizes=sizes)
+    check_names(cluster.endpoints, plan.addresses)
     cluster.run_file = read_run_file(model)
     if (service := plan.protocol.service) and service.replica:
         processes = {name: plan.process(a) for name, a in plan.addresses.items()}
@@ -128,7 +213,7 @@ def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> C
             getattr(old, n) != getattr(cluster, n) for n in ("spec", "instance", "define", "nodes")
         ):
             raise UsageError(f"{folder} belongs to another cluster", HINT)
-        cluster.endpoints = old.endpoints
+        cluster.endpoints = old.endpoints | cluster.endpoints
         text = text_of(model.name, msgspec.to_builtins(old)) if is_shipped(model) else None
         if text is not None:
             cluster.text = text
@@ -138,17 +223,19 @@ def prepare_folder(plan: ClusterPlan, folder: Path, cluster: ClusterConfig) -> C
             # format 0: the sizes have to be computed from the old text
             cluster.sizes = None
             cluster.sizes = sizes_to_json(load_cluster_plan(cluster).nodes.instance)
-    else:
+    elif not cluster.endpoints:
         ports = find_free_ports(len(plan.addresses))
         cluster.endpoints = {
             a: ("127.0.0.1", p) for a, p in zip(plan.addresses, ports, strict=True)
         }
-    try:
-        replace_file(folder / "cluster.json", msgspec.json.encode(cluster))
-    except OSError as why:
+    if missing := [name for name in plan.addresses if name not in cluster.endpoints]:
+        raise UsageError(f"no address for {', '.join(missing)}", "give one with --addresses")
+    check_endpoints(cluster.endpoints, "the addresses")
+    if len({is_local([endpoint]) for endpoint in cluster.endpoints.values()}) > 1:
         raise UsageError(
-            f"cannot write into {folder}: {(why.strerror or str(why)).lower()}"
-        ) from None
+            "some nodes have loopback addresses, which other machines cannot reach",
+            "give the addresses of all nodes",
+        )
     return cluster
 
 

@@ -16,7 +16,7 @@ from functools import partial
 from typing import Any
 
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
-from spectrace_impl.runtime.folder import Endpoint
+from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.clients import ClientHandler
 from spectrace_impl.runtime.node.commits import GroupCommit
 from spectrace_impl.runtime.node.disk import Disk
@@ -49,12 +49,14 @@ class Host:
         recorder: Recorder | None = None,
         tell: Callable[[dict[str, Any]], None] = lambda report: None,
         journal: Journal | None = None,
+        credentials: Credentials = Credentials(),
+        finished: asyncio.Event | None = None,
     ) -> None:
         self.plan = plan
         self.address = address
         self.disk = disk
         self.listening = asyncio.Event()
-        self.finished = asyncio.Event()
+        self.finished = finished or asyncio.Event()
         self.fault: SpecFault | None = None
         self.counts: Counter[str] = Counter()  # steps by the names of their actions
         self.core = Core(plan, address, random.Random())
@@ -80,6 +82,7 @@ class Host:
             self._receive,
             partial(self._guard, self.clients.request),
             tell,
+            credentials,
         )
 
     @property
@@ -90,7 +93,10 @@ class Host:
         """Runs the node until `finished` is set. Raises NodeError."""
         await self.server.start()
         self.listening.set()
-        links = [asyncio.create_task(link.run()) for link in self.links.values()]
+        links = [
+            asyncio.create_task(link.run(self.server.credentials, self.server.tell))
+            for link in self.links.values()
+        ]
         self._guard(self._boot)
         if not self.finished.is_set():
             self.pulses.send()

@@ -12,10 +12,13 @@ import contextlib
 import random
 import sqlite3
 from collections import deque
+from collections.abc import Callable
+from typing import Any
 
 import msgspec
 
-from spectrace_impl.runtime.folder import Endpoint
+from spectrace_impl.runtime.handshake import StrangerError, open_connection
+from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.commits import GroupCommit
 from spectrace_impl.runtime.node.messages import Codec
 from spectrace_impl.runtime.plan import Envelope
@@ -26,6 +29,7 @@ MAX_UNSENT = 1 << 20  # messages kept while it is up: one step may send many
 # seconds between two attempts to connect; the pause doubles
 MIN_PAUSE = 0.05
 MAX_PAUSE = 1.0
+CONNECT_TIMEOUT = 5.0  # seconds, with the handshake
 NUMBER = msgspec.msgpack.Decoder(int)
 
 
@@ -40,18 +44,29 @@ class PeerLink:
         self.writer: asyncio.StreamWriter | None = None  # None while the link is down
         self.target_is_up = asyncio.Event()  # it has connected to this node, which ends a pause
 
-    async def run(self) -> None:
-        """Keeps the connection open. Ends when it is cancelled."""
+    async def run(self, credentials: Credentials, tell: Callable[[dict[str, Any]], None]) -> None:
+        """Keeps the connection open. Ends when it is cancelled.
+
+        `tell`: called with reports for the user.
+        """
         pause = MIN_PAUSE
+        refusal = None  # the last one that was reported
         while True:
             try:
-                reader, writer = await asyncio.open_connection(*self.endpoint)
+                async with asyncio.timeout(CONNECT_TIMEOUT):
+                    reader, writer = await open_connection(
+                        credentials, self.target, self.endpoint, self.me
+                    )
+                refusal = None
                 pause = MIN_PAUSE
                 self.on_open()
-                writer.write(encode_frame(self.me))
                 self.writer = writer
                 await self._send(reader, writer)
-            except (OSError, asyncio.IncompleteReadError, BadFrame):
+            except (OSError, asyncio.IncompleteReadError, BadFrame) as why:
+                if isinstance(why, StrangerError) and str(why) != refusal:
+                    refusal = str(why)
+                    host, port = self.endpoint
+                    tell({"odd": f"sends nothing to {self.target} at {host}:{port}: {why}"})
                 pause = min(2 * pause, MAX_PAUSE)
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(pause * random.uniform(0.5, 1.0)):

@@ -7,10 +7,12 @@ listening, reports for the user, and how it ended.
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import gc
 import os
 import stat
 import sys
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -19,54 +21,38 @@ import msgspec
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.reports import failure_from
 from spectrace.core.interface.runtime import SIGINT, SIGTERM, with_deep_stack
-from spectrace_impl.runtime.folder import ClusterConfig, load_cluster_plan, read_config
-from spectrace_impl.runtime.node.disk import Disk, DiskError
-from spectrace_impl.runtime.node.host import Host
-from spectrace_impl.runtime.node.server import NodeError
-from spectrace_impl.runtime.records.journal import Journal
-from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.node.disk import DiskError
+from spectrace_impl.runtime.node.embedded import Node, NodeStopped
 
 
-async def serve(cluster: ClusterConfig, folder: Path, name: str) -> Host:
+async def serve(folder: Path, name: str) -> Node:
     """Runs one node until a signal arrives or its parent process ends.
 
-    Raises NodeError, DiskError, OSError.
+    Raises UsageError, DiskError, OSError.
     """
-    plan = load_cluster_plan(cluster)
+    node = Node(folder, name, report=notify_supervisor)
     # modules and the plan stay: neither later collections nor the exit need to search them
     gc.freeze()
     gc.enable()
     # Once it has freed a large block, glibc no longer maps new pages for each read of a socket.
     bytes(1 << 23)
-    address = plan.addresses[name]
-    disk = Disk(folder / f"{name}.db", plan.process(address).vars)
-    journal = Journal(folder / f"{name}.ndjson", cluster.most) if cluster.record else None
-    recorder = Recorder(plan, journal.write, cluster.whole) if journal else None
-    host = Host(plan, address, cluster.endpoints, disk, recorder, notify_supervisor, journal)
     loop = asyncio.get_running_loop()
     for sign in (SIGTERM, SIGINT):
-        loop.add_signal_handler(sign, host.finished.set)
-    _end_with_parent(loop, host.finished)
-    running = asyncio.create_task(host.run())
-    listening = asyncio.create_task(host.listening.wait())
-    await asyncio.wait([running, listening], return_when=asyncio.FIRST_COMPLETED)
-    listening.cancel()
-    if host.listening.is_set():
-        notify_supervisor({"listening": True, "started": disk.counter("boots")})
-    await running
-    if journal:
-        journal.close()
-    disk.close()
-    return host
+        loop.add_signal_handler(sign, node.stop)
+    _end_with_parent(loop, node.stop)
+    with contextlib.suppress(NodeStopped):  # `main` reports the cause
+        async with node:
+            await node.wait()
+    return node
 
 
-def _end_with_parent(loop: asyncio.AbstractEventLoop, finished: asyncio.Event) -> None:
-    """Sets `finished` when the parent ends, which closes the pipe on standard input."""
+def _end_with_parent(loop: asyncio.AbstractEventLoop, stop: Callable[[], None]) -> None:
+    """Calls `stop` when the parent ends, which closes the pipe on standard input."""
 
     def read() -> None:
         if not os.read(0, 100):
             loop.remove_reader(0)
-            finished.set()
+            stop()
 
     if stat.S_ISFIFO(os.fstat(0).st_mode):
         loop.add_reader(0, read)
@@ -87,10 +73,7 @@ def main() -> int:
     folder = Path(sys.argv[1])
     name = sys.argv[2]
     try:
-        cluster = read_config(folder)
-        if cluster is None:
-            raise NodeError(f"{folder} has no cluster.json")
-        host = asyncio.run(serve(cluster, folder, name))
+        host = asyncio.run(serve(folder, name))._host
     except Exception as why:
         return _report_failure(name, why)
     if host.failure:
@@ -113,7 +96,7 @@ def _report_failure(name: str, why: Exception) -> int:
 
     In the report, `alone` means that the cause is the node's disk, so the others can continue.
     """
-    is_expected = isinstance(why, NodeError | DiskError | UsageError)
+    is_expected = isinstance(why, DiskError | UsageError)
     disk = isinstance(why, OSError) or (isinstance(why, DiskError) and why.disk)
     notify_supervisor(
         {

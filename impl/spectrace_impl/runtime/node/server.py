@@ -1,6 +1,6 @@
 """Accepts connections.
 
-A peer introduces itself, as another node or as a client, and then sends frames.
+A peer proves that it is another node or a client of this cluster, and then sends frames.
 """
 
 from __future__ import annotations
@@ -14,7 +14,9 @@ from typing import Any
 
 import msgspec
 
-from spectrace_impl.runtime.folder import Endpoint
+from spectrace.core.interface.errors import UsageError
+from spectrace_impl.runtime.handshake import admit
+from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.links import PeerLink
 from spectrace_impl.runtime.store.kv import Command
 from spectrace_impl.runtime.wire import CLIENT, MAX_SHORT_FRAME, BadFrame, read_frame
@@ -25,7 +27,7 @@ REPORT_INTERVAL = 10.0  # seconds between two reports of invalid connections
 MESSAGE = msgspec.msgpack.Decoder(tuple[int, bytes])  # of a node: number and body
 
 
-class NodeError(Exception):
+class NodeError(UsageError):
     """A node cannot run; the message is for the user."""
 
 
@@ -47,7 +49,9 @@ class NodeServer:
         receive: Callable[[str, asyncio.StreamWriter, int, bytes], None],
         request: Callable[[Command, asyncio.StreamWriter], None],
         tell: Callable[[dict[str, Any]], None],
+        credentials: Credentials,
     ) -> None:
+        self.credentials = credentials
         self.name = name
         self.endpoint = endpoint
         self.nodes = nodes
@@ -65,10 +69,12 @@ class NodeServer:
         end = time.monotonic() + LISTEN_TIMEOUT
         while self.listener is None:
             try:
-                self.listener = await asyncio.start_server(self._serve, host, port)
+                self.listener = await asyncio.start_server(
+                    self._serve, host, port, ssl=self.credentials.accepting
+                )
             except OSError as why:
                 if why.errno != errno.EADDRINUSE or time.monotonic() > end:
-                    text = os.strerror(why.errno) if why.errno else str(why)
+                    text = os.strerror(why.errno) if (why.errno or 0) > 0 else str(why)
                     raise NodeError(f"{self.name} cannot listen at {host}:{port}: {text}") from None
                 await asyncio.sleep(0.1)
 
@@ -86,10 +92,10 @@ class NodeServer:
         peer = None
         try:
             async with asyncio.timeout(INTRODUCTION_TIMEOUT):
-                peer = await read_frame(reader, MAX_SHORT_FRAME)
+                peer = await admit(self.credentials, self.name, reader, writer)
             if peer == CLIENT:
                 await self._serve_client(reader, writer)
-            if not isinstance(peer, str) or peer not in self.nodes:
+            if peer not in self.nodes:
                 raise BadFrame("it is neither a client nor another node")
             self.nodes[peer].target_is_up.set()
             while True:

@@ -18,10 +18,12 @@ import msgspec
 
 from spectrace.core.interface.errors import NoReplyError, UsageError
 from spectrace_impl.runtime.folder import read_config
+from spectrace_impl.runtime.handshake import StrangerError, connect, receive_exactly
+from spectrace_impl.runtime.membership import is_copy, read_credentials
 from spectrace_impl.runtime.protocol import COMMAND_BYTES
 from spectrace_impl.runtime.store.kv import session_name
 from spectrace_impl.runtime.store.locks import Script
-from spectrace_impl.runtime.wire import CLIENT, DECODER, encode_frame
+from spectrace_impl.runtime.wire import DECODER, encode_frame
 
 ANSWER_TIMEOUT = 1.0  # seconds for the answer of one node
 RETRY_INTERVAL = 0.05  # seconds between two nodes
@@ -51,13 +53,14 @@ class Session:
             )
         self.folder = folder
         self.limit = limit
-        self.endpoints = list(cluster.endpoints.values())
-        self.nodes: Iterator[tuple[str, int]] = cycle(self.endpoints)
-        self.roles = [cycle([cluster.endpoints[n] for n in names]) for names in cluster.roles or ()]
+        self.endpoints = cluster.endpoints
+        self.nodes: Iterator[str] = cycle(self.endpoints)
+        self.roles = [cycle(names) for names in cluster.roles or ()]
+        self.obstacle: UsageError | None = None  # why a connection failed, if more is known
         self.executor: socket.socket | None = None  # the node that answered last
         # the node that accepted the last command, if another one executes it
         self.leader: socket.socket | None = None
-        self.connected = False  # a connection has succeeded at least once
+        self.connected = False  # there was a sign that the cluster runs
         self.name = uuid.uuid4().hex[:12]
         self.number = 0
         self.session: str | None = None  # the name that the nodes know; set by the first command
@@ -126,7 +129,7 @@ class Session:
                     ) from None
             self._drop_executor()
             if not self.connected and time.monotonic() - begun > CONNECT_TIMEOUT:
-                raise UsageError(
+                raise self.obstacle or UsageError(
                     f"no node of {self.folder} can be reached",
                     "start the cluster: spectrace run SPEC --data DIR",
                 )
@@ -138,6 +141,8 @@ class Session:
                 "or still be",
                 hint,
             )
+        if self.obstacle and not self.connected:
+            raise self.obstacle
         raise UsageError(f"no node takes the request in {self.limit:g} seconds", hint)
 
     def close(self) -> None:
@@ -188,15 +193,38 @@ class Session:
                 nodes = accepting
                 self._drop_executor()
         if self.executor is None:
-            self.executor = socket.create_connection(next(nodes), ANSWER_TIMEOUT)
+            self.executor = self._connect(next(nodes))
             self.connected = True
-            self.executor.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            self.executor.sendall(encode_frame(CLIENT))
         done, result = self._exchange(self.executor, request)
         if result and not done and not self.leader:
             self.leader = self.executor
             self.executor = None
         return done, result
+
+    def _connect(self, name: str) -> socket.socket:
+        """Raises OSError, EOFError.
+
+        The credentials are read each time, as a cluster that is starting may still replace them.
+        """
+        host, port = endpoint = self.endpoints[name]
+        try:
+            if is_copy(self.folder):
+                raise UsageError(
+                    f"{self.folder} is a copy of the folder of a cluster, and does not run itself",
+                    "use the original, or start the copy as a cluster of its own",
+                )
+            credentials = read_credentials(self.folder, self.endpoints.values(), listens=False)
+            return connect(credentials, name, endpoint, ANSWER_TIMEOUT)
+        except TimeoutError:
+            self.connected = True  # a busy node, or a slow network: the cluster may well run
+        except UsageError as why:
+            self.obstacle = why
+        except StrangerError as why:
+            self.obstacle = UsageError(
+                f"the cluster of {self.folder} does not run: "
+                f"something listens at {host}:{port}, but {why}"
+            )
+        raise ConnectionRefusedError
 
     def _exchange(self, node: socket.socket, request: list[Any]) -> tuple[bool, Any]:
         """Sends a request and reads the reply, whose format is described in node/clients.py.
@@ -208,8 +236,8 @@ class Session:
         node.sendall(encode_frame(request))
         while True:
             try:
-                length = int.from_bytes(_receive_exactly(node, 4), "big")
-                number, done, result = DECODER.decode(_receive_exactly(node, length))
+                length = int.from_bytes(receive_exactly(node, 4), "big")
+                number, done, result = DECODER.decode(receive_exactly(node, length))
             except (msgspec.DecodeError, ValueError, TypeError):  # another program listens there
                 raise EOFError from None
             if number == request[1]:
@@ -221,13 +249,3 @@ class Session:
             self.accepted += 1
             self.leader_asked = time.monotonic()
         return done, result
-
-
-def _receive_exactly(node: socket.socket, n: int) -> bytes:
-    data = b""
-    while len(data) < n:
-        more = node.recv(n - len(data))
-        if not more:
-            raise EOFError
-        data += more
-    return data
