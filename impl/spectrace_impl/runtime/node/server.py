@@ -74,7 +74,7 @@ class NodeServer:
                 )
             except OSError as why:
                 if why.errno != errno.EADDRINUSE or time.monotonic() > end:
-                    text = os.strerror(why.errno) if (why.errno or 0) > 0 else str(why)
+                    text = os.strerror(why.errno) if why.errno and why.errno > 0 else str(why)
                     raise NodeError(f"{self.name} cannot listen at {host}:{port}: {text}") from None
                 await asyncio.sleep(0.1)
 
