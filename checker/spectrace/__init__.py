@@ -81,6 +81,7 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace.logs.watching.rejection import Rejection as Rejection
     from spectrace.logs.watching.watcher import Watcher as Watcher
     from spectrace.proofs.api import prove as prove
+    from spectrace.races.specless.api import race as race
     from spectrace.tlc_cli.api import tlc as tlc
     from spectrace_impl.compare.api import compare as compare
     from spectrace_impl.runtime.simulation.api import run as run
@@ -126,6 +127,7 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
     "spectrace.core.models.loading.api": ["bind", "load"],
     "spectrace.proofs.api": ["prove"],
     "spectrace.drivers.api": ["drive"],
+    "spectrace.races.specless.api": ["race"],
     "spectrace.core.manual.catalog": ["shipped"],
     "spectrace.core.explorer.api": ["explorer"],
     "spectrace.core.authoring.export": ["export"],

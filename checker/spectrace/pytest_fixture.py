@@ -110,15 +110,18 @@ class Checker:
 
         The parameters of the driver's `setup` get the fixtures of these names.
         """
-        from spectrace.testing import DriveWarning
+        __tracebackhide__ = True
+        return _require_pass(self._drive(driver, args, options))
+
+    def race(self, setup: Any, *calls: Any, **options: Any) -> DriveResult:
+        """`spectrace.race`. The test fails if a schedule shows a race."""
+        import spectrace
 
         __tracebackhide__ = True
-        result = self._drive(driver, args, options)
-        if result.exit:
-            pytest.fail(str(result), pytrace=False)
-        for text in result.warnings:  # nobody reads the report of a test that passes
-            warnings.warn(f"{result.driver}: {text}", DriveWarning, stacklevel=2)
-        return result
+        try:
+            return _require_pass(spectrace.race(setup, *calls, **self._add_folder(options)))
+        except spectrace.Error as error:
+            raise error.with_traceback(None) from None  # the frames of spectrace say nothing
 
     def replay(
         self, driver: type[Driver], counterexample: Any, *args: Any, **options: Any
@@ -143,7 +146,6 @@ class Checker:
     ) -> DriveResult:
         from spectrace.core.base.errors import Error
         from spectrace.drivers import api
-        from spectrace.drivers.saved import DEFAULT_FOLDER
         from spectrace.testing import Driver
 
         __tracebackhide__ = True
@@ -155,11 +157,17 @@ class Checker:
                 missing = [name for name in wanted if name not in fixtures]
                 fixtures |= {name: request.getfixturevalue(name) for name in missing}
                 options = {**options, "fixtures": fixtures}
-                if options.get("saved", True) is True:
-                    options["saved"] = request.config.rootpath / DEFAULT_FOLDER
-            return api.drive(driver, *args, **options)
+            return api.drive(driver, *args, **self._add_folder(options))
         except Error as error:
             raise error.with_traceback(None) from None  # the frames of spectrace say nothing
+
+    def _add_folder(self, options: dict[str, Any]) -> dict[str, Any]:
+        """Failures are saved in pytest's root folder."""
+        from spectrace.drivers.saved import DEFAULT_FOLDER
+
+        if self._request and options.get("saved", True) is True:
+            return {**options, "saved": self._request.config.rootpath / DEFAULT_FOLDER}
+        return options
 
     def watching(self, watcher: Watcher, keep: bool = False) -> AbstractContextManager[Seen]:
         """A block in which a wrong step fails the test, even if the code catches the error.
@@ -175,6 +183,17 @@ class Checker:
 
         beside = self.folder / file
         return beside if is_file(beside) else file
+
+
+def _require_pass(result: DriveResult) -> DriveResult:
+    from spectrace.testing import DriveWarning
+
+    __tracebackhide__ = True
+    if result.exit:
+        pytest.fail(str(result), pytrace=False)
+    for text in result.warnings:  # nobody reads the report of a test that passes
+        warnings.warn(f"{result.driver}: {text}", DriveWarning, stacklevel=3)
+    return result
 
 
 class _Results:

@@ -36,13 +36,15 @@ def assert_refuses_wrong_values(function: Callable[..., Any]) -> None:
     parameters = inspect.signature(function).parameters.values()
     required = [p for p in parameters if p.default is p.empty and p.kind is not p.VAR_POSITIONAL]
     valid = {p.name: s.bind(LOCK) if p.annotation == "Instance" else "nowhere" for p in required}
+    valid |= {p.name: dict for p in required if p.annotation.startswith("Callable")}
     for p in parameters:
         wrong = WRONG[:3] if p.name in TAKE_ANY_ITEMS else WRONG
         for value in wrong + ["a\0b"] * ("Path" in p.annotation):
             with pytest.raises(s.UsageError, match=f"^{p.name}=.*: it takes "):
-                function(value) if p.kind is p.VAR_POSITIONAL else function(
-                    **{**valid, p.name: value}
-                )
+                if p.kind is p.VAR_POSITIONAL:
+                    function(*valid.values(), value)
+                else:
+                    function(**{**valid, p.name: value})
 
 
 @pytest.mark.parametrize("name", PUBLIC)

@@ -113,7 +113,7 @@ def drive(
             store = FailureStore(folder, driver, spec, (spec.title, plain))
         runtime = Runtime(None if command else step_timeout)
         player = Player(graph, runtime, fixtures)
-        with _keeping_random_state():
+        with keeping_random_state():
             if threads:
                 require_posix("drive --threads")
                 runner = load_hook("ConcurrentRunner")(player, options, started, threads, schedules)
@@ -220,7 +220,7 @@ def _select_fixtures(driver: type[Driver], given: Mapping[str, Any]) -> dict[str
 
 
 @contextmanager
-def _keeping_random_state() -> Iterator[None]:
+def keeping_random_state() -> Iterator[None]:
     """Each behaviour seeds the module `random`, which the caller may be using."""
     state = random.getstate()
     try:

@@ -66,6 +66,8 @@ class Findings:
         """The functions in which the profiler has looked for native objects."""
         self.modules: set[str] = set()
         """Those of the project of which a call has run a function."""
+        self.libraries: set[str] = set()
+        """The same for installed ones, apart from frameworks."""
         self.server_clock: str | None = None
         """A statement that depends on a server's clock."""
         self.has_server_timeout = False

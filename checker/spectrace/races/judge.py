@@ -105,7 +105,7 @@ class OrderJudge:
         text = f"no order of the calls gives this final state: {first.text}"
         if self._waiting:
             text += f", and `{self._waiting[0].input.text}` stays waiting"
-        return Mismatch(text, _join_choices(allowed), first.actual)
+        return Mismatch(text, join_choices(allowed), first.actual)
 
     def _describe_results(self) -> Mismatch:
         returning = self._graph.methods.returning
@@ -127,7 +127,7 @@ class OrderJudge:
         if allowed or len(seen) >= MAX_CONFIGURATIONS:
             actual = describe([show_plain(call.result) for call in self._calls])
             text = "no order of the calls gives these results"
-            return Mismatch(text, _join_choices(allowed) or "…", actual)
+            return Mismatch(text, join_choices(allowed) or "…", actual)
         furthest = max((done for done, _, _ in queue), key=int.bit_count)
         call = self._calls[list_next(furthest, self._predecessors)[0]]
         text = "no order of the calls is possible: the spec disables one that has returned"
@@ -144,6 +144,6 @@ def _add_call(calls: int, index: int) -> int:
     return calls | 1 << index
 
 
-def _join_choices(texts: Sequence[str]) -> str:
+def join_choices(texts: Sequence[str]) -> str:
     different = list(dict.fromkeys(texts))
     return "  or  ".join(different[:MAX_SHOWN] + ["…"] * (len(different) > MAX_SHOWN))

@@ -90,8 +90,9 @@ def _inspect(findings: Findings, frame: FrameType) -> None:
     origin = classify_file(code.co_filename)
     if origin == "framework":
         return
-    if origin == "project" and not issubclass(type(frame.f_locals.get("self")), Driver):
-        findings.modules.add(str(frame.f_globals.get("__name__")))
+    if not issubclass(type(frame.f_locals.get("self")), Driver):
+        modules = findings.modules if origin == "project" else findings.libraries
+        modules.add(str(frame.f_globals.get("__name__")))
     for value in _list_named(frame):
         if type(value) is mmap.mmap:
             if not value.closed and not memoryview(value).readonly:

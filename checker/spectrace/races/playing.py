@@ -175,7 +175,7 @@ class Run(ABC):
             self.has_late_work = True
         text = "returns"
         if error is not None:
-            call.is_aborted = _is_caused_by(error, self.driver.aborts)
+            call.is_aborted = is_caused_by(error, self.driver.aborts)
             self.has_raised |= not call.is_aborted
             text = f"{'aborts with' if call.is_aborted else 'raises'} {describe_exception(error)}"
         elif call.input.signature in self.graph.methods.returning:
@@ -189,7 +189,7 @@ class Run(ABC):
         return error is None or call.is_aborted
 
 
-def _is_caused_by(error: BaseException | None, kinds: tuple[type[BaseException], ...]) -> bool:
+def is_caused_by(error: BaseException | None, kinds: tuple[type[BaseException], ...]) -> bool:
     seen = []
     while error is not None and error not in seen and not isinstance(error, DriverError):
         if isinstance(error, kinds):

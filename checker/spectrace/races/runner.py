@@ -47,6 +47,8 @@ LATE_WORK = (
 class ConcurrentRunner:
     """One run of a driver with threads. `started`: when the caller began to load the spec."""
 
+    result_class = ConcurrentResult
+
     def __init__(
         self,
         player: Player,
@@ -54,14 +56,15 @@ class ConcurrentRunner:
         started: float,
         threads: int,
         schedules: int | None,
+        searcher: Searcher | None = None,
     ) -> None:
         self.player = player
         self.graph = player.graph
         self.options = options
-        self.searcher = Searcher(player, threads)
+        self.searcher = searcher or Searcher(player, threads)
         spec = self.graph.spec
         name = self.graph.methods.driver.__name__
-        self.result = ConcurrentResult("accept", spec.title, name, options.seed, spec.coverage)
+        self.result = self.result_class("accept", spec.title, name, options.seed, spec.coverage)
         self.result.threads = threads
         self._sites: set[SwitchSite] = set()
         self._schedules = schedules or DEFAULT_SCHEDULES

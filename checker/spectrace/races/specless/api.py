@@ -1,0 +1,165 @@
+"""`spectrace.race`: finds races between a few calls, without a spec."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from types import ModuleType
+from typing import Any
+
+from spectrace.core.interface.errors import arguments, require_posix
+from spectrace.core.interface.runtime import perf_counter
+from spectrace.drivers.aio.runtime import Runtime
+from spectrace.drivers.api import keeping_random_state
+from spectrace.drivers.errors import DriverError
+from spectrace.drivers.graph import InputGraph
+from spectrace.drivers.methods import DriverMethods, read_signature
+from spectrace.drivers.models.opening import open_driven
+from spectrace.drivers.player import Player
+from spectrace.drivers.runner import DriveOptions
+from spectrace.drivers.saved import DEFAULT_FOLDER, FailureStore
+from spectrace.races.events import classify_file
+from spectrace.races.schedules import Kind
+from spectrace.races.specless.driver import AsyncCallsDriver, CallsDriver, NeedsLoop, Subject
+from spectrace.races.specless.orders import OrderSearcher
+from spectrace.races.specless.runner import RaceResult, RaceRunner
+from spectrace.races.specless.values import name_function
+
+SPEC = Path(__file__).with_name("calls.spec")
+TEST_TOOLS = {"_pytest", "pytest", "pluggy", "coverage"}
+
+
+@arguments.validate_arguments
+def race(
+    setup: Callable[[], Any],
+    *calls: Callable[[Any], Any],
+    observe: Callable[[Any], Any] | None = None,
+    invariant: Callable[[Any], Any] | None = None,
+    teardown: Callable[[Any], Any] | None = None,
+    aborts: Sequence[type[BaseException]] = (),
+    switch_in: Sequence[str | ModuleType] | None = None,
+    clients: Sequence[Callable[[], Any]] = (),
+    schedules: int = 500,
+    seed: int = 0,
+    time_limit: float | None = None,
+    step_timeout: float | None = 10.0,
+    shrink: bool = True,
+    saved: bool | str | Path = True,
+    not_checked: Sequence[str] = (),
+    strict: bool = False,
+) -> RaceResult:
+    """Lets calls overlap, and requires what some order of them gives when they do not.
+
+        class Counter:
+            count = 0
+
+            def add(self):
+                self.count += 1
+
+        add = Counter.add
+        result = spectrace.race(Counter, add, add, observe=lambda c: c.count, saved=False)
+        assert result.verdict == "reject"
+
+    Each call has a thread. If any of the functions is async, each call has a task instead.
+
+    Args:
+        setup: Makes what the calls work on, anew for each schedule.
+        calls: Two or more functions. Each gets what `setup` has returned.
+        observe: Gets that too, after the calls, and returns the state to compare.
+        invariant: Decides instead of the comparison. It gets what `observe` returns, or else what
+            `setup` has returned.
+        teardown: Gets what `setup` has returned, at the end of each schedule.
+        aborts: The classes of the exceptions which mean that a call had no effect.
+        switch_in: The modules at whose lines threads switch; by default those that the calls run.
+        clients: Further libraries at whose calls threads switch, as for a driver.
+        schedules: How many random schedules are tried.
+        not_checked: The entries of the result's `not_checked` that are intended.
+
+    The other keywords are those of `drive`.
+
+    Raises UsageError if the calls cannot overlap, or their results cannot be compared.
+    """
+    started = perf_counter()
+    require_posix("spectrace.race")
+    arguments.check_numbers(1, schedules=schedules)
+    names = [name_function(x) or f"call {i}" for i, x in enumerate(calls, 1)]
+    subject = Subject(setup, calls, names, observe, invariant, teardown)
+    _check_functions(subject)
+    spec = open_driven(SPEC, sizes={"count": len(calls)}, native=False)
+    spec.title = f"race of {', '.join(names)}"
+    members = {"subject": subject, "aborts": tuple(aborts), "clients": clients, "switch_in": ()}
+    members |= {"__module__": getattr(setup, "__module__", ""), "__qualname__": spec.title}
+
+    def make_searcher(base: type[CallsDriver]) -> OrderSearcher:
+        graph = InputGraph(DriverMethods(type("race", (base,), members), spec, True))
+        return OrderSearcher(Player(graph, Runtime(step_timeout), {}), subject)
+
+    with keeping_random_state():
+        base = CallsDriver
+        try:
+            modules = _find_modules(make_searcher(base))
+        except NeedsLoop:
+            base = AsyncCallsDriver
+            modules = _find_modules(make_searcher(base))
+        members["switch_in"] = modules if switch_in is None else switch_in
+        searcher = make_searcher(base)
+        if switch_in is None and searcher.tracer:
+            searcher.tracer.unused.clear()  # the user has named none
+        store = None
+        if saved is not False:
+            folder = Path(DEFAULT_FOLDER if saved is True else saved)
+            store = FailureStore(folder, searcher.methods.driver, spec, name_function(setup))
+        options = DriveOptions(seed, 0, 0, False, 0, time_limit, shrink)
+        runner = RaceRunner(searcher.player, options, started, len(calls), schedules, searcher)
+        runner.result.has_invariant = invariant is not None
+        runner.search(store)
+    runner.result.declare_intended(not_checked)
+    return runner.result
+
+
+def _check_functions(subject: Subject) -> None:
+    if not 2 <= len(subject.calls) <= arguments.MAX_THREADS:
+        text = f"`race` needs 2 to {arguments.MAX_THREADS} calls, but has {len(subject.calls)}"
+        raise DriverError(text, "pass each as an argument: `race(setup, call, call)`")
+    _check_function("`setup`", subject.setup, 0)
+    for number, call in enumerate(subject.calls, 1):
+        _check_function(f"call {number}", call, 1)
+    for name in ("observe", "invariant", "teardown"):
+        if (function := getattr(subject, name)) is not None:
+            _check_function(f"`{name}`", function, 1)
+
+
+def _check_function(role: str, function: Callable[..., Any], count: int) -> None:
+    hint = "write `lambda made: ...`, which gets what `setup` has returned"
+    hint = hint if count else "write `lambda: ...`, which may use the fixtures of the test"
+    try:
+        read_signature(function).bind(*[None] * count)
+    except TypeError:
+        raise DriverError(f"{role} must take {('no', 'one')[count]} argument", hint) from None
+    except ValueError:  # a built-in function may not tell
+        pass
+
+
+def _find_modules(searcher: OrderSearcher) -> list[str]:
+    """The packages of the project that the calls run, and libraries if they are under test.
+
+    Next to SQL statements and requests, the lines of libraries would only thin out the schedules.
+    """
+    calls = searcher.subject.calls
+    positions = range(len(calls))
+    with searcher.patching():
+        runs = [searcher.play_order(positions)]
+        if not runs[0].is_hanging:
+            runs.append(searcher.play_order(positions[::-1]))
+    modules = set(searcher.findings.modules)
+    codes = [(x, getattr(x, "__code__", None)) for x in calls]
+    modules |= {x.__module__ for x, code in codes if code and _is_typed_in(code.co_filename)}
+    kinds = {event.kind for run in runs for event in run.schedule.events}
+    if kinds.isdisjoint([Kind.STATEMENT, Kind.REQUEST]):
+        modules |= searcher.findings.libraries
+    return sorted({str(name).partition(".")[0] for name in modules} - TEST_TOOLS)
+
+
+def _is_typed_in(file: str) -> bool:
+    """Is it code of the user, perhaps from `python -c`?"""
+    return file == "<string>" or classify_file(file) == "project"

@@ -1,0 +1,174 @@
+"""The driver that makes the calls of `race`, and records what they do."""
+
+from __future__ import annotations
+
+import dis
+import inspect
+import traceback
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from typing import Any, ClassVar
+
+from spectrace.core.interface.errors import Error
+from spectrace.core.interface.machine import show_plain
+from spectrace.drivers.aio.runtime import refuse_generator
+from spectrace.drivers.driver import Driver, Input
+from spectrace.drivers.errors import DriverError, Mismatch, describe_exception
+from spectrace.races.playing import is_caused_by
+from spectrace.races.specless.values import Raised, freeze
+
+NO_LOOP = ("no running event loop", "There is no current event loop")
+
+
+class NeedsLoop(DriverError):
+    """A function has turned out to be async, which a lambda does not show beforehand."""
+
+
+@dataclass
+class Outcome:
+    """What one schedule has given."""
+
+    results: dict[int, Any] = field(default_factory=dict)
+    """For the calls that have ended without an abort, by their positions, in that order."""
+    state: Any = None
+
+
+@dataclass
+class Subject:
+    """The functions that were given to `race`."""
+
+    setup: Callable[[], Any]
+    calls: Sequence[Callable[[Any], Any]]
+    names: Sequence[str]
+    observe: Callable[[Any], Any] | None
+    invariant: Callable[[Any], Any] | None
+    teardown: Callable[[Any], Any] | None
+    outcome: Outcome = field(default_factory=Outcome)
+    """That of the latest schedule."""
+    returned: set[str] = field(default_factory=set)
+    """The names of the calls that have returned in any schedule."""
+    unawaited: set[int] = field(default_factory=set)
+    """The calls that have run on the event loop, but are plain functions."""
+
+
+class CallsDriver(Driver):
+    """A subclass has the `subject`."""
+
+    subject: ClassVar[Subject]
+    checks_itself = True
+    _is_at_start = True
+    _made: tuple[Any, ...] = ()  # what `setup` has returned, unless it has failed
+
+    def setup(self) -> Any:
+        self.subject.outcome = Outcome()
+        return self._apply(self.subject.setup, (), self._keep)
+
+    def perform(self, step: Input) -> Any:
+        with self._calling(step) as position:
+            result = _refuse_awaitable(self.subject.calls[position](*self._made))
+            self._record(position, result)
+
+    def observe(self) -> Any:
+        """The spec has no variable, so this returns none."""
+        if self._is_at_start:  # that would hide the races of whatever is created on first use
+            self._is_at_start = False
+            return {}
+        return self._apply(self.subject.observe or _identity, self._made, self._inspect)
+
+    def teardown(self) -> Any:
+        if self.subject.teardown and self._made:
+            return self._apply(self.subject.teardown, self._made, _identity)
+        return None
+
+    def _apply(self, function: Any, arguments: Sequence[Any], then: Callable[[Any], Any]) -> Any:
+        try:
+            return then(_refuse_awaitable(function(*arguments)))
+        except RuntimeError as error:
+            if str(error).startswith(NO_LOOP):
+                raise NeedsLoop("it needs an event loop") from error
+            raise
+
+    def _keep(self, made: Any) -> None:
+        if inspect.isgenerator(made) or inspect.isasyncgen(made):
+            raise DriverError("`setup` has a `yield`", "return instead, and pass `teardown`")
+        self._made = (made,)
+
+    @contextmanager
+    def _calling(self, step: Input) -> Iterator[int]:
+        """Without an invariant, an exception is a result like any other."""
+        position = step.arguments["number"] - 1
+        try:
+            yield position
+        except Exception as error:
+            if str(error).startswith(NO_LOOP) and not isinstance(self, AsyncCallsDriver):
+                raise NeedsLoop("it needs an event loop") from error
+            is_failure = self.subject.invariant or isinstance(error, AssertionError | Error)
+            if is_failure or is_caused_by(error, self.aborts):
+                raise
+            self.subject.outcome.results[position] = Raised(describe_exception(error), error)
+            traceback.clear_frames(error.__traceback__)  # they may hold cursors and locks
+
+    def _record(self, position: int, result: Any) -> None:
+        refuse_generator(result)
+        if not self.subject.invariant:
+            result = freeze(result, self.subject.names[position])
+        self.subject.outcome.results[position] = result
+        self.subject.returned.add(self.subject.names[position])
+
+    def _inspect(self, state: Any) -> Any:
+        subject = self.subject
+        if subject.invariant:
+            return self._apply(subject.invariant, [state], lambda x: self._require(x, state))
+        if subject.observe:
+            subject.outcome.state = freeze(state, "observe")
+        return {}
+
+    def _require(self, holds: Any, state: Any) -> dict[str, Any]:
+        refuse_generator(holds)
+        is_blank = holds is None and not _has_assertion(self.subject.invariant)
+        if is_blank or callable(holds) or inspect.isawaitable(holds):
+            text = f"`invariant` returns {show_plain(holds)}"
+            raise DriverError(text, "return True or False, or use `assert`")
+        if holds is not None and not holds:
+            shown = f" for {show_plain(state)}" if self.subject.observe else ""
+            raise Mismatch(f"the invariant is false{shown}")
+        return {}
+
+
+class AsyncCallsDriver(CallsDriver):
+    async def perform(self, step: Input) -> Any:
+        with self._calling(step) as position:
+            result = self.subject.calls[position](*self._made)
+            if inspect.isawaitable(result):
+                result = await result
+            else:
+                self.subject.unawaited.add(position)
+            self._record(position, result)
+
+    def _apply(self, function: Any, arguments: Sequence[Any], then: Callable[[Any], Any]) -> Any:
+        """Only what is async runs in a task: Django's ORM, for one, refuses to."""
+        value = function(*arguments)
+        return _continue(value, then) if inspect.iscoroutine(value) else then(value)
+
+
+async def _continue(coroutine: Any, then: Callable[[Any], Any]) -> Any:
+    value = then(await coroutine)
+    return await value if inspect.iscoroutine(value) else value
+
+
+def _identity(value: Any) -> Any:
+    return value
+
+
+def _refuse_awaitable(value: Any) -> Any:
+    if inspect.iscoroutine(value):
+        value.close()
+        raise NeedsLoop(f"`{value.__name__}` is async, but the first calls were not")
+    return value
+
+
+def _has_assertion(function: Any) -> bool:
+    code = getattr(inspect.unwrap(getattr(function, "func", function)), "__code__", None)
+    steps = dis.get_instructions(code) if code else ()
+    return any(step.opname == "RAISE_VARARGS" for step in steps)

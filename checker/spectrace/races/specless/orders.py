@@ -1,0 +1,211 @@
+"""Plays the calls of `race` one at a time, in each order, and compares schedules with that."""
+
+from __future__ import annotations
+
+import math
+import random
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+
+from spectrace.core.interface.machine import show_plain
+from spectrace.drivers.errors import DriverError, Mismatch
+from spectrace.drivers.graph import AbstractInput, InputGraph, Node
+from spectrace.drivers.player import Player
+from spectrace.drivers.result import describe_failure, shorten_path
+from spectrace.races.events import HIDDEN
+from spectrace.races.judge import Stall, join_choices
+from spectrace.races.playing import Run
+from spectrace.races.scenarios import Orders, Scenario, Scenarios
+from spectrace.races.schedules import Kind, Place, Schedule
+from spectrace.races.searching import Searcher
+from spectrace.races.specless.driver import Outcome, Subject
+from spectrace.races.specless.values import Raised
+
+MAX_ORDERS = 720
+SEEDS = (0, 2)  # for `random`. With an odd one, async calls may leave their loop for threads
+
+Order = tuple[int, ...]  # positions of calls
+
+
+class AllCalls(Scenarios):
+    """There is one scenario: each call has a thread, and all may overlap."""
+
+    def __init__(self, graph: InputGraph, names: Sequence[str]) -> None:
+        super().__init__(graph, len(names), set(), ())
+        self.inputs = list(graph.expand(graph.node(graph.starts[0])))
+        for input, name in zip(self.inputs, names):
+            input.text = name
+
+    def make(self, order: Sequence[int], seed: int, prefix: int = 0) -> Scenario:
+        return Scenario(0, seed, tuple((i + 1, self.inputs[i]) for i in order), prefix)
+
+    def draw(self, rng: random.Random, depth: int, writers: int = 0) -> Scenario:
+        return self.make(range(len(self.inputs)), rng.getrandbits(32))
+
+    def explore(self, scenario: Scenario, starts: Sequence[Node]) -> Orders:
+        """An invariant may need all calls, and one that is made first and alone may wait."""
+        return Orders(is_valid=len(scenario.calls) == len(self.inputs) and not scenario.prefix)
+
+    def find_inputs(self, start: int, texts: Sequence[str]) -> list[AbstractInput] | None:
+        return self.inputs if [input.text for input in self.inputs] == list(texts) else None
+
+
+class SequentialFailure(Exception):
+    """The code fails although no calls overlap."""
+
+    def __init__(self, run: Run) -> None:
+        self.run = run
+
+
+class OrderSearcher(Searcher):
+    """A schedule also fails if no order of its calls has its outcome."""
+
+    scenarios: AllCalls
+
+    def __init__(self, player: Player, subject: Subject) -> None:
+        super().__init__(player, len(subject.calls))
+        self.scenarios = AllCalls(player.graph, subject.names)
+        self.subject = subject
+        # For each call, the first position of its function, since equal calls have one order.
+        self._kinds = [subject.calls.index(call) for call in subject.calls]
+        self.outcomes: dict[Order, dict[Order, Outcome]] = {}
+        """For a set of calls, the outcome of each order in which none stays waiting."""
+        self._is_confirmed = False
+        codes = [x.__code__ for x in subject.calls if getattr(x, "__name__", "") == "<lambda>"]
+        self._lambdas = {Place(code.co_filename, code.co_firstlineno) for code in codes}
+        counts = map(math.factorial, Counter(self._kinds).values())
+        orders = math.factorial(len(self._kinds)) // math.prod(counts)
+        if orders > MAX_ORDERS and not subject.invariant:
+            raise DriverError(
+                f"these calls have {orders:,} orders, and at most {MAX_ORDERS} are compared",
+                "pass fewer calls, the same function several times, or an `invariant`",
+            )
+
+    def play_order(self, order: Sequence[int], seed: int = 0) -> Run:
+        return super()._play(self.scenarios.make(order, seed, len(order)), Schedule())
+
+    def _play(
+        self, scenario: Scenario, schedule: Schedule, grace: float = 0.0, is_ahead: bool = False
+    ) -> Run:
+        try:
+            if not self.subject.invariant:
+                self._list_outcomes(range(len(self._kinds)))
+            run = super()._play(scenario, schedule, grace, is_ahead)
+            outcome = self.subject.outcome
+            self._show_results(run, outcome)
+            if run.error is None and not self.subject.invariant:
+                run.error = self._compare(outcome, scenario.seed)
+        except SequentialFailure as failure:
+            run = failure.run
+        if isinstance(run.error, Stall):
+            run.error = Stall(run.error.text.replace(", although the spec enables it", ""))
+        return run
+
+    def _show_results(self, run: Run, outcome: Outcome) -> None:
+        """The driver returns nothing, since the spec has no results.
+
+        The line of a lambda is hidden, as the name of its call repeats it.
+        """
+        positions = {x.thread: self.scenarios.inputs.index(x.input) for x in run.calls.values()}
+        events = run.schedule.events
+        for i, event in enumerate(events):
+            if event.kind is Kind.END and positions[event.thread] in outcome.results:
+                result = outcome.results[positions[event.thread]]
+                verb = "" if isinstance(result, Raised) else "returns "
+                events[i] = event._replace(text=verb + show_plain(result))
+            elif event.kind is Kind.LINE and not event.text and event.place in self._lambdas:
+                events[i] = event._replace(thread=HIDDEN)
+
+    # one call at a time
+
+    def _list_orders(self, positions: Order) -> Iterator[Order]:
+        if not positions:
+            yield ()
+        for first in {self._kinds[i]: i for i in reversed(positions)}.values():
+            others = tuple(i for i in positions if i != first)
+            yield from ((first, *order) for order in self._list_orders(others))
+
+    def _find_outcome(self, order: Order, seed: int) -> Outcome | None:
+        """None if a call waits for a later one."""
+        run = self.play_order(order, seed)
+        if isinstance(run.error, Stall) and run.waiting:
+            return None
+        if run.error is not None:
+            self._show_results(run, self.subject.outcome)
+            raise SequentialFailure(run)
+        return self.subject.outcome
+
+    def _list_outcomes(self, positions: Iterable[int]) -> list[Outcome]:
+        key = tuple(sorted(positions))
+        if key not in self.outcomes:
+            found = {x: self._find_outcome(x, SEEDS[0]) for x in sorted(self._list_orders(key))}
+            self.outcomes[key] = {order: x for order, x in found.items() if x}
+            self._require_same_again(key, SEEDS[1])
+            if len(key) == len(self._kinds):
+                self._require_returns(list(self.outcomes[key].values()))
+        return list(self.outcomes[key].values())
+
+    def _require_returns(self, outcomes: list[Outcome]) -> None:
+        """A misspelt name fails in the same way in every schedule, and must not pass for that."""
+        if not outcomes:
+            text = "in every order of the calls, one stays waiting"
+            raise DriverError(text, "if they have to overlap, pass an `invariant`")
+        for kind in set(self._kinds):
+            own = [x for y in outcomes for i, x in y.results.items() if self._kinds[i] == kind]
+            if own and all(isinstance(result, Raised) for result in own):
+                place = describe_failure(own[0].error, None).place
+                where = f" (at {shorten_path(place)})" if place else ""
+                raise DriverError(
+                    f"in every order, `{self.subject.names[kind]}` {own[0]!r}{where}",
+                    "if that is intended, catch it in the call",
+                ) from own[0].error
+
+    def _require_same_again(self, key: Order, seed: int) -> None:
+        for order, first in self.outcomes[key].items():
+            second = self._find_outcome(order, seed) or Outcome()
+            pairs = [
+                (self.subject.names[i], first.results.get(i), second.results.get(i)) for i in order
+            ]
+            for name, one, other in (*pairs, ("observe", first.state, second.state)):
+                if one != other:
+                    raise DriverError(
+                        f"`{name}` gives {show_plain(one)} in one run and {show_plain(other)} in "
+                        "the next, although the calls are made one at a time, in the same order",
+                        "leave out what changes, such as a timestamp or an id: let it return only "
+                        "the other fields, or None. Or let `setup` reset what the calls have left",
+                    )
+
+    # the comparison
+
+    def _compare(self, actual: Outcome, seed: int) -> Mismatch | None:
+        outcomes = self._list_outcomes(actual.results)
+        similar = [x for x in outcomes if self._has_same_results(x, actual)]
+        if any(x.state == actual.state for x in similar):
+            return None
+        if not self._is_confirmed:  # a clock may have moved on since then
+            for key in list(self.outcomes):
+                self._require_same_again(key, seed & ~1)
+            self._is_confirmed = True
+        if similar:
+            expected = join_choices([show_plain(x.state) for x in similar])
+            text = "no order of the calls gives this final state"
+            return Mismatch(text, expected, show_plain(actual.state))
+        expected = join_choices([self._describe(x) for x in outcomes]) or "a call waits"
+        text = "no order of the calls gives these results"
+        mismatch = Mismatch(text, expected, self._describe(actual))
+        known = [result for x in outcomes for result in x.results.values()]
+        raised = [x for x in actual.results.values() if isinstance(x, Raised) and x not in known]
+        mismatch.__cause__ = raised[0].error if raised else None
+        return mismatch
+
+    def _has_same_results(self, one: Outcome, other: Outcome) -> bool:
+        left = [(self._kinds[i], result) for i, result in one.results.items()]
+        for i, result in other.results.items():
+            if (self._kinds[i], result) not in left:
+                return False
+            left.remove((self._kinds[i], result))
+        return not left
+
+    def _describe(self, outcome: Outcome) -> str:
+        results = sorted(outcome.results.items())
+        return ", ".join(f"{self.subject.names[i]} → {show_plain(x)}" for i, x in results)
