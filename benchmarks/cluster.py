@@ -2,6 +2,7 @@
 
     python benchmarks/cluster.py [--seconds 20] [--clients 4] [--simulated | --real]
     python benchmarks/cluster.py --etcd PROGRAM [--clients 32] [--bytes 16] [--lag 3000]
+    python benchmarks/cluster.py --long-log 100000 [--clients 32] [--bytes 1024]
 
 Clusters have three nodes of each kind, and each client sends one request at a time. Runs with and
 without recording alternate to even out noise, and the median is printed. For a simulated cluster,
@@ -13,6 +14,9 @@ are threads that use each system's own protocol and talk to its leader. The CPU 
 alone is printed too, as the clients' libraries differ. For the failover, a follower is killed, one
 client writes `--lag` keys, the leader is killed, and the follower is started. The time runs from
 there to the next acknowledged write.
+
+`--long-log N` is that failover after N writes of many clients. It goes on until the follower has
+executed them all, and then restarts the whole cluster. It needs only psutil.
 """
 
 from __future__ import annotations
@@ -25,9 +29,11 @@ import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from http.client import HTTPConnection
 from itertools import chain, product
 from pathlib import Path
+from typing import Any
 
 from spectrace import load
 from spectrace_impl.runtime.cluster import Supervisor, spawn_node
@@ -42,6 +48,7 @@ from spectrace_impl.runtime.store.client import Session
 PROTOCOLS = ("raft", "zab", "multi_paxos", "paxos")
 FAULTS = "crash=3,partition=5,loss,duplicate,drift,delay"
 SEED = 7
+TIMEOUT = 300  # seconds for one request
 CHECKED_SECONDS = 5.0  # simulated duration of the run that checks all properties
 SIMULATED_ROUNDS = 7  # a round is one run without recording, and one with it
 REAL_ROUNDS = 3
@@ -155,16 +162,28 @@ class Machines:
         names = list(self.endpoints)[machine::3]
         self.running[machine] = [spawn_node(self.folder, name) for name in names]
 
+    def wait_until_listening(self) -> None:
+        for process in chain(*self.running.values()):
+            if process.stdout:
+                process.stdout.readline()
+
     def kill(self, machine: int) -> None:
         for process in self.running.pop(machine):
             process.kill()
             process.communicate()
 
-    def cpu_seconds(self) -> float:
+    def processes(self) -> list[Any]:
         import psutil
 
-        processes = [psutil.Process(p.pid) for ps in self.running.values() for p in ps]
-        return sum(sum(process.cpu_times()[:2]) for process in processes)
+        return [psutil.Process(p.pid) for ps in self.running.values() for p in ps]
+
+    def cpu_seconds(self) -> float:
+        return sum(sum(process.cpu_times()[:2]) for process in self.processes())
+
+    def count_executed(self, machine: int) -> int:
+        """The commands that the last node of a machine has executed."""
+        with closing(Session(self.folder, TIMEOUT)) as session:
+            return session.count_executed(list(self.endpoints)[machine::3][-1])
 
     def find_leader(self) -> int:
         session = Session(self.folder, 120)
@@ -269,10 +288,51 @@ def measure_failover(machines: Machines, options: argparse.Namespace) -> dict[st
     return {"ms until writes resume": 1000 * (time.monotonic() - start)}
 
 
+def measure_long_log(machines: Machines, options: argparse.Namespace) -> dict[str, float]:
+    clients = options.clients or 32
+    figures = {}
+
+    def write(first: int) -> None:
+        put = machines.connect()
+        for i in range(first, options.long_log, clients):
+            put(f"k{i}", str(i).ljust(options.bytes))
+
+    def note(event: str) -> None:
+        figures[f"ms until {event}"] = 1000 * (time.monotonic() - start)
+
+    follower = (machines.find_leader() + 1) % 3
+    machines.kill(follower)
+    start = time.monotonic()
+    with ThreadPoolExecutor(clients) as pool:
+        list(pool.map(write, range(clients)))
+    figures["writes/s"] = options.long_log / (time.monotonic() - start)
+    machines.kill(machines.find_leader())
+    start = time.monotonic()
+    machines.start(follower)
+    machines.connect()("k", "v")
+    note("writes resume")
+    while machines.count_executed(follower) < options.long_log:
+        time.sleep(0.2)
+    note("the follower has caught up")
+    figures["MB of the largest node"] = max(p.memory_info().rss for p in machines.processes()) / 1e6
+    for machine in list(machines.running):
+        machines.kill(machine)
+    start = time.monotonic()
+    for machine in range(3):
+        machines.start(machine)
+    last = options.long_log - 1
+    machines.wait_until_listening()
+    assert Session(machines.folder, TIMEOUT).ask("get", f"k{last}").strip() == str(last)
+    note("reads resume after a restart of all nodes")
+    return figures
+
+
 def compare_with_etcd(options: argparse.Namespace) -> None:
     """Prints the median and the range of each figure. Every measurement has a new cluster."""
     figures: dict[tuple[str, str], list[float]] = {}
     measures = [measure_writes] * bool(options.seconds) + [measure_failover] * bool(options.lag)
+    if options.long_log:
+        measures = [measure_long_log]
     for measure, _, name in product(measures, range(options.rounds), options.systems):
         with tempfile.TemporaryDirectory() as temporary:
             folder = Path(temporary)
@@ -281,9 +341,7 @@ def compare_with_etcd(options: argparse.Namespace) -> None:
             try:
                 for machine in range(3):
                     machines.start(machine)
-                for process in chain(*machines.running.values()):
-                    if process.stdout:
-                        process.stdout.readline()  # it listens
+                machines.wait_until_listening()
                 machines.find_leader()
                 for unit, figure in measure(machines, options).items():
                     figures.setdefault((name, unit), []).append(figure)
@@ -307,8 +365,11 @@ def main() -> None:
     parser.add_argument("--bytes", type=int, default=16, help="the length of a value")
     parser.add_argument("--lag", type=int, default=3000)
     parser.add_argument("--rounds", type=int, default=REAL_ROUNDS)
+    parser.add_argument("--long-log", type=int, metavar="WRITES")
     options = parser.parse_args()
-    if options.etcd:
+    if options.long_log:
+        options.systems = [name for name in options.systems if name != "etcd"]
+    if options.etcd or options.long_log:
         compare_with_etcd(options)
         return
     options.clients = 4 if options.clients is None else options.clients

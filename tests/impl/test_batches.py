@@ -85,11 +85,11 @@ def validate(spec, record, folder):
     return validate_record(load(spec), [Log(str(folder / "record.ndjson"))])
 
 
-def test_32_commands_take_two_steps_and_one_sync(tmp_path):
+def test_32_commands_take_one_step_and_one_sync(tmp_path):
     host, answers, record = serve_at_once(PUTS, tmp_path)
     assert answers == [[1, True, True]] * 32
-    assert (host.counts["ClientRequest"], host.disk.commit.call_count) == (2, 1)
-    assert json.loads(record.splitlines()[0])["format"] == 2
+    assert (host.counts["ClientRequest"], host.disk.commit.call_count) == (1, 1)
+    assert json.loads(record.splitlines()[0])["format"] == 3
     assert validate("raft", record, tmp_path).verdict == "accept"
     for old, new in [(b'"key5"', b'"other"'), (b'"client5@0"', b'"other@0"')]:
         result = validate("raft", record.replace(old, new, 1), tmp_path)
@@ -97,7 +97,7 @@ def test_32_commands_take_two_steps_and_one_sync(tmp_path):
 
 
 def test_a_command_that_is_too_long_is_refused_alone(tmp_path):
-    long = Command("long@0", 7, "put", ("k", "v" * 2000))
+    long = Command("long@0", 7, "put", ("k", "v" * 20_000))
     _, answers, _ = serve_at_once([*PUTS[:2], long, *PUTS[2:4]], tmp_path)
     assert [answer[:2] for answer in answers] == [[7, False]] + [[1, True]] * 4
 
@@ -123,7 +123,7 @@ def test_a_steady_stream_of_requests_does_not_put_off_the_batch():
 
 def test_nothing_is_answered_before_the_sync(tmp_path):
     host, answers, _ = serve_at_once(PUTS, tmp_path, sqlite3.OperationalError("disk I/O error"))
-    assert host.failure and host.counts["ClientRequest"] == 2
+    assert host.failure and host.counts["ClientRequest"] == 1
     assert answers == []
 
 

@@ -331,7 +331,7 @@ def test_a_map_on_disk_is_what_was_written_last(
         kept = kept.set(value, None) if how == "again" else kept
         written = store.db.total_changes
         store.commit(WriteBatch(persist={"votes": kept}))
-        assert store.db.total_changes - written <= 3  # at most two pairs and the variable
+        assert store.db.total_changes - written <= 6  # two pairs, the variable and 3 counters
         if how == "again":  # a restart continues with the map that it has read
             store.close()
             store = Disk(file, types)

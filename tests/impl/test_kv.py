@@ -49,7 +49,7 @@ def test_a_command_becomes_a_value_and_back() -> None:
     c = Command("s1", 7, "cas", ("k", None, "v"))
     assert decode_commands(encode_commands([c], "Value")) == [c]
     with pytest.raises(ValueError, match="at most"):
-        encode_commands([Command("s1", 8, "put", ("k", "v" * 2000))], "Value")
+        encode_commands([Command("s1", 8, "put", ("k", "v" * 20_000))], "Value")
 
 
 def test_a_request_is_executed_once() -> None:

@@ -67,6 +67,12 @@ FLAGS = [
         "Write the folder for several machines, and start nothing: NAME=HOST:PORT,…",
     ),
     Flag("--node NAMES", "Start only these nodes of the cluster in --data."),
+    Flag("--max-data SIZE", "Refuse writes once a real node has this much data (at first: 200M)."),
+    Flag(
+        "--replace NAMES",
+        "Replace these damaged nodes by empty ones, if the others have their data.",
+    ),
+    Flag("--force", "With --replace: do so even if acknowledged writes may be lost."),
     Flag("--clients N", "N clients use the key-value store (simulated).", least=0),
     Flag("--workload NAME", "Client workload: store or lock."),
     Flag("--bug NAME", "Inject a known bug into the runtime, to test its detection (simulated)."),
@@ -83,6 +89,9 @@ def command(
     data: Path | None = None,
     addresses: str | None = None,
     node: str | None = None,
+    max_data: str | None = None,
+    replace: str | None = None,
+    force: bool = False,
     **keywords: Any,
 ) -> int:
     """Run a spec as a cluster, over TCP or simulated.
@@ -103,7 +112,8 @@ def command(
             "--json and --record - both write to standard output", "give a file with --record"
         )
     if simulate:
-        for flag, given in {"--data": data, "--addresses": addresses, "--node": node}.items():
+        real = {"--data": data, "--addresses": addresses, "--node": node, "--max-data": max_data}
+        for flag, given in (real | {"--replace": replace, "--force": force or None}).items():
             if given is not None:
                 raise UsageError(f"{flag} is for real nodes", f"leave out --simulate, or {flag}")
         keywords["faults"] = parse_rates(keywords["faults"])
@@ -126,6 +136,9 @@ def command(
         max_record_bytes=parse_memory(record_size) if keeps_records else None,
         only=() if node is None else tuple(name.strip() for name in node.split(",")),
         addresses={} if addresses is None else _parse_addresses(addresses),
+        max_data=None if max_data is None else parse_memory(max_data),
+        replace=() if replace is None else tuple(name.strip() for name in replace.split(",")),
+        force=force,
     )
     if options.only or options.addresses:
         options = options.inherit_sizes()
@@ -164,8 +177,10 @@ def _parse_addresses(text: str) -> dict[str, str]:
 def _write_addresses(printer: Printer, plan: ClusterPlan, options: ClusterOptions) -> int:
     from spectrace_impl.runtime.cluster import write_folder
 
-    if options.seconds is not None or options.record:
-        raise UsageError("--addresses starts nothing, so it takes neither --duration nor --record")
+    if options.seconds is not None or options.record or options.replace or options.force:
+        raise UsageError(
+            "--addresses starts nothing, so it takes no --duration, --record or --replace"
+        )
     assert options.data
     lines: list[str] = []
     config = write_folder(plan, options.data, options, lines.append)

@@ -11,6 +11,7 @@ from spectrace_impl.records.clients import Entries
 from spectrace_impl.runtime.protocol import COMMANDS, UNBOUNDED, Protocol, Service, Snapshot, Timer
 
 MAX_RESENT = 64  # open proposals that a leader repeats at once
+TOLD = 512  # decisions in a reply to `Ask`
 
 
 def pulse(state: dict[str, Any]) -> Any:
@@ -83,9 +84,16 @@ def is_reported(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
 
 
 def up_to_date(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
-    """Has this replica executed what any other had executed one interval ago?"""
+    """Has this replica executed what any other had executed one interval ago?
+
+    One that is far behind also waits while a reply is arriving, or the replies would pile up.
+    """
     longest = longest_log(before.pulses) if before else None
-    return longest is None or len(now.state["log"]) >= longest
+    if longest is None or before is None:
+        return True
+    length = len(now.state["log"])
+    is_receiving = 0 < length - len(before.state["log"]) < TOLD < longest - length
+    return length >= longest or is_receiving
 
 
 def is_superseded(now: Snapshot) -> bool:
@@ -120,7 +128,7 @@ PROTOCOL = Protocol(
         "ballots": UNBOUNDED,
         "slots": UNBOUNDED,
         "reported": UNBOUNDED,
-        "told": 512,
+        "told": TOLD,
         "repeats": True,
         "Command": COMMANDS,
     },
@@ -136,4 +144,5 @@ PROTOCOL = Protocol(
     ),
     one_machine=("Proposer", "Acceptor", "Replica"),
     replaces_leader=("Begin",),
+    cumulative=("Prepare", "Promise"),
 )

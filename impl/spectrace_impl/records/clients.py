@@ -57,7 +57,7 @@ def commands_in(v: Value) -> list[list[Any]]:
     """[client, number, operation, arguments] of each command that a value stands for."""
     if not isinstance(v, Id):
         return []
-    data = v.index.to_bytes((v.index.bit_length() + 7) // 8, "big")
+    data = v.to_bytes()
     try:
         decoded = DECODER.decode(data[1:])
         batch = {1: [decoded], 2: decoded}.get(data[0], ())

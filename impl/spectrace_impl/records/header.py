@@ -52,12 +52,12 @@ def instance_of(model: Model, header: LogLine) -> Instance:
         raise UsageError(f"{header.place}: this is a run of {fields.spec}, not of {model.name}")
     model = model_as_recorded(model, header.data, header.file)
     try:
-        sizes = json.dumps(sizes_from_json(model, fields.sizes))
+        sizes_from_json(model, fields.sizes)
     except ValueError:
         raise _damage_error(header, "`sizes` has a string where the spec needs a number") from None
     name = fields.instance if fields.instance in model.instances else None
     try:
-        return _bind_cached(Same(model), name, sizes)
+        return _bind_cached(Same(model), name, json.dumps(fields.sizes))
     except BindError as why:
         raise type(why)(f"{header.place}: {why.text}", why.span, why.hint) from None
 
@@ -65,7 +65,7 @@ def instance_of(model: Model, header: LogLine) -> Instance:
 @lru_cache(maxsize=4)
 def _bind_cached(model: Same[Model], name: str | None, sizes: str) -> Instance:
     """Binds an instance; cached, as many records share it. `sizes`: as JSON."""
-    return bind_local(model.value, name, json.loads(sizes))
+    return bind_local(model.value, name, sizes_from_json(model.value, json.loads(sizes)))
 
 
 def nodes_of(header: LogLine, reader: JsonDecoder) -> dict[str, RecordedNode]:

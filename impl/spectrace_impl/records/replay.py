@@ -51,7 +51,7 @@ from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFindin
 from spectrace_impl.records.header import clients_of, instance_of, nodes_of
 from spectrace_impl.records.partial import EarlierMessages, without_history
 from spectrace_impl.records.sent_messages import SentMessage, SentMessages
-from spectrace_impl.records.values import JsonDecoder
+from spectrace_impl.records.values import READ_ERRORS, JsonDecoder
 
 # The fields of events that are not steps of a node, besides `n`, `at` and `event`.
 ENVIRONMENT_EVENTS = {
@@ -156,6 +156,10 @@ class Replay(LineChecks):
             raise LineRejected("behaviour", "`node` should be a name")
         self._check_number(line)
         self._check_time(line)
+        try:
+            self.plain_reader.define(data.get("values", {}))
+        except READ_ERRORS:
+            raise LineRejected("state", "`values` has data that does not match its name") from None
         if (event := str(data.get("event"))) in ENVIRONMENT_EVENTS:
             self._check_fields(data, event)
         match event:
@@ -232,7 +236,7 @@ class Replay(LineChecks):
 
     def _check_fields(self, data: dict[str, Any], event: str) -> None:
         """Checks that the line has the fields of this event, and no others."""
-        present = data.keys() - {"n", "at", "event"}
+        present = data.keys() - {"n", "at", "event", "values"}
         if unknown := sorted(present - ENVIRONMENT_EVENTS[event]):
             raise LineRejected("behaviour", f"unknown field `{unknown[0]}` in `{event}`")
         if missing := sorted(ENVIRONMENT_EVENTS[event] - present - OPTIONAL):

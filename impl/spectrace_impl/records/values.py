@@ -6,6 +6,7 @@ Sorts may be of any size.
 from __future__ import annotations
 
 import sys
+from base64 import b64decode
 from collections.abc import Callable
 from functools import lru_cache, partial
 from typing import Any
@@ -68,6 +69,7 @@ class JsonDecoder:
         self.numbers = {
             s: {n: i for i, n in enumerate(names)} for s, names in instance.names.items()
         }
+        self.long: dict[str, Id] = {}  # the identities that lines have defined
         self.tables: dict[types.Type, dict[str, Value]] = {}
         self.readers: dict[int, tuple[types.Type, Read]] = {}
 
@@ -75,6 +77,13 @@ class JsonDecoder:
         """The type of a variable as its process sees it."""
         v = self.instance.vars[var]
         return v.type.val if v.keyed and isinstance(v.type, types.MapOf) else v.type
+
+    def define(self, values: Any) -> None:
+        """Learns the identities in the key `values` of a line. Raises one of READ_ERRORS."""
+        for name, data in values.items():
+            index = int.from_bytes(b64decode(data, validate=True), "big")
+            identity = Id(name.partition("~")[0], index)
+            self.long[name] = identity if identity.digest_name() == name else _fail()
 
     def read(self, t: types.Type, encoded: Any) -> Value:
         """The value of type t. Raises NotAValue."""
@@ -154,6 +163,8 @@ class JsonDecoder:
         return lambda encoded: _fail()
 
     def _identity(self, t: types.Sort, name: str) -> Id:
+        if long := self.long.get(name):
+            return long if long.sort == t.name and long.index < (t.size or 0) else _fail()
         i = self.numbers.get(t.name, {}).get(name)
         if i is None and name.startswith(t.name):
             i = int(name.removeprefix(t.name)) - 1

@@ -7,6 +7,7 @@ never changes.
 
 from __future__ import annotations
 
+import re
 import tarfile
 from functools import cache
 from pathlib import Path
@@ -16,7 +17,7 @@ from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import Source, spec_files
 from spectrace.core.interface.spec import Instance, Model, Value, types
 
-FORMAT = 2  # the latest version, in which an entry of a log may have several commands
+FORMAT = 3  # the latest version, in which long identities have short names
 FOLDER_FORMAT = 3  # that of cluster folders, whose nodes prove that they belong to the cluster
 ARCHIVE = Path(__file__).with_name("format0.tar.xz")
 
@@ -86,9 +87,21 @@ def load_stored_model(name: str, text: str, of: str) -> Model:
 def sizes_to_json(instance: Instance) -> dict[str, Any]:
     """The sizes of an instance as JSON; a number of more than 63 bits becomes a string."""
     return {
-        n: str(v) if type(v) is int and v.bit_length() > 63 else v
+        n: str(v) if isinstance(v, int) and v.bit_length() > 63 else v
         for n, v in instance.sizes.items()
     }
+
+
+class PowerOfTwo(int):
+    """A size that has too many digits for Python to print."""
+
+    def __repr__(self) -> str:
+        return f"2**{self.bit_length() - 1}"
+
+
+def _parse_size(text: str) -> int:
+    power = re.fullmatch(r"2\*\*(\d{1,7})", text)
+    return PowerOfTwo(1 << int(power[1])) if power else int(text)
 
 
 def sizes_from_json(model: Model, given: dict[str, Any]) -> dict[str, Value]:
@@ -96,5 +109,6 @@ def sizes_from_json(model: Model, given: dict[str, Any]) -> dict[str, Value]:
     symbolic = {n for n, p in model.params.items() if isinstance(p.type, types.Bool | types.Enum)}
     declared = {n: v for n, v in given.items() if n in model.sorts or n in model.params}
     return {
-        n: int(v) if isinstance(v, str) and n not in symbolic else v for n, v in declared.items()
+        n: _parse_size(v) if isinstance(v, str) and n not in symbolic else v
+        for n, v in declared.items()
     }

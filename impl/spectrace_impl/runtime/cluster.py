@@ -36,6 +36,7 @@ from spectrace_impl.runtime.folder import (
     require_config,
 )
 from spectrace_impl.runtime.membership import is_copy, is_local, list_homes, write_secret
+from spectrace_impl.runtime.node.recovery import request_replacement
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.records.merge import merge_records
@@ -43,6 +44,7 @@ from spectrace_impl.runtime.records.merge import merge_records
 STOP_TIMEOUT = 10.0  # seconds until a node that does not stop is killed
 RESTART_DELAY = 1.0  # seconds until a killed node is started again
 POLL_INTERVAL = 0.2  # seconds
+LARGEST_MAX_DATA = 500 << 20  # one message may hold all data, and SQLite stores 1 GB in a row
 MAX_PROCESSES = 256  # all run on this machine
 
 # The process of a node imports modules from where this process does, never from the working
@@ -232,6 +234,11 @@ class ClusterOptions:
     only: tuple[str, ...] = ()
     # New addresses of nodes, each HOST:PORT.
     addresses: Mapping[str, str] = field(default_factory=dict)
+    # Bytes of a node's durable variables at which writes are refused. None: as in the folder.
+    max_data: int | None = None
+    # Damaged nodes to replace by empty ones, and whether to do so even if that is not safe.
+    replace: tuple[str, ...] = ()
+    force: bool = False
 
     def inherit_sizes(self) -> ClusterOptions:
         """Takes the instance, sizes and number of nodes from the folder, unless they are given."""
@@ -264,6 +271,7 @@ class ClusterOptions:
             record=bool(self.max_record_bytes and (self.record or self.data)),
             whole=self.whole_state,
             most=self.max_record_bytes or RECORD_BYTES,
+            max_data=self.max_data,
         )
 
 
@@ -308,6 +316,7 @@ def run_cluster(
     report: called with lines for the user.
     """
     check_names(options.only, plan.addresses)
+    _check_storage_options(plan, options)
     count = len(options.only or plan.addresses)
     if count > MAX_PROCESSES:
         text = f"{count:,} nodes, and a real cluster has at most {MAX_PROCESSES} processes"
@@ -329,6 +338,8 @@ def run_cluster(
             protocol = plan.nodes.instance.model.name
             report(f"{folder} continues with {protocol} as it was when the folder was made")
         load_cluster_model(config)  # warms the cache, so that no node has to parse the spec
+        for name in options.replace:
+            request_replacement(folder, name, options.force)
         cluster = Supervisor(folder, plan, report, options.only)
         with end_on_signal():
             cluster.start()
@@ -343,10 +354,22 @@ def run_cluster(
     return _summarize(cluster, reports, options)
 
 
+def _check_storage_options(plan: ClusterPlan, options: ClusterOptions) -> None:
+    check_names(options.replace, plan.addresses)
+    if options.force and not options.replace:
+        raise UsageError("--force needs --replace")
+    if options.replace and not (options.data and read_config(options.data)):
+        raise UsageError("--replace needs the folder of an existing cluster", "give --data")
+    if options.only and not set(options.replace) <= set(options.only):
+        raise UsageError("--replace takes only nodes that start here", "name them in --node too")
+
+
 def write_folder(
     plan: ClusterPlan, folder: Path, options: ClusterOptions, report: Callable[[str], None]
 ) -> ClusterConfig:
     """Prepares the folder of a cluster, and starts nothing. Raises UsageError."""
+    if options.max_data is not None and not 0 < options.max_data <= LARGEST_MAX_DATA:
+        raise UsageError(f"--max-data takes a size of at most {LARGEST_MAX_DATA >> 20}M")
     was_copy = is_copy(folder)
     config = prepare_folder(plan, folder, options.to_config(), alone=bool(options.only))
     if was_copy and not options.only:

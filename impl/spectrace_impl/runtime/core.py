@@ -141,6 +141,12 @@ class Core:
             )
         return ready
 
+    def crash(self) -> None:
+        """Forgets the variables and the inbox. Call `boot` next."""
+        self.state = {}
+        self.inbox = []
+        self.refused_count = self.sent = 0
+
     def deliver(self, envelope: Envelope) -> None:
         """Puts a message into the inbox."""
         self.inbox.append(envelope)

@@ -73,6 +73,7 @@ class ClusterConfig:
     run_file: str | None = None  # the text of NAME.run.toml
     # The nodes that accept commands and those that execute them, if they differ.
     roles: tuple[list[str], list[str]] | None = None
+    max_data: int | None = None  # None: MAX_DATA
 
     def hash_spec(self) -> bytes:
         """What all nodes of a cluster must agree on."""
@@ -214,6 +215,7 @@ def _complete_config(
         ):
             raise UsageError(f"{folder} belongs to another cluster", HINT)
         cluster.endpoints = old.endpoints | cluster.endpoints
+        cluster.max_data = cluster.max_data or old.max_data
         text = text_of(model.name, msgspec.to_builtins(old)) if is_shipped(model) else None
         if text is not None:
             cluster.text = text

@@ -14,14 +14,16 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from spectrace.core.interface.commands import parse_duration
 from spectrace.core.interface.runtime import dataclass
 from spectrace_impl.records.clients import Entries
+from spectrace_impl.records.versions import PowerOfTwo
 
 if TYPE_CHECKING:
     from spectrace.core.interface.spec import Value
     from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 
 UNBOUNDED = 1 << 40  # a size that no run reaches
-COMMAND_BYTES = 1000  # the longest command of a client
-COMMANDS = 1 << (8 * COMMAND_BYTES + 8)  # the size of a sort whose values are commands
+COMMAND_BYTES = 16_000  # the longest command of a client
+COMMANDS = PowerOfTwo(1 << (8 * COMMAND_BYTES + 8))  # the size of a sort whose values are commands
+MAX_DATA = 200 << 20  # bytes of a real node's durable variables at which writes are refused
 SESSIONS = 10_000  # client sessions that a replica remembers
 
 

@@ -1,8 +1,9 @@
 """What nodes and clients send over TCP: values as msgpack, in frames.
 
-`unpack(pack(v, t), t) == v`. An integer of more than 64 bits is a string of hexadecimal digits.
-Sets are sorted, so equal values have equal bytes. A frame is its length in four bytes, then
-msgpack.
+`unpack(pack(v, t), t) == v`. An integer of more than 64 bits is a string of hexadecimal digits,
+and a very long one is binary. Sets are sorted, so equal values have equal bytes. A frame is its
+length in four bytes, then msgpack. A message between nodes is a number and a body, in as many
+frames as it needs.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ import asyncio
 from typing import Any
 
 import msgspec
+from msgspec.msgpack import Ext
 
 from spectrace.core.interface.spec import Bag, Id, Map, Rec, Sparse, Value, types
 
@@ -18,6 +20,10 @@ ENCODER = msgspec.msgpack.Encoder()
 DECODER = msgspec.msgpack.Decoder()
 MAX_FRAME = 1 << 26  # bytes of a frame between nodes
 MAX_SHORT_FRAME = 1 << 16  # bytes of an introduction, a client's request or an acknowledgement
+PART_BYTES = 1 << 20  # a longer message is split
+PART = -2  # the number of a frame whose message continues in the next one
+MAX_HEXADECIMAL_BITS = 2048
+MESSAGE = msgspec.msgpack.Decoder(tuple[int, bytes])
 CLIENT = "a client"  # the introduction of a client; a node introduces itself by its name
 
 
@@ -43,13 +49,15 @@ def pack(v: Value, t: types.Type) -> Any:
         case types.Seq(e, _):
             return [pack(x, e) for x in v]
         case types.Set(e, _):
-            return sorted((pack(x, e) for x in v), key=repr)
+            return sorted((pack(x, e) for x in v), key=ENCODER.encode)
         case types.MapOf(k, x) if isinstance(v, Sparse):
             return [pack(v.rest, x), sorted([key, pack(val, x)] for key, val in v.items())]
         case types.MapOf(k, x):
-            return sorted(([pack(key, k), pack(val, x)] for key, val in v.items()), key=repr)
+            return sorted(
+                ([pack(key, k), pack(val, x)] for key, val in v.items()), key=ENCODER.encode
+            )
         case types.BagOf(e, _):
-            return sorted(([pack(x, e), v[x]] for x in v), key=repr)
+            return sorted(([pack(x, e), v[x]] for x in v), key=ENCODER.encode)
     return v
 
 
@@ -97,11 +105,15 @@ def describe_shape(t: types.Type) -> str:
     return f"{type(t).__name__}[{inner}]" if inner else type(t).__name__
 
 
-def _pack_int(n: int) -> int | str:
+def _pack_int(n: int) -> int | str | Ext:
+    if n > 0 and n.bit_length() > MAX_HEXADECIMAL_BITS:
+        return Ext(0, n.to_bytes((n.bit_length() + 7) // 8, "big"))
     return n if -(1 << 63) <= n < 1 << 64 else hex(n)
 
 
-def _unpack_int(d: int | str) -> int:
+def _unpack_int(d: int | str | Ext) -> int:
+    if isinstance(d, Ext):
+        return int.from_bytes(d.data, "big")
     return int(d, 16) if isinstance(d, str) else d
 
 
@@ -131,13 +143,33 @@ async def read_frame(
         raise BadFrame(str(why)) from None
 
 
+def encode_message(number: int, body: bytes) -> bytes:
+    """The frames of a message to another node."""
+    if len(body) <= PART_BYTES:
+        return encode_frame([number, body])
+    view = memoryview(body)
+    parts = [[PART, view[at : at + PART_BYTES]] for at in range(0, len(body), PART_BYTES)]
+    parts[-1][0] = number
+    return b"".join(map(encode_frame, parts))
+
+
+async def read_message(reader: asyncio.StreamReader) -> tuple[int, bytes]:
+    """The number and body of the next message of a node. Raises what `read_frame` does."""
+    parts = []
+    number = PART
+    while number == PART:
+        number, part = await read_frame(reader, decoder=MESSAGE)
+        parts.append(part)
+    return number, b"".join(parts)
+
+
 def packed_type(t: types.Type) -> Any:
     """The Python type of packed values, for a msgspec decoder that accepts nothing else."""
     match t:
         case types.Option(e):
             return packed_type(e) | None
         case types.Int() | types.Sort():
-            return int | str
+            return int | str | Ext
         case types.Bool():
             return bool
         case types.Enum():

@@ -98,7 +98,7 @@ class Display:
         names = self.instance.names.get(identity.sort, ())
         if identity.index < len(names):
             return names[identity.index]
-        return f"{identity.sort}{identity.index + 1}"
+        return repr(identity)
 
     def sort(self, values: Iterable[Value]) -> list[Value]:
         """Sorts values by their text."""

@@ -58,6 +58,8 @@ class ClientHandler:
         self.leads = False  # the node accepts commands now
         # which size limit keeps the node from accepting more commands
         self.exhausted: str | None = None
+        # why there is no room for a command, given whether it only reads; set by the host
+        self.explain_fullness: Callable[[bool], str | None] = lambda reads: None
         self.queue: list[Call] = []  # commands that are not submitted yet
         self.awaited: set[str] = set()  # sessions of the last batch that are not in the queue
         self.timer: asyncio.Handle | None = None  # submits the queue
@@ -76,10 +78,12 @@ class ClientHandler:
                 self._record("invoke", c, op=c.op, args=c.args)
             if replica.answer_again(c, partial(self._answer, call)):
                 self._send_answers()
-            elif replica.ready(self.core):
-                self._enqueue(replica, call)
-            else:
+            elif not replica.ready(self.core):
                 self._submit(replica, [call])
+            elif why := self.explain_fullness(c.op == "get"):
+                _send(call, False, self._report_limit(why))
+            else:
+                self._enqueue(replica, call)
 
     def _enqueue(self, replica: Replica, call: Call) -> None:
         self.queue.append(call)
@@ -138,18 +142,19 @@ class ClientHandler:
         )
 
     def _explain_refusal(self, replica: Replica) -> str | None:
-        """Why a ready node refused a command; None if the client should ask another node.
-
-        Also reports the reason to the user, once.
-        """
+        """Why a ready node refused a command; None if the client should ask another node."""
         me = self.core.address
         if not replica.ready(self.core):
             return None
         why = self.core.plan.describe_limit(me.process, replica.service.action, self.core.state)
-        if why and not self.exhausted:
+        return why and self._report_limit(why)
+
+    def _report_limit(self, why: str) -> str:
+        """Tells the user once that a limit is reached, and returns the text for a client."""
+        if not self.exhausted:
             self.exhausted = why
             self.tell({"full": why})
-        return why and f"{me.name} takes no more requests: {why}"
+        return f"{self.core.address.name} takes no more requests: {why}"
 
     def advance(self, state: dict[str, Any]) -> None:
         """Executes the commands that are committed in a state on disk, and answers them."""

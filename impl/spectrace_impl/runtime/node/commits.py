@@ -10,8 +10,9 @@ import asyncio
 import sqlite3
 from collections.abc import Callable
 
-from spectrace_impl.runtime.node.disk import Disk, WriteBatch
+from spectrace_impl.runtime.node.disk import DiskError, WriteBatch
 from spectrace_impl.runtime.node.recording import Recording
+from spectrace_impl.runtime.node.status import StatusExchange
 
 
 class GroupCommit:
@@ -21,10 +22,11 @@ class GroupCommit:
     """
 
     def __init__(
-        self, name: str, disk: Disk, recording: Recording, failed: Callable[[], None]
+        self, status: StatusExchange, recording: Recording, failed: Callable[[], None]
     ) -> None:
-        self.name = name
-        self.disk = disk
+        self.name = status.me
+        self.disk = status.disk
+        self.status = status
         self.recording = recording
         self.failed = failed
         self.batch = WriteBatch()
@@ -47,7 +49,8 @@ class GroupCommit:
 
     def fail(self, why: Exception) -> None:
         """Stops the node after a disk error."""
-        self.failure = self.failure or f"{self.name} cannot write to its disk: {why}"
+        cause = "" if isinstance(why, DiskError) else f"{self.name} cannot write to its disk: "
+        self.failure = self.failure or f"{cause}{why}"
         self.failed()
 
     def _commit(self) -> None:
@@ -66,6 +69,8 @@ class GroupCommit:
         else:
             # not worth a sync: defer to the next batch
             self.batch.acknowledged = batch.acknowledged
-        self.recording.write(lines)  # before any message of these steps leaves
+        # before any message of these steps leaves
+        self.status.publish()
+        self.recording.write(lines, self.status)
         for act in batch.then:
             act()

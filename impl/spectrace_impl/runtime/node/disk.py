@@ -9,6 +9,7 @@ the latest lines of the node's record, so that a node that crashed can complete 
 
 from __future__ import annotations
 
+import os
 import sqlite3
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -18,26 +19,16 @@ import msgspec
 
 from spectrace.core.interface.spec import Map, Sparse, Value, common_prefix_length, types
 from spectrace_impl.runtime.core import Ready
+from spectrace_impl.runtime.node.tables import Tables
+from spectrace_impl.runtime.node.witness import History, Position, Witness
 from spectrace_impl.runtime.records.journal import NO_LINES, JournalChunk
 from spectrace_impl.runtime.wire import DECODER, ENCODER, describe_shape, pack, unpack
 
-TABLES = """
-create table if not exists about (types text);
-create table if not exists vars (name text primary key, value blob) without rowid;
-create table if not exists items
-    (name text, number integer, value blob, primary key (name, number)) without rowid;
-create table if not exists pairs
-    (name text, key blob, value blob, primary key (name, key)) without rowid;
-create table if not exists counters (name text primary key, value integer) without rowid;
-create table if not exists inbox
-    (source text, number integer, body blob, primary key (source, number)) without rowid;
-create table if not exists recorded
-    (one integer primary key, piece integer, place integer, lines blob);
-create table if not exists outbox
-    (target text, number integer, body blob, primary key (target, number)) without rowid;
-"""
-
+MAX_WAL_BYTES = 16 << 20  # the write-ahead log shrinks to this after a large transaction
+MAX_READ = 1000  # messages read from the outbox at a time
+LIFE = "life "  # begins the name of the counter of a life (witness.py)
 DISK_ERRORS = {
+    sqlite3.SQLITE_BUSY,
     sqlite3.SQLITE_FULL,
     sqlite3.SQLITE_IOERR,
     sqlite3.SQLITE_READONLY,
@@ -46,14 +37,25 @@ DISK_ERRORS = {
 
 
 class DiskError(Exception):
-    """The file cannot be read or belongs to another node.
+    """The file cannot be used.
 
-    `disk`: the disk is full or broken, the file may be fine.
+    `alone`: the cause is in this node, such as a full disk, so the other nodes can continue.
     """
 
-    def __init__(self, text: str, disk: bool = False) -> None:
+    def __init__(self, text: str, alone: bool = False) -> None:
         super().__init__(text)
-        self.disk = disk
+        self.alone = alone
+
+
+class DamageError(DiskError):
+    """The file has lost data, or is changed."""
+
+    def __init__(self, path: Path, what: str) -> None:
+        super().__init__(
+            f"{path} {what}. To recover, put back the latest files of {path.stem}, or run again "
+            f"with --replace {path.stem}; `spectrace docs recover` says when that is safe",
+            alone=True,
+        )
 
 
 @dataclass
@@ -91,29 +93,45 @@ class Disk:
         try:
             self.db = sqlite3.connect(path, isolation_level=None)
             self.db.execute("pragma journal_mode = wal")
+            self.db.execute(f"pragma journal_size_limit = {MAX_WAL_BYTES}")
             self.db.execute("pragma synchronous = full")
             self.db.execute("pragma fullfsync = on")  # macOS: else only the disk's cache is written
             self.db.execute("pragma checkpoint_fullfsync = on")
-            self.db.executescript(TABLES)
+            self.tables = Tables(self.db)
+            self.tables.open()
             self._check_types("; ".join(f"{n}: {describe_shape(t)}" for n, t in variables.items()))
-        except sqlite3.Error as why:
-            full = getattr(why, "sqlite_errorcode", 0) & 0xFF in DISK_ERRORS
-            raise DiskError(f"{path} cannot be used: {why}", full) from None
+        except (sqlite3.Error, UnicodeDecodeError, MemoryError) as why:
+            if getattr(why, "sqlite_errorcode", 0) & 0xFF in DISK_ERRORS:
+                raise DiskError(f"{path} cannot be used: {why}", alone=True) from None
+            raise DamageError(path, f"is damaged: {why}") from None
         self.counters: dict[str, int] = dict(self.db.execute("select name, value from counters"))
         self.changed_counters: set[str] = set()  # counters to write with the next batch
         self.sequences: dict[str, tuple[Value, ...]] = {}  # sequences as they are on disk
         self.maps: dict[str, Map] = {}  # maps as they are on disk
+        lives = {name: n for name, n in self.counters.items() if name.startswith(LIFE)}
+        self.history = History(self.counter("origin"), lives)
+        self.life = LIFE + os.urandom(6).hex()
+        self.position: Position | None = None  # after the last sync of this life
+        self.witness = Witness(path.with_suffix(".witness"))
 
     def _check_types(self, shapes: str) -> None:
         """Refuses a file that was written for other variables."""
         before = self.db.execute("select types from about").fetchone()
         if before is None:
-            self.db.execute("insert into about values (?)", (shapes,))
+            self.db.execute("begin immediate")
+            self.tables.put("about", [(shapes,)])
+            self.tables.commit()
         elif before != (shapes,):
             raise DiskError(f"{self.path} was written for a spec with different variables")
 
     def close(self) -> None:
         self.db.close()
+        self.witness.close()
+
+    @property
+    def size(self) -> int:
+        """Bytes of the durable variables."""
+        return self.tables.size
 
     # reading
 
@@ -156,7 +174,7 @@ class Disk:
                 if n in self.types
             }
         except (sqlite3.Error, msgspec.DecodeError, TypeError, ValueError) as why:
-            raise DiskError(f"{self.path} cannot be read: {why}") from None
+            raise DamageError(self.path, f"cannot be read: {why}") from None
         return {**dict.fromkeys(self.types), **stored}
 
     def _read(self, name: str, data: bytes) -> Value:
@@ -191,8 +209,12 @@ class Disk:
         return self.db.execute("select * from inbox order by source, number").fetchall()
 
     def outbox(self, target: str, after: int = 0) -> list[tuple[int, bytes]]:
-        query = "select number, body from outbox where target = ? and number > ? order by number"
-        return self.db.execute(query, (target, after)).fetchall()
+        """The next messages for a node. Raises sqlite3.Error."""
+        query = "select * from outbox where target = ? and number > ? order by number limit ?"
+        rows = self.db.execute(query, (target, after, MAX_READ)).fetchall()
+        if not all(self.tables.is_unchanged("outbox", row) for row in rows):
+            raise sqlite3.DatabaseError("a stored message has changed")
+        return [row[1:] for row in rows]
 
     # writing
 
@@ -203,24 +225,22 @@ class Disk:
     def commit(self, batch: WriteBatch) -> None:
         """Writes a batch in one transaction, which is synced when this returns."""
         self.db.execute("begin immediate")
-        rows = [(n, self._write(n, v)) for n, v in batch.persist.items()]
-        self.db.executemany("insert or replace into vars values (?, ?)", rows)
-        self.db.executemany(
-            "insert into inbox values (?, ?, ?)", [(*k, body) for k, body in batch.inbox.items()]
-        )
-        self.db.executemany("delete from inbox where source = ? and number = ?", batch.handled)
-        self.db.executemany("insert into outbox values (?, ?, ?)", batch.outbox)
-        self.db.executemany(
-            "delete from outbox where target = ? and number <= ?", list(batch.acknowledged.items())
-        )
+        tables = self.tables
+        tables.put("vars", [(n, self._write(n, v)) for n, v in batch.persist.items()])
+        tables.put("inbox", [(*k, body) for k, body in batch.inbox.items()])
+        tables.delete("inbox", batch.handled)
+        tables.put("outbox", batch.outbox)
+        delivered = "select target, number from outbox where target = ? and number <= ?"
+        for acknowledged in batch.acknowledged.items():
+            tables.delete("outbox", self.db.execute(delivered, acknowledged))
         if batch.lines:
-            self.db.execute("insert or replace into recorded values (1, ?, ?, ?)", batch.lines)
-        self.db.executemany(
-            "insert or replace into counters values (?, ?)",
-            [(n, self.counters[n]) for n in self.changed_counters],
-        )
+            tables.put("recorded", [(1, *batch.lines)])
+        commits = self.count(self.life)
+        tables.put("counters", [(n, self.counters[n]) for n in self.changed_counters])
         self.changed_counters.clear()
-        self.db.execute("commit")
+        tables.commit()
+        self.history.lives[self.life] = commits
+        self.position = Position(self.history.origin, self.life, commits)
 
     def _write(self, name: str, v: Value) -> bytes:
         """Writes the new items of a sequence or the changed pairs of a map.
@@ -231,22 +251,24 @@ class Disk:
         if isinstance(t, types.MapOf) and isinstance(v, Map):
             old = self.maps.get(name)
             if isinstance(v, Sparse) and isinstance(old, Sparse) and v.rest != old.rest:
-                self.db.execute("delete from pairs where name = ?", (name,))
+                self.tables.delete("pairs", [k for k in self.tables.rows["pairs"] if k[0] == name])
                 old = None
             new = v.items() if old is None else v.new(old)
             pairs = [
                 (name, ENCODER.encode(pack(k, t.key)), ENCODER.encode(pack(x, t.val)))
                 for k, x in new
             ]
-            self.db.executemany("insert or replace into pairs values (?, ?, ?)", pairs)
+            self.tables.put("pairs", pairs)
             self.maps[name] = v
             return ENCODER.encode(
                 {"rest": pack(v.rest, t.val)} if isinstance(v, Sparse) else len(v)
             )
         if not isinstance(t, types.Seq):
             return ENCODER.encode(pack(v, t))
-        at = common_prefix_length(self.sequences.get(name, ()), v)
+        before = self.sequences.get(name, ())
+        at = common_prefix_length(before, v)
         items = [(name, i, ENCODER.encode(pack(x, t.elem))) for i, x in enumerate(v[at:], at)]
-        self.db.executemany("insert or replace into items values (?, ?, ?)", items)
+        self.tables.put("items", items)
+        self.tables.delete("items", [(name, i) for i in range(len(v), len(before))])
         self.sequences[name] = v
         return ENCODER.encode(len(v))

@@ -13,9 +13,10 @@ from typing import Any, Self
 from spectrace.core.interface.errors import UsageError
 from spectrace_impl.runtime.folder import check_names, load_cluster_plan, require_config
 from spectrace_impl.runtime.membership import claim_home, read_credentials
-from spectrace_impl.runtime.node.disk import Disk
 from spectrace_impl.runtime.node.host import Host
+from spectrace_impl.runtime.node.recovery import open_disk
 from spectrace_impl.runtime.node.server import LISTEN_TIMEOUT
+from spectrace_impl.runtime.protocol import MAX_DATA
 from spectrace_impl.runtime.records.journal import Journal
 from spectrace_impl.runtime.records.record import Recorder
 
@@ -58,7 +59,8 @@ class Node:
             self.stop()
             self._resources.close()
             raise
-        self._report({"listening": True, "started": host.disk.counter("boots")})
+        starts = host.disk.counter("boots") - host.disk.history.origin
+        self._report({"listening": True, "started": starts})
         return self
 
     async def __aexit__(self, *_: object) -> None:
@@ -81,7 +83,7 @@ class Node:
         credentials = read_credentials(folder, config.endpoints.values(), listens=True)
         credentials = replace(credentials, spec=config.hash_spec())
         address = plan.addresses[self.name]
-        disk = Disk(folder / f"{self.name}.db", plan.process(address).vars)
+        disk = open_disk(folder, self.name, plan, self._report)
         self._resources.callback(disk.close)
         journal = recorder = None
         if config.record:
@@ -99,6 +101,7 @@ class Node:
             journal,
             credentials,
             self._stopping,
+            config.max_data or MAX_DATA,
         )
 
     def stop(self) -> None:

@@ -19,13 +19,15 @@ from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.clients import ClientHandler
 from spectrace_impl.runtime.node.commits import GroupCommit
-from spectrace_impl.runtime.node.disk import Disk
+from spectrace_impl.runtime.node.disk import Disk, DiskError
 from spectrace_impl.runtime.node.links import LossyLink, PeerLink, ReliableLink
-from spectrace_impl.runtime.node.messages import Codec
+from spectrace_impl.runtime.node.messages import Codec, is_long
 from spectrace_impl.runtime.node.recording import Recording
 from spectrace_impl.runtime.node.server import NodeServer
+from spectrace_impl.runtime.node.status import GREETING, STATUS, StatusExchange
 from spectrace_impl.runtime.node.timers import PULSE, Pulses, Timers
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
+from spectrace_impl.runtime.protocol import MAX_DATA
 from spectrace_impl.runtime.records.journal import Journal
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.wire import encode_frame
@@ -51,6 +53,7 @@ class Host:
         journal: Journal | None = None,
         credentials: Credentials = Credentials(),
         finished: asyncio.Event | None = None,
+        max_data: int = MAX_DATA,
     ) -> None:
         self.plan = plan
         self.address = address
@@ -62,19 +65,24 @@ class Host:
         self.core = Core(plan, address, random.Random())
         self.codec = Codec(plan, address)
         self.recording = Recording(self.core, recorder, journal)
-        self.commits = GroupCommit(address.name, disk, self.recording, self.finished.set)
+        self.status = StatusExchange(address.name, disk, self._on_replacement)
+        self.commits = GroupCommit(self.status, self.recording, self.finished.set)
         # message id → its sender and number in the inbox on disk
         self.stored: dict[str, tuple[str, int]] = {}
         self.links: dict[str, PeerLink] = {
-            name: ReliableLink(address.name, name, endpoint, self.commits)
+            name: ReliableLink(name, endpoint, self.commits)
             if plan.reliable
-            else LossyLink(address.name, name, endpoint, self.codec)
+            else LossyLink(self.status, name, endpoint, self.codec)
             for name, endpoint in endpoints.items()
             if name != address.name
         }
+        self.status.links = self.links
         self.pulses = Pulses(self.core, self.links)
-        self.timers = Timers(self.core, partial(self._guard, self._fire))
+        self.timers = Timers(
+            self.core, partial(self._guard, self._fire), self.status.is_anyone_busy
+        )
         self.clients = ClientHandler(self.core, recorder, self._accept, tell, self._guard)
+        self.clients.explain_fullness = partial(self.status.explain_fullness, max_data)
         self.server = NodeServer(
             address.name,
             endpoints[address.name],
@@ -100,10 +108,12 @@ class Host:
         self._guard(self._boot)
         if not self.finished.is_set():
             self.pulses.send()
+        self._guard(self.status.repeat, self._guard)
         await self.finished.wait()
         self.commits.flush()
         self.timers.stop()
         self.pulses.stop()
+        self.status.stop()
         for task in links:
             task.cancel()
         await asyncio.gather(self.server.close(), *links, return_exceptions=True)
@@ -121,7 +131,7 @@ class Host:
             self.commits.flush()
             self.fault = fault
             self.finished.set()
-        except (OSError, sqlite3.Error) as why:
+        except (OSError, sqlite3.Error, DiskError) as why:
             self.commits.fail(why)
 
     def _soon(self, act: Callable[..., None], *args: Any) -> None:
@@ -129,13 +139,22 @@ class Host:
 
     # steps
 
-    def _boot(self) -> None:
-        boots, variables = self.recording.boot(self.disk)
+    def _boot(self, anew: bool = False) -> None:
+        boots, variables = self.recording.boot(self.disk, anew)
         self._take(self.core.boot(variables, boots, {self.address.name: boots << 32}))
         for source, number, body in self.disk.inbox():
             self._deliver_stored(source, number, self.codec.decode(source, body))
         self.timers.start()
         self._work()
+
+    def _on_replacement(self, peer: str) -> None:
+        """Restarts, to forget what the node believes about a peer, such as how long its log is."""
+        self.commits.batch.acknowledged[peer] = self.disk.counter(f"to {peer}")
+        self.commits.flush()
+        self.status.announce_work(self.disk.size)
+        self.core.crash()
+        self.stored.clear()
+        self._boot(anew=True)
 
     def _work(self) -> None:
         """Takes all possible steps, yielding to the event loop after every MAX_STEPS."""
@@ -173,6 +192,8 @@ class Host:
         batch = self.commits.batch
         ready, recorded = self.recording.filter(ready)
         batch.persist |= ready.persist
+        if any(map(is_long, ready.send)):
+            self.status.announce_work(self.disk.size)
         if ready.action.action.kind == "start":
             self.disk.mark_started()
         if self.plan.reliable:
@@ -219,6 +240,10 @@ class Host:
         if number == PULSE:
             self.pulses.receive(source, body)
             return
+        if number in (GREETING, STATUS):
+            self._guard(self.status.receive, source, number, body)
+            return
+        self._guard(self.status.announce_work, len(body))
         # before it is stored: an invalid message on disk would break every restart
         e = self.codec.decode(source, body)
         if not self.plan.reliable:

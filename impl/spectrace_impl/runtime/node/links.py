@@ -20,9 +20,16 @@ import msgspec
 from spectrace_impl.runtime.handshake import StrangerError, open_connection
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.commits import GroupCommit
+from spectrace_impl.runtime.node.disk import MAX_READ
 from spectrace_impl.runtime.node.messages import Codec
+from spectrace_impl.runtime.node.status import StatusExchange
 from spectrace_impl.runtime.plan import Envelope
-from spectrace_impl.runtime.wire import MAX_SHORT_FRAME, BadFrame, encode_frame, read_frame
+from spectrace_impl.runtime.wire import (
+    MAX_SHORT_FRAME,
+    BadFrame,
+    encode_message,
+    read_frame,
+)
 
 MAX_WAITING = 1000  # messages kept while a lossy link is down
 MAX_UNSENT = 1 << 20  # messages kept while it is up: one step may send many
@@ -34,10 +41,11 @@ NUMBER = msgspec.msgpack.Decoder(int)
 
 
 class PeerLink:
-    """The connection from the node `me` to `target`."""
+    """The connection from this node to `target`."""
 
-    def __init__(self, me: str, target: str, endpoint: Endpoint) -> None:
-        self.me = me
+    def __init__(self, status: StatusExchange, target: str, endpoint: Endpoint) -> None:
+        self.me = status.me
+        self.status = status
         self.target = target
         self.endpoint = endpoint
         self.changed = asyncio.Event()  # there is something to send, or the connection is broken
@@ -77,10 +85,15 @@ class PeerLink:
         """Sends what is due until the connection breaks."""
         listener = asyncio.create_task(self._listen(reader))
         listener.add_done_callback(lambda _: self.changed.set())
+        told = b""
         try:
+            writer.write(self.status.greet(self.target))
             while not listener.done() and not writer.is_closing():
                 self.changed.clear()
-                if frames := self.due():
+                frames = self.due()
+                if told is not self.status.frame:
+                    frames.insert(0, told := self.status.frame)
+                if frames:
                     # one write: asyncio logs a warning for repeated writes to a broken connection
                     writer.write(b"".join(frames))
                 await writer.drain()
@@ -114,8 +127,10 @@ class PeerLink:
 class LossyLink(PeerLink):
     """A link of a network that may lose messages."""
 
-    def __init__(self, me: str, target: str, endpoint: Endpoint, codec: Codec) -> None:
-        super().__init__(me, target, endpoint)
+    def __init__(
+        self, status: StatusExchange, target: str, endpoint: Endpoint, codec: Codec
+    ) -> None:
+        super().__init__(status, target, endpoint)
         self.codec = codec
         self.waiting: deque[Envelope] = deque()
 
@@ -129,7 +144,7 @@ class LossyLink(PeerLink):
             self.waiting.popleft()
 
     def due(self) -> list[bytes]:
-        frames = [encode_frame([0, self.codec.encode(e)]) for e in self.waiting]
+        frames = [encode_message(0, self.codec.encode(e)) for e in self.waiting]
         self.waiting.clear()
         return frames
 
@@ -140,8 +155,8 @@ class ReliableLink(PeerLink):
     It sends the outbox, again from the start after a reconnect.
     """
 
-    def __init__(self, me: str, target: str, endpoint: Endpoint, commits: GroupCommit) -> None:
-        super().__init__(me, target, endpoint)
+    def __init__(self, target: str, endpoint: Endpoint, commits: GroupCommit) -> None:
+        super().__init__(commits.status, target, endpoint)
         self.commits = commits
         self.sent = 0  # the last number sent over this connection
 
@@ -156,7 +171,9 @@ class ReliableLink(PeerLink):
             return []
         if rows:
             self.sent = rows[-1][0]
-        return [encode_frame([n, body]) for n, body in rows]
+        if len(rows) == MAX_READ:
+            self.changed.set()
+        return [encode_message(n, body) for n, body in rows]
 
     def on_acknowledgement(self, number: int) -> None:
         self.commits.batch.acknowledged[self.target] = number

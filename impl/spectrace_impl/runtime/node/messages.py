@@ -9,6 +9,14 @@ from spectrace_impl.runtime.wire import ENCODER, BadFrame, pack, packed_type, un
 
 # id, name, fields, vector clock
 BODY = msgspec.msgpack.Decoder(tuple[str, str, msgspec.Raw, dict[str, int]])
+MIN_LONG_ITEMS = 256
+
+
+def is_long(e: Envelope) -> bool:
+    """Does a message have so many items that it may hold much of the node's state?"""
+    return any(
+        isinstance(x, tuple | dict | frozenset) and len(x) > MIN_LONG_ITEMS for x in e.fields
+    )
 
 
 class Codec:

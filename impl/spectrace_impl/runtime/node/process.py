@@ -97,7 +97,7 @@ def _report_failure(name: str, why: Exception) -> int:
     In the report, `alone` means that the cause is the node's disk, so the others can continue.
     """
     is_expected = isinstance(why, DiskError | UsageError)
-    disk = isinstance(why, OSError) or (isinstance(why, DiskError) and why.disk)
+    disk = isinstance(why, OSError) or (isinstance(why, DiskError) and why.alone)
     notify_supervisor(
         {
             "failed": str(why) if is_expected else f"{name}: {failure_from(why).message}",

@@ -15,6 +15,7 @@ from spectrace_impl.records.versions import FORMAT
 from spectrace_impl.runtime.compiled import State
 from spectrace_impl.runtime.core import Core, Ready
 from spectrace_impl.runtime.node.disk import Disk, WriteBatch
+from spectrace_impl.runtime.node.status import StatusExchange
 from spectrace_impl.runtime.plan import Envelope
 from spectrace_impl.runtime.records.journal import NO_LINES, Journal
 from spectrace_impl.runtime.records.record import Recorder
@@ -38,9 +39,12 @@ class Recording:
         # vector clock and message counter after the last recorded step
         self.last_recorded: tuple[dict[str, int], int] = ({}, 0)
 
-    def boot(self, disk: Disk) -> tuple[int, State | None]:
-        """Opens the record. Returns the number of starts, and the variables on disk."""
-        complete = self.journal is None or self.journal.open(disk.last_lines())
+    def boot(self, disk: Disk, anew: bool = False) -> tuple[int, State | None]:
+        """Opens the record. Returns the number of starts, and the variables on disk.
+
+        anew: what follows cannot be validated together with the earlier lines.
+        """
+        complete = self.journal is None or self.journal.open(None if anew else disk.last_lines())
         boots = disk.boot(self.journal.make_chunk(b"") if self.journal else NO_LINES)
         stored = disk.state()
         if self.recorder:
@@ -55,6 +59,7 @@ class Recording:
         sent: as for `Recorder.resume`.
         """
         assert self.recorder
+        self.recorder.n = 0 if self.journal else self.recorder.n
         piece = {"piece": self.journal.piece} if self.journal else {}
         self.recorder.begin(time.time(), FORMAT, **piece, part=True if state is not None else None)
         if state is not None:
@@ -99,12 +104,16 @@ class Recording:
             batch.lines = self.journal.make_chunk(text)
         return text
 
-    def write(self, text: bytes) -> None:
+    def write(self, text: bytes, status: StatusExchange) -> None:
         """Writes the lines of a committed batch. Raises OSError."""
-        if self.recorder and text:
-            self.recorder.write(text)
-            if self.journal and self.journal.full:
-                self.journal.begin_piece()
-                self.recorder.n = 0
+        if not (self.recorder and text):
+            return
+        self.recorder.write(text)
+        if journal := self.journal:
+            journal.state_size = max(journal.state_size, status.disk.size)
+            if journal.full:
+                status.announce_work(journal.state_size)
+                journal.begin_piece()
                 self._begin(self.core.state, self.core.clock, (self.core.boots, self.core.sent))
                 self.recorder.flush()
+                journal.state_size = journal.size

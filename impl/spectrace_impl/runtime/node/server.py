@@ -12,19 +12,16 @@ import time
 from collections.abc import Callable, Mapping
 from typing import Any
 
-import msgspec
-
 from spectrace.core.interface.errors import UsageError
 from spectrace_impl.runtime.handshake import admit
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.links import PeerLink
 from spectrace_impl.runtime.store.kv import Command
-from spectrace_impl.runtime.wire import CLIENT, MAX_SHORT_FRAME, BadFrame, read_frame
+from spectrace_impl.runtime.wire import CLIENT, MAX_SHORT_FRAME, BadFrame, read_frame, read_message
 
 LISTEN_TIMEOUT = 3.0  # seconds to wait for a port in use, by a node that is still stopping
 INTRODUCTION_TIMEOUT = 10.0  # seconds
 REPORT_INTERVAL = 10.0  # seconds between two reports of invalid connections
-MESSAGE = msgspec.msgpack.Decoder(tuple[int, bytes])  # of a node: number and body
 
 
 class NodeError(UsageError):
@@ -99,7 +96,7 @@ class NodeServer:
                 raise BadFrame("it is neither a client nor another node")
             self.nodes[peer].target_is_up.set()
             while True:
-                self.receive(peer, writer, *await read_frame(reader, decoder=MESSAGE))
+                self.receive(peer, writer, *await read_message(reader))
         except (BadFrame, RecursionError) as why:
             self._report(writer, str(why))
         except asyncio.IncompleteReadError as why:

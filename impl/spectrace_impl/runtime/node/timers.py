@@ -15,6 +15,7 @@ from spectrace_impl.runtime.wire import DECODER, ENCODER, BadFrame, encode_frame
 
 PULSE_INTERVAL = 0.1  # seconds
 PULSE_LIFETIME = 0.4  # seconds after which a pulse no longer counts
+MAX_LATENESS = 0.2  # seconds; a node whose timer is later than this was deaf for a while
 PULSE = -1  # the number of a message that is a pulse
 
 
@@ -55,9 +56,15 @@ class Pulses:
 
 
 class Timers:
-    """The timers of one node. `fire`: called with the name of an action that is due."""
+    """The timers of one node. `fire`: called with the name of an action that is due.
 
-    def __init__(self, core: Core, fire: Callable[[str], None]) -> None:
+    No timer replaces the leader while `is_busy()`, or just after the node was too busy to listen.
+    """
+
+    def __init__(
+        self, core: Core, fire: Callable[[str], None], is_busy: Callable[[], bool]
+    ) -> None:
+        self.is_busy = is_busy
         self.core = core
         self.fire = fire
         self.protocol = core.plan.protocol
@@ -88,5 +95,7 @@ class Timers:
         self.handles[name] = asyncio.get_running_loop().call_later(delay, self._expire, name)
 
     def _expire(self, name: str) -> None:
+        is_late = asyncio.get_running_loop().time() - self.handles[name].when() > MAX_LATENESS
         self._arm(name)
-        self.fire(name)
+        if not (name in self.protocol.replaces_leader and (is_late or self.is_busy())):
+            self.fire(name)

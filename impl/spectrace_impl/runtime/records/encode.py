@@ -6,6 +6,7 @@ f-string: a record `Vote(bal, val)` becomes `_, [v1, v2] = given` and `{"bal":{v
 
 from __future__ import annotations
 
+from base64 import b64encode
 from collections.abc import Callable, Sequence
 from typing import Any
 
@@ -15,6 +16,7 @@ from spectrace.core.interface.diagrams import JsonEncoder, field_key
 from spectrace.core.interface.spec import (
     MIN_TRACKED_KEYS,
     REST,
+    Id,
     common_prefix_length,
     natural_sort_key,
     types,
@@ -23,6 +25,7 @@ from spectrace.core.interface.spec import (
 ENCODER = msgspec.json.Encoder()
 CACHED_VALUES = 10_000  # texts kept in each cache
 CACHED_SET = 8  # sets of at most this many elements are cached
+MAX_NUMBERED_BITS = 512  # an identity with a longer index is written once, and then named
 # for the constant parts of an f-string
 ESCAPED = str.maketrans({"{": "{{", "}": "}}", "'": "\\'", "\\": "\\\\"})
 COMMA = ",".join
@@ -47,6 +50,31 @@ class BoundedCache(dict[Any, Any]):
         return result
 
 
+class LongIdentities:
+    """Names long identities, and collects the data of those that the record does not have yet."""
+
+    def __init__(self) -> None:
+        # by `id`, as hashing a long number is slow; the entry keeps the identity alive
+        self.names: dict[int, tuple[Id, str]] = {}
+        self.defined: set[str] = set()
+        self.new: list[str] = []
+
+    def encode(self, v: Id) -> str:
+        if (known := self.names.get(id(v))) is None:
+            known = self.names[id(v)] = v, f'"{v.digest_name()}"'
+            if known[1] not in self.defined:
+                self.defined.add(known[1])
+                self.new.append(f'{known[1]}:"{b64encode(v.to_bytes()).decode()}"')
+            elif len(self.names) > len(self.defined) + CACHED_VALUES:
+                self.names.clear()  # it holds many copies, from repeated messages
+        return known[1]
+
+    def define(self) -> str:
+        """The key `values` for the line that was just encoded, if it has new identities."""
+        new, self.new = self.new, []
+        return f',"values":{{{COMMA(new)}}}' if new else ""
+
+
 class Encoders:
     """Generates the encoding function of each type."""
 
@@ -55,6 +83,14 @@ class Encoders:
         self.expressions: dict[types.Type, str] = {}
         self.namespace: dict[str, Any] = {"COMMA": COMMA, "COMMON": common_prefix_length}
         self.names = 0
+        self.long = LongIdentities()
+        self.sets: list[BoundedCache] = []
+
+    def forget(self) -> None:
+        """Begins a new file, which has to define long identities again."""
+        self.long = LongIdentities()
+        for cache in self.sets:
+            cache.clear()
 
     def value(self, t: types.Type) -> Encode:
         """A function that encodes a value of a type."""
@@ -148,6 +184,8 @@ class Encoders:
                 return self._bind({False: "false", True: "true"}) + "[@]"
             case types.Enum(_, members):
                 return self._bind({m: to_json(m) for m in members}) + "[@]"
+            case types.Sort(_, int(size)) if size.bit_length() > MAX_NUMBERED_BITS:
+                return self._bind(self._encode_data) + "(@)"
             case types.Sort(name, _):
                 given = plain.instance.names.get(name)
                 identities = BoundedCache(
@@ -194,10 +232,27 @@ class Encoders:
                     return f"[{','.join([element(x) for x in sorted(v, key=order.__getitem__)])}]"
 
                 sets = BoundedCache(elements)
+                self.sets.append(sets)
                 return (
                     self._bind(lambda v: sets[v] if len(v) <= CACHED_SET else elements(v)) + "(@)"
                 )
+            case types.BagOf(e, _):
+                item = self.value(e)
+
+                def counted(v: Any) -> str:
+                    pairs = [
+                        f'{{"element":{item(x)},"count":{v[x]}}}' for x in plain.display.sort(v)
+                    ]
+                    return f"[{COMMA(pairs)}]"
+
+                return self._bind(counted) + "(@)"
         return self._bind(lambda v: to_json(plain.value(v))) + "(@)"
+
+    def _encode_data(self, v: Id) -> str:
+        """An identity of a sort whose values carry data."""
+        if v.index.bit_length() > MAX_NUMBERED_BITS:
+            return self.long.encode(v)
+        return to_json(self.plain.display.identity(v))
 
     def _function(self, pattern: str, result: str) -> Encode:
         return self._define("given", f"{pattern} = given", f"return {result}")

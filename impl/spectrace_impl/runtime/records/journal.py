@@ -5,7 +5,8 @@ written here. `open` completes the file from the last transaction, so a crash in
 middle of a line, loses nothing.
 
 The record has two pieces: NAME.ndjson and the older NAME.ndjson.old. A piece that has grown to
-half of the limit replaces the older one. Each piece begins with the state of the node.
+half of the limit replaces the older one. Each piece begins with the state of the node, so it may
+grow to a multiple of a large state: else little but that state would be written.
 
 Invariant: from its first line on, a piece has every step of its node, except repeated ones
 (node/recording.py).
@@ -19,7 +20,10 @@ from typing import BinaryIO, NamedTuple
 
 import msgspec
 
+from spectrace_impl.records.lines import last_object
+
 RECORD_BYTES = 100 << 20  # default limit of a node's record, both pieces together
+MIN_STATES = 3  # a piece may grow to this multiple of the node's state
 
 
 class JournalChunk(NamedTuple):
@@ -41,6 +45,7 @@ class Journal:
         self.limit = limit
         self.piece = 0
         self.size = 0
+        self.state_size = 0  # bytes of the node's state, as far as they are known
         self.file = -1
 
     def open(self, last: JournalChunk | None) -> bool:
@@ -87,7 +92,7 @@ class Journal:
 
     @property
     def full(self) -> bool:
-        return self.size > self.limit // 2
+        return self.size > max(self.limit // 2, MIN_STATES * self.state_size)
 
     def make_chunk(self, text: bytes) -> JournalChunk:
         """Lines that will be written next, for the transaction."""
@@ -104,6 +109,16 @@ class Journal:
         if self.file >= 0:
             os.close(self.file)
         self.file = -1
+
+
+def has_later_writes(path: Path, last: JournalChunk | None) -> bool:
+    """Does a record have a step that persisted something after the transaction of `last`?"""
+    piece = read_piece_number(path)
+    if last is None or piece is None or piece < last.piece:
+        return False
+    with path.open("rb") as file:
+        file.seek(last.offset + len(last.text) if piece == last.piece else 0)
+        return any((last_object(x) or {}).get("persisted") for x in file if b'"persisted":["' in x)
 
 
 def older_path(path: Path) -> Path:

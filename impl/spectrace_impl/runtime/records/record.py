@@ -24,6 +24,7 @@ says where the committed commands are.
 | | (the first request, if the action takes a batch) |
 | `choices` | [name, value] of each `choose`, in order |
 | `state` | the variables that changed, or all of them |
+| `values` | the data of long identities, in Base64, by names such as `Value~3fa9…` |
 
 `resume` gives the state of a node whose earlier steps are not in the record; the first line then
 has `part`.
@@ -101,7 +102,9 @@ class Recorder:
         self.contents: dict[int, tuple[str, str, Any]] = {}
 
     def begin(self, at: float, version: int = 1, **more: Any) -> None:
-        """Writes the line about the run. `version` is its format: batches need 2."""
+        """Writes the line about the run. `version` is its format: commands of clients need 3."""
+        self.encoders.forget()
+        self.contents.clear()
         instance = self.plan.nodes.instance
         service = self.plan.protocol.service
         nodes = {
@@ -155,7 +158,7 @@ class Recorder:
         self.last[node] = {}
         variables = "{" + COMMA([self.variables[v]({}, x) for v, x in state.items()]) + "}"
         about = to_json({"node": node, "event": "resume", "clock": clock, "sent": sent})[1:-1]
-        self.pending.append((at, f'{about},"state":{variables}'))
+        self.pending.append((at, f'{about},"state":{variables}{self.encoders.long.define()}'))
 
     def step(self, at: float, r: Ready) -> None:
         """Writes one atomic step of a node."""
@@ -212,7 +215,7 @@ class Recorder:
             state = f"{state},{variables[v](last, x)}" if state else variables[v](last, x)
         return (
             f'{{"n":{n},"at":{self.at},{head}"sent":[{COMMA(sent)}],"persisted":{persisted},'
-            f'"clock":{to_json(r.clock)},"state":{{{state}}}}}\n'
+            f'"clock":{to_json(r.clock)},"state":{{{state}}}{self.encoders.long.define()}}}\n'
         )
 
     def _encode_constant_parts(self, key: tuple[Any, ...], r: Ready) -> ConstantParts:

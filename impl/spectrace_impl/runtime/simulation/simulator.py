@@ -20,6 +20,7 @@ from typing import Any
 
 from spectrace.core.interface.spec import EvaluationError
 from spectrace_impl.records.follower import PropertyFinding
+from spectrace_impl.records.versions import FORMAT
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.records.record import Recorder
@@ -137,7 +138,7 @@ class Simulator:
         """Runs for some simulated seconds, or until a property is violated."""
         self.end = duration
         if self.recorder:
-            self.recorder.begin(0.0)
+            self.recorder.begin(0.0, FORMAT if self.plan.protocol.service else 1)
         try:
             for node in self.nodes.values():
                 self.start(node)

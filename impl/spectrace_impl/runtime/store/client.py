@@ -88,6 +88,14 @@ class Session:
                     raise UsageError(str(why)) from None
                 self._begin()
 
+    def count_executed(self, node: str) -> int:
+        """How many commands one node has executed; 0 if it does not answer."""
+        try:
+            with self._connect(node) as connection:
+                return self._exchange(connection, [self.name, 0, "begin"])[1] or 0
+        except (OSError, EOFError):
+            return 0
+
     def _begin(self) -> None:
         """Begins a new session.
 

@@ -55,6 +55,7 @@ class Command:
 
 
 Request = tuple[Command, Callable[[Any], None]]  # a command, and what to call with its answer
+EARLIER_COMMAND_BYTES = 1000  # the longest command in a folder of an earlier release
 BATCH_HEADER = 4  # the most bytes before the first command of a batch
 
 
@@ -96,14 +97,14 @@ def _is_valid_operation(x: Any) -> bool:
     return False
 
 
-def encode_commands(commands: Sequence[Command], sort: str) -> Id:
+def encode_commands(commands: Sequence[Command], sort: str, limit: int = COMMAND_BYTES) -> Id:
     """Commands as one identity of a sort. Raises ValueError if they are too long."""
     if len(commands) == 1:
         data = b"\x01" + ENCODER.encode(commands[0].to_list())
     else:
         data = b"\x02" + ENCODER.encode([c.to_list() for c in commands])
-    if len(data) > COMMAND_BYTES:
-        raise ValueError(f"a command of {len(data)} bytes; at most {COMMAND_BYTES} fit")
+    if len(data) > limit:
+        raise ValueError(f"a command of {len(data)} bytes; at most {limit} fit")
     return Id(sort, int.from_bytes(data, "big"))
 
 
@@ -214,9 +215,7 @@ class Replica:
 
     def split(self, core: Core, commands: Sequence[Command]) -> Iterator[slice]:
         """Splits commands into batches that each fit into one value."""
-        sort = dict(core.process.spontaneous[self.service.action].params)[self.service.param]
-        values = sort.size if isinstance(sort, types.Sort) and isinstance(sort.size, int) else 0
-        capacity = min(COMMAND_BYTES, (values.bit_length() - 1) // 8) - BATCH_HEADER
+        capacity = self._count_value_bytes(core) - BATCH_HEADER
         start = used = 0
         for i, c in enumerate(commands):
             size = len(ENCODER.encode(c.to_list()))
@@ -227,12 +226,19 @@ class Replica:
             used += size
         yield slice(start, None)
 
+    def _count_value_bytes(self, core: Core) -> int:
+        """How many bytes fit into one value."""
+        sort = dict(core.process.spontaneous[self.service.action].params)[self.service.param]
+        values = sort.size if isinstance(sort, types.Sort) and isinstance(sort.size, int) else 0
+        return min(COMMAND_BYTES, (values.bit_length() - 1) // 8)
+
     def submit(self, core: Core, batch: Sequence[Request]) -> Ready | bool:
         """Like `request`, for new commands that share one entry of the log."""
         ready = None
         if self.ready(core):
             commands = [c for c, _ in batch]
-            value = encode_commands(commands, self.service.sort)
+            limit = max(self._count_value_bytes(core), EARLIER_COMMAND_BYTES)
+            value = encode_commands(commands, self.service.sort, limit)
             ready = core.attempt(self.service.action, {self.service.param: value})
             ready = ready and replace(ready, request=(commands[0].session, commands[0].number))
         waits = self.executes and (ready is not None or not self.accepts)

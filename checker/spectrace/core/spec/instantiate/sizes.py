@@ -103,7 +103,7 @@ def used_sizes(e: Any, unvisited: dict[str, Def] | None = None) -> set[str]:
 def _check_size(model: Model, name: str, v: Value, given: ir.Expr | None) -> None:
     span = given.span if given else None
     if name in model.sorts:
-        if type(v) is not int or v < 1:
+        if isinstance(v, bool) or not isinstance(v, int) or v < 1:
             raise BindError(f"the sort {name} needs at least 1 identity, not {render(v)}", span)
         return
     t = model.params[name].type

@@ -21,6 +21,7 @@ from weakref import ref
 Value = Any
 # a map with at least this many keys remembers the maps that it was derived from
 MIN_TRACKED_KEYS = 16
+MAX_NUMBERED_BITS = 8008  # an identity with a longer index is named by a digest of it
 REST = "else"  # the printed key for all keys that a sparse map does not list
 
 
@@ -31,7 +32,18 @@ class Id(NamedTuple):
     index: int  # type: ignore[assignment]  # not tuple.index
 
     def __repr__(self) -> str:
+        if self.index.bit_length() > MAX_NUMBERED_BITS:
+            return self.digest_name()
         return f"{self.sort}{self.index + 1}"
+
+    def to_bytes(self) -> bytes:
+        return self.index.to_bytes((self.index.bit_length() + 7) // 8, "big")
+
+    def digest_name(self) -> str:
+        """A short name for an identity that carries data, such as a client's command."""
+        from hashlib import sha256
+
+        return f"{self.sort}~{sha256(self.to_bytes()).hexdigest()[:24]}"
 
 
 class Rec(NamedTuple):

@@ -1,0 +1,85 @@
+"""Evidence, kept outside a node's database, of how far that database has got.
+
+Each start of a node begins a *life* with a random name, and its database counts the transactions of
+every life. A node publishes its `Position` only after the sync, and before any message that depends
+on it. So a database that has not reached a published position has lost data, whatever it did
+afterwards, and no crash can look like that.
+
+NAME.witness holds the latest position of the node and of each of its peers. The file may lag
+behind or be lost, which only weakens the evidence.
+"""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+from typing import NamedTuple
+from zlib import crc32
+
+import msgspec
+
+
+class Position(NamedTuple):
+    origin: int  # 0, or when the node replaced one of the same name
+    life: str
+    commits: int
+
+
+class History(NamedTuple):
+    """All positions of a database."""
+
+    origin: int
+    lives: dict[str, int]
+
+    def has_reached(self, position: Position | None) -> bool:
+        """A replacement does not answer for the positions of its predecessor."""
+        if position is None or position.origin < self.origin:
+            return True
+        return self.lives.get(position.life, 0) >= position.commits
+
+
+def read_witness(path: Path) -> dict[str, Position]:
+    """The positions in a file, by node; none if it is missing or torn."""
+    try:
+        checksum, _, text = path.read_bytes().partition(b"\n")[0].partition(b" ")
+        if int(checksum) == crc32(text):
+            return msgspec.json.decode(text, type=dict[str, Position])
+    except (OSError, ValueError):
+        pass
+    return {}
+
+
+class Witness:
+    """The file of one node."""
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+        self.positions = read_witness(path)
+        self.changed = False
+        self.needs_sync = False
+        self.file = -1
+
+    def note(self, node: str, position: Position) -> None:
+        before = self.positions.get(node)
+        self.positions[node] = position
+        self.changed |= position != before
+        # after a power cut, the lives must still be known: they expose a disk that was lost
+        self.needs_sync |= before is None or before.life != position.life
+
+    def write(self) -> None:
+        """Raises OSError."""
+        if not self.changed:
+            return
+        if self.file < 0:
+            self.file = os.open(self.path, os.O_WRONLY | os.O_CREAT, 0o666)
+        text = msgspec.json.encode(self.positions)
+        os.lseek(self.file, 0, os.SEEK_SET)
+        os.write(self.file, b"%d %s\n" % (crc32(text), text))
+        if self.needs_sync:
+            os.fsync(self.file)
+        self.changed = self.needs_sync = False
+
+    def close(self) -> None:
+        if self.file >= 0:
+            os.close(self.file)
+        self.file = -1
