@@ -65,6 +65,7 @@ nav:
       - Run and measure:
           - how-to/run.md
           - how-to/deploy.md
+          - how-to/embed.md
           - how-to/recover.md
           - how-to/compare.md
           - how-to/choosing.md

@@ -84,6 +84,8 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace.races.specless.api import race as race
     from spectrace.tlc_cli.api import tlc as tlc
     from spectrace_impl.compare.api import compare as compare
+    from spectrace_impl.runtime.api import prepare_cluster as prepare_cluster
+    from spectrace_impl.runtime.node.embedded import Node as Node
     from spectrace_impl.runtime.simulation.api import run as run
     from spectrace_impl.runtime.store.api import client as client
 
@@ -139,6 +141,8 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
     "spectrace.core.authoring.templates": ["new"],
     "spectrace.tlc_cli.api": ["tlc"],
     "spectrace_impl.compare.api": ["compare"],
+    "spectrace_impl.runtime.api": ["prepare_cluster"],
+    "spectrace_impl.runtime.node.embedded": ["Node"],
     "spectrace_impl.runtime.simulation.api": ["run"],
     "spectrace_impl.runtime.store.api": ["client"],
 }
@@ -163,7 +167,8 @@ if not TYPE_CHECKING:  # a type checker that sees `__getattr__` accepts every na
 
         from spectrace.core.system import IS_WINDOWS, POSIX_COMMANDS
 
-        if IS_WINDOWS and name in POSIX_COMMANDS:  # only the call fails, so `import *` works
+        # only the call fails, so `import *` works
+        if IS_WINDOWS and name in (*POSIX_COMMANDS, "Node", "prepare_cluster"):
             from spectrace.core.base.exits import require_posix
 
             return lambda *_, **__: require_posix(f"spectrace.{name}")

@@ -184,7 +184,7 @@ def _write_addresses(printer: Printer, plan: ClusterPlan, options: ClusterOption
     assert options.data
     lines: list[str] = []
     config = write_folder(plan, options.data, options, lines.append)
-    addresses = {name: f"{host}:{port}" for name, (host, port) in config.endpoints.items()}
+    addresses = config.list_addresses()
     if printer.json:
         print_json({"data": str(options.data), "addresses": addresses, "exit": 0})
     else:

@@ -3,8 +3,9 @@
 Nothing here depends on a particular protocol.
 
     protocol, plan, core, wire   what each node needs, real or simulated
-    node/                        a real node: TCP, SQLite, timers
+    node/                        a real node: TCP, SQLite, timers; `Node` in embedded.py
     folder, cluster              the folder of a real cluster, and its processes
+    membership, handshake        who belongs to a real cluster, and how they prove it
     simulation/                  all nodes in one thread: seeded network, disks, clocks and faults
     store/                       the replicated key-value store, and locks on top of it
     records/                     the NDJSON record of a run

@@ -75,6 +75,13 @@ class ClusterConfig:
     roles: tuple[list[str], list[str]] | None = None
     max_data: int | None = None  # None: MAX_DATA
 
+    def list_addresses(self) -> dict[str, str]:
+        """The endpoints as users write them."""
+        return {
+            name: f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
+            for name, (host, port) in self.endpoints.items()
+        }
+
     def hash_spec(self) -> bytes:
         """What all nodes of a cluster must agree on."""
         return hashlib.sha256(msgspec.json.encode([self.text, self.sizes], order="sorted")).digest()

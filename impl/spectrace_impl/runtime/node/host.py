@@ -61,6 +61,7 @@ class Host:
         self.listening = asyncio.Event()
         self.finished = finished or asyncio.Event()
         self.fault: SpecFault | None = None
+        self.observe: Callable[[Ready], None] = lambda ready: None  # gets each step once on disk
         self.counts: Counter[str] = Counter()  # steps by the names of their actions
         self.core = Core(plan, address, random.Random())
         self.codec = Codec(plan, address)
@@ -229,6 +230,7 @@ class Host:
                 link.changed.set()
             elif not self.plan.reliable:
                 self._soon(self._on_arrival, e)
+        self.observe(ready)
         self.clients.advance(ready.state)
 
     # messages that arrive

@@ -7,7 +7,6 @@ listening, reports for the user, and how it ended.
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import gc
 import os
 import stat
@@ -25,10 +24,10 @@ from spectrace_impl.runtime.node.disk import DiskError
 from spectrace_impl.runtime.node.embedded import Node, NodeStopped
 
 
-async def serve(folder: Path, name: str) -> Node:
+async def serve(folder: Path, name: str) -> None:
     """Runs one node until a signal arrives or its parent process ends.
 
-    Raises UsageError, DiskError, OSError.
+    Raises NodeStopped, UsageError, DiskError, OSError.
     """
     node = Node(folder, name, report=notify_supervisor)
     # modules and the plan stay: neither later collections nor the exit need to search them
@@ -40,10 +39,8 @@ async def serve(folder: Path, name: str) -> Node:
     for sign in (SIGTERM, SIGINT):
         loop.add_signal_handler(sign, node.stop)
     _end_with_parent(loop, node.stop)
-    with contextlib.suppress(NodeStopped):  # `main` reports the cause
-        async with node:
-            await node.wait()
-    return node
+    async with node:
+        await node.wait()
 
 
 def _end_with_parent(loop: asyncio.AbstractEventLoop, stop: Callable[[], None]) -> None:
@@ -73,22 +70,12 @@ def main() -> int:
     folder = Path(sys.argv[1])
     name = sys.argv[2]
     try:
-        host = asyncio.run(serve(folder, name))._host
+        asyncio.run(serve(folder, name))
+    except NodeStopped as why:  # the node has reported it
+        return why.exit
     except Exception as why:
         return _report_failure(name, why)
-    if host.failure:
-        notify_supervisor({"failed": host.failure, "alone": True})
-        return Exit.USAGE
-    fault = host.fault
-    place = host.plan.nodes.instance.model.place(fault.fault.node) if fault else None
-    summary = {
-        "steps": host.counts.total(),
-        "actions": dict(host.counts),
-        "fault": str(fault) if fault else None,
-        "place": place,
-    }
-    notify_supervisor(summary)
-    return Exit.FAULT if fault else Exit.OK
+    return Exit.OK
 
 
 def _report_failure(name: str, why: Exception) -> int:
