@@ -20,7 +20,14 @@ from spectrace_impl.runtime.node.embedded import Node
 from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.wire import CLIENT, encode_frame, read_frame
 
-SPEC = "protocol pair\nsingle process A\n    var x: bool = false\nsingle process B\n    var y: bool = false\ninstance main:\n    slow\n"
+SPEC = """protocol pair
+single process A
+    var x: bool = false
+single process B
+    var y: bool = false
+instance main:
+    slow
+"""
 needs_openssl = pytest.mark.skipif(not shutil.which("openssl"), reason="needs openssl")
 
 
