@@ -17,6 +17,7 @@ from collections.abc import Callable
 from pathlib import Path
 from threading import Thread
 from typing import Any
+from unittest.mock import Mock
 
 import msgspec
 import pytest
@@ -44,6 +45,7 @@ from spectrace.core.spec.typed.types import (
 from spectrace.core.spec.typed.values import Map
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.clients import began
+from spectrace_impl.records.merge import merge_lines
 from spectrace_impl.records.record import validate_record
 from spectrace_impl.runtime.cluster import spawn_node
 from spectrace_impl.runtime.folder import ClusterConfig, find_free_ports, prepare_folder
@@ -271,6 +273,14 @@ def test_merged_records_are_in_causal_order(tmp_path: Path) -> None:
         )
     merged = [json.loads(x) for x in merge_records(files)]
     assert [(x["n"], x["at"]) for x in merged] == [(1, 1.0), (2, 5.0), (3, 2.0)]
+
+
+def test_a_receiver_waits_for_a_sender_whose_clock_is_ahead() -> None:
+    """Also while the sender's record is still at its header."""
+    sender = [{"at": 9, "event": "run"}, {"at": 9, "node": "a", "sent": [{"id": "a.1"}]}]
+    receiver = [{"at": 1, "event": "run"}, {"at": 1, "node": "b", "received": {"id": "a.1"}}]
+    logs = [[Mock(data=data) for data in lines] for lines in (sender, receiver)]
+    assert [line.data.get("node") for line in merge_lines(logs)] == [None, None, "a", "b"]
 
 
 @given(st.lists(st.lists(st.integers(0, 2), max_size=6), max_size=5))

@@ -1,9 +1,9 @@
 """Merges the records of several nodes by time, with each message sent before it is received.
 
-All nodes run on one machine, so their times are comparable. Unlike vector clocks, this also works
-for records that begin in the middle of a run. A node numbers its messages consecutively after each
-start, so the number of its last message tells whether a given message has been sent yet. Files are
-streamed.
+Times decide only where messages do not, as the clocks of machines differ. Unlike vector clocks,
+this also works for records that begin in the middle of a run. A node numbers its messages
+consecutively after each start, so the number of its last message tells whether a given message has
+been sent yet. Files are streamed.
 """
 
 from __future__ import annotations
@@ -67,6 +67,8 @@ def merge_lines(logs: Sequence[Iterable[LogLine]]) -> Iterator[LogLine]:
 
 
 def _time(stream: Stream) -> float:
+    if stream.node is None:  # still at its header; until then, no receiver would wait for it
+        return float("-inf")
     at = stream.head.data.get("at") if stream.head else None
     return at if isinstance(at, int | float) else 0.0
 
