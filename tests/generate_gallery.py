@@ -6,6 +6,7 @@ The facts come from the specs, specs/proofs.toml and the runtime.
 from __future__ import annotations
 
 import re
+import tomllib
 
 from support.shipped_proofs import shipped_proofs
 
@@ -13,7 +14,7 @@ from spectrace import load
 from spectrace.core.base.spec_files import shipped_specs
 from spectrace.core.spec.typed.model import Model
 from spectrace_impl.local_instance import find_obstacles
-from spectrace_impl.runtime.protocol import protocol_of
+from spectrace_impl.runtime.run_file import read_run_file
 
 # A spec belongs to the first topic whose pattern matches its whole name, or else to "Others".
 TOPICS = {
@@ -57,6 +58,7 @@ def _format_protocol(model: Model) -> str:
     if any(proof.spec == name and proof.any for proof in shipped_proofs()):
         marks.append("proved")
     if not find_obstacles(model):
-        protocol = protocol_of(name)
-        marks.append("runs with clients" if protocol.service or protocol.operations else "runs")
+        settings = tomllib.loads(read_run_file(model) or "")
+        has_clients = settings.keys() & {"store", "operations", "requests"}
+        marks.append("runs with clients" if has_clients else "runs")
     return f"{line} *({', '.join(marks)})*" if marks else line

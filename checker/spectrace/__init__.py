@@ -85,9 +85,11 @@ if TYPE_CHECKING:  # for type checkers and editors; a test compares this with _E
     from spectrace.tlc_cli.api import tlc as tlc
     from spectrace_impl.compare.api import compare as compare
     from spectrace_impl.runtime.api import prepare_cluster as prepare_cluster
+    from spectrace_impl.runtime.detector import Detector as Detector
     from spectrace_impl.runtime.node.embedded import Node as Node
     from spectrace_impl.runtime.simulation.api import run as run
     from spectrace_impl.runtime.store.api import client as client
+    from spectrace_impl.runtime.store.caller import Client as Client
 
     Answer = CommandResult
     Mistake = UsageError
@@ -143,6 +145,8 @@ _EXPORTS = {  # the public names of each module, which is imported when one is f
     "spectrace_impl.compare.api": ["compare"],
     "spectrace_impl.runtime.api": ["prepare_cluster"],
     "spectrace_impl.runtime.node.embedded": ["Node"],
+    "spectrace_impl.runtime.store.caller": ["Client"],
+    "spectrace_impl.runtime.detector": ["Detector"],
     "spectrace_impl.runtime.simulation.api": ["run"],
     "spectrace_impl.runtime.store.api": ["client"],
 }

@@ -16,18 +16,12 @@ import pytest
 from shipped import load
 
 from spectrace.cli import run
-from spectrace.core.base.spec_files import shipped_specs
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import validate_record
-from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.store.locks import acquire, fencing_condition, release
 
-ORDERED = [
-    name
-    for name in ("raft", "zab", "multi_paxos")
-    if name in shipped_specs() and protocol_of(name).service
-]
+ORDERED = ["raft", "zab", "multi_paxos"]
 
 
 class Running:

@@ -15,10 +15,8 @@ from hypothesis import strategies as st
 from shipped import load
 from tiers import long
 
-from spectrace.core.base.spec_files import shipped_specs
 from spectrace_impl.records.clients import Clients, began
 from spectrace_impl.runtime.plan import make_plan
-from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.simulation.clients import (
     ClientOperation,
     SimulatedClient,
@@ -38,11 +36,7 @@ from spectrace_impl.runtime.store.kv import (
 )
 from spectrace_impl.runtime.store.locks import Script
 
-ORDERED = [
-    name
-    for name in ("raft", "zab", "multi_paxos")
-    if name in shipped_specs() and protocol_of(name).service
-]
+ORDERED = ["raft", "zab", "multi_paxos"]
 
 
 def test_a_command_becomes_a_value_and_back() -> None:

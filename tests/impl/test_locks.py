@@ -9,9 +9,7 @@ import pytest
 from shipped import load
 from tiers import long
 
-from spectrace.core.base.spec_files import shipped_specs
 from spectrace_impl.runtime.plan import make_plan
-from spectrace_impl.runtime.protocol import protocol_of
 from spectrace_impl.runtime.simulation.clients import lock_workload
 from spectrace_impl.runtime.simulation.faults import parse_faults
 from spectrace_impl.runtime.simulation.shadow import Shadow
@@ -28,11 +26,7 @@ from spectrace_impl.runtime.store.locks import (
     renew,
 )
 
-ORDERED = [
-    name
-    for name in ("raft", "zab", "multi_paxos")
-    if name in shipped_specs() and protocol_of(name).service
-]
+ORDERED = ["raft", "zab", "multi_paxos"]
 
 
 class World:

@@ -1,4 +1,4 @@
-"""`spectrace client`: sends commands to the replicated store of a running cluster."""
+"""`spectrace client`: sends a request to a running cluster."""
 
 from __future__ import annotations
 
@@ -9,17 +9,20 @@ from spectrace.core.interface.commands import Flag, Printer, derive_flags, parse
 from spectrace_impl.runtime.store.api import client
 
 FLAGS = [
-    Flag("get|put|cas|txn|lock|renew|unlock …", "The request.", "request", list[str]),
+    Flag("REQUEST…", "Its name and its arguments.", "request", list[str]),
     Flag("--data DIR", "The folder of the running cluster.", kind=Path),
     Flag("--ttl TIME", "Lease time of a lock.", parse=parse_duration, default="10s"),
     Flag("--wait TIME", "How long to wait for a lock.", parse=parse_duration, default="30s"),
+    Flag("--node NAME", "Ask only this node (for a spec's own requests)."),
+    Flag("--timeout TIME", "How long to wait for a reply.", parse=parse_duration, default="10s"),
 ]
 
 
 @derive_flags(client, FLAGS)
 def command(printer: Printer, **keywords: Any) -> int:
-    """Use the replicated store of a running cluster.
+    """Send a request to a running cluster.
 
+    A spec's own request is its name, then each argument as JSON or plain text. The store has
     get KEY; put KEY VALUE; cas KEY OLD NEW; txn [if KEY VALUE | held NAME TOKEN]… [get KEY | put
     KEY VALUE]…;
     lock NAME, which prints a token; renew NAME TOKEN; unlock NAME TOKEN. `none` is the value of a

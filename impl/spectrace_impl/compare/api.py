@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.commands import Size, validate_sizes
 from spectrace.core.interface.errors import UsageError, arguments
+from spectrace.core.interface.files import spec_files
 from spectrace.core.interface.loading import model_of
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.interface.spec import Model
@@ -18,8 +19,9 @@ from spectrace.experiments.sweeps.plan import SweepPlan, read_plan
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.families import family_of
 from spectrace_impl.compare.figures import NOTE, SPEC
+from spectrace_impl.records.versions import is_shipped
 from spectrace_impl.runtime.plan import MAX_NODES, size_name_of
-from spectrace_impl.runtime.protocol import protocol_of
+from spectrace_impl.runtime.run_file import protocol_for, read_run_file
 from spectrace_impl.runtime.simulation.api import plan_cluster
 
 if TYPE_CHECKING:
@@ -97,11 +99,15 @@ def load_candidate(given: str, instance: str | None, sizes: Mapping[str, Size]) 
     if not colon or not name.isidentifier() or Path(given).exists():
         spec = given
         name = ""
-    is_bare_name = not (name or instance or Path(spec).is_file())
-    if is_bare_name and (other := protocol_of(spec).compared_as):
-        given = f"{spec} (as {other})"
-        spec = other
     model = model_of(spec)
+    other = protocol_for(model, read_run_file(model)).compared_as
+    if other and not (name or instance):
+        given = f"{spec} (as {other})"
+        is_beside = not is_shipped(model) and spec_files.find_abstract_spec(
+            model.source.name, other
+        )
+        spec = str(is_beside or other)
+        model = model_of(spec)
     own = {n: value for n, value in sizes.items() if n in model.sorts or n in model.params}
     return Candidate(given, spec, name or instance, model, own)
 

@@ -24,10 +24,13 @@ from typing import Any
 import msgspec
 
 from spectrace.core.interface.runtime import dataclass
-from spectrace.core.interface.spec import Id, Value
+from spectrace.core.interface.spec import Action, Def, Id, Instance, Model, Value, ir, types
 from spectrace.histories.objects.transactions import execute
+from spectrace_impl.expressions import Expression, compile_definition
 
 DECODER = msgspec.msgpack.Decoder()
+DECIDED = "decided"
+SESSIONS = 10_000  # client sessions that a replica remembers
 MAX_REQUESTS = 1000  # requests of a client that are remembered
 
 
@@ -51,6 +54,50 @@ class Entries:
     def count(self, state: dict[str, Value]) -> int:
         """The number of entries that a node has executed, given its variables."""
         return len(state[self.log]) if self.until is None else state[self.until]
+
+
+@dataclass(frozen=True)
+class DecidedEntries:
+    """Like `Entries`, for the value of a spec's `decided()`. The methods raise EvaluationError."""
+
+    value: Expression
+    part: int | None
+
+    def __call__(self, state: dict[str, Value], after: int) -> list[Value]:
+        entries = self.value(state)[after:]
+        return list(entries) if self.part is None else [e.values[self.part] for e in entries]
+
+    def count(self, state: dict[str, Value]) -> int:
+        return len(self.value(state))
+
+
+def find_definition(model: Model, name: str) -> Def | None:
+    """The definition with this name, if it belongs to a process and has no parameters."""
+    definition = model.defs.get(name)
+    if definition and definition.process and all(n == "self" for n, _ in definition.params):
+        return definition
+    return None
+
+
+def find_command(action: Action, entries: types.Type) -> tuple[str, str, int | None] | None:
+    """If an action takes a command of such entries: its parameter, its sort, and `part`."""
+    if not isinstance(entries, types.Seq):
+        return None
+    parts: Iterable[tuple[int | None, types.Type]] = [(None, entries.elem)]
+    if isinstance(entries.elem, types.Record):
+        parts = enumerate(t for _, t in entries.elem.fields)
+    for part, t in parts:
+        for name, sort in action.params:
+            if isinstance(sort, types.Sort) and t in (sort, types.Option(sort)):
+                return ir.base_name(name), sort.name, part
+    return None
+
+
+def read_decided(instance: Instance, decided: Def, action: Action) -> DecidedEntries:
+    """The commands that `action` takes and `decided` has. Raises NotLocal."""
+    command = find_command(action, decided.body.type)
+    assert command
+    return DecidedEntries(compile_definition(instance, decided, anybody=True), command[2])
 
 
 def commands_in(v: Value) -> list[list[Any]]:
@@ -95,6 +142,7 @@ class Clients:
     """
 
     max_sessions: int | None = None  # sessions that a store remembers
+    entries: Entries | DecidedEntries
 
     def __init__(self, service: Any, partial: bool = False) -> None:
         self.partial = partial
@@ -122,6 +170,17 @@ class Clients:
         self.commands = 0  # commands that were replayed
         self.floor = 0  # see the module docstring
         self.answers: dict[Any, dict[int, Any]] = {}  # client → number → answer
+
+    def use_decided(self, instance: Instance, accepts: Any) -> None:
+        """Takes the executed commands from the spec's `decided()`, if it has those of `accepts`."""
+        decided = find_definition(instance.model, DECIDED)
+        for action in instance.model.actions:
+            command = decided and action.name == accepts and find_command(action, decided.body.type)
+            if decided and command:
+                self.process = decided.process
+                self.param = command[0]
+                self.entries = read_decided(instance, decided, action)
+                self.max_sessions = SESSIONS
 
     def copy(self) -> Clients:
         """An independent copy."""

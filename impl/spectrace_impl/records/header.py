@@ -12,18 +12,22 @@ from typing import Any
 import msgspec
 
 from spectrace.core.interface.errors import BindError, UsageError
+from spectrace.core.interface.files import TomlFile
 from spectrace.core.interface.runtime import Same
-from spectrace.core.interface.spec import Instance, Model, types
+from spectrace.core.interface.spec import Instance, Model, NotLocal, types
 from spectrace.logs.files.lines import LogLine
 from spectrace_impl.local_instance import bind_local
 from spectrace_impl.records.checks import RecordedNode
-from spectrace_impl.records.clients import Clients
+from spectrace_impl.records.clients import Clients, Entries
+from spectrace_impl.records.requests import RecordedRequests
 from spectrace_impl.records.values import JsonDecoder, NotAValue
 from spectrace_impl.records.versions import (
     check_format,
     model_as_recorded,
     sizes_from_json,
 )
+from spectrace_impl.requests.reading import read_interface
+from spectrace_impl.settings import Table
 
 
 class HeaderFields(msgspec.Struct):
@@ -88,7 +92,12 @@ def clients_of(header: LogLine, reader: JsonDecoder) -> Clients:
     Raises UsageError if `service` does not name a sequence of commands.
     """
     clients = Clients(header.data.get("service"), bool(header.data.get("part")))
-    if clients.process is not None:
+    if clients.process is None:
+        try:
+            clients.use_decided(reader.instance, header.data.get("clients"))
+        except NotLocal as why:
+            raise UsageError(f"{reader.instance.model.place(why.node)}: {why}") from None
+    elif isinstance(clients.entries, Entries):
         own = {
             n: reader.type(n)
             for n, v in reader.instance.vars.items()
@@ -113,6 +122,21 @@ def clients_of(header: LogLine, reader: JsonDecoder) -> Clients:
                 "`service`)",
             )
     return clients
+
+
+def requests_of(
+    header: LogLine, instance: Instance, nodes: dict[str, RecordedNode]
+) -> RecordedRequests | None:
+    """The spec's own requests in the run, if it has any. Raises UsageError."""
+    settings = header.data.get("settings", {})
+    if not isinstance(settings, dict):
+        raise _damage_error(header, "`settings` should be an object")
+    interface = read_interface(Table(TomlFile(header.place, ""), settings), instance)
+    if interface is None:
+        return None
+    identities = {name: (node.process, node.identity) for name, node in nodes.items()}
+    is_partial = bool(header.data.get("part"))
+    return RecordedRequests(interface, instance.model, identities, is_partial)
 
 
 def _damage_error(header: LogLine, why: str) -> UsageError:

@@ -43,6 +43,7 @@ class RecordResult:
     not_checked: list[NotChecked] = field(default_factory=list)  # all of these, and more
     coverage: SpecCoverage | None = None
     served: bool = False  # the record says how clients are served, so their answers were checked
+    has_store: bool = False
 
 
 def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
@@ -98,13 +99,17 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
         steps = replay.follower.step_counts[id(action)]
         result.coverage.add(action, replay.follower.branches, steps)
     result.counts = replay.counts
-    result.served = replay.clients.process is not None
+    result.served = replay.clients.process is not None or replay.own_requests is not None
+    result.has_store = replay.clients.process is not None
     result.unknown = replay.unknown
     result.sampled = sorted(replay.follower.sampled)
     result.unchecked = replay.follower.unchecked()
     if not result.rejected:
         partial = "the record does not begin with the run", "keep more of it with --record-size"
         result.not_checked = list_unchecked_properties(replay.instance, replay.follower, *partial)
+        if replay.own_requests:
+            omissions = replay.own_requests.omissions
+            result.not_checked += mark_intended(omissions, replay.instance.intended)
         if result.counts["return"] and not result.served:
             reason = "nothing says where the requests of clients were executed"
             entry = NotChecked(Unchecked.RESULT, "answers", reason, "use `spectrace linearizable`")

@@ -48,10 +48,13 @@ from spectrace.logs.files.records import is_header
 from spectrace_impl.records.checks import LineChecks, LineRejected, RecordedNode, same
 from spectrace_impl.records.clients import ClientMismatch
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
-from spectrace_impl.records.header import clients_of, instance_of, nodes_of
+from spectrace_impl.records.header import clients_of, instance_of, nodes_of, requests_of
 from spectrace_impl.records.partial import EarlierMessages, without_history
+from spectrace_impl.records.requests import RecordedRequests
 from spectrace_impl.records.sent_messages import SentMessage, SentMessages
 from spectrace_impl.records.values import READ_ERRORS, JsonDecoder
+from spectrace_impl.requests.history import LINEARIZABLE
+from spectrace_impl.requests.pending import name_values
 
 # The fields of events that are not steps of a node, besides `n`, `at` and `event`.
 ENVIRONMENT_EVENTS = {
@@ -61,10 +64,10 @@ ENVIRONMENT_EVENTS = {
     "partition": {"sides"},
     "heal": set[str](),
     "invoke": {"node", "client", "number", "op", "args"},
-    "return": {"node", "client", "number", "result"},
+    "return": {"node", "client", "number", "result", "status"},
     "resume": {"node", "state", "clock", "sent"},
 }
-OPTIONAL = {"client", "result", "node"}
+OPTIONAL = {"client", "result", "status", "node"}
 
 
 class Replay(LineChecks):
@@ -105,6 +108,8 @@ class Replay(LineChecks):
         self.numbers: dict[str, int] = {}  # file → the number `n` of its last line
         self.clients = clients_of(header, self.plain_reader)
         self.requests: str | None = data.get("clients")  # the action that takes requests of clients
+        self.own_requests = requests_of(header, self.instance, self.nodes)
+        self.chosen: list[tuple[str, Value]] = []  # in the last step
         # node → (start, number) of its last message
         self.last_sent: dict[str, tuple[int, int]] = {}
         self.simulated = data.get("at") == 0
@@ -122,6 +127,7 @@ class Replay(LineChecks):
         other.times = dict(self.times)
         other.counts = self.counts.copy()
         other.clients = self.clients.copy()
+        other.own_requests = self.own_requests and self.own_requests.copy()
         other.last_sent = dict(self.last_sent)
         other.earlier = self.earlier.copy() if self.earlier else None
         other.channels = {k: list(v) for k, v in self.channels.items()}
@@ -134,6 +140,7 @@ class Replay(LineChecks):
             self.numbers,
             self.times,
             self.clients.position(),
+            self.own_requests and self.own_requests.position(),
             self.last_sent,
             self.earlier,
             self.channels,
@@ -146,6 +153,14 @@ class Replay(LineChecks):
 
     def line(self, e: LogEvent) -> None:
         """Checks one line. Raises LineRejected, or UsageError if it does not belong to a record."""
+        try:
+            self._check_line(e)
+        except ClientMismatch as why:
+            raise LineRejected("client", str(why)) from None
+        except EvaluationError as fault:  # in `decided`, or in the settings
+            raise LineRejected("client", fault.text) from None
+
+    def _check_line(self, e: LogEvent) -> None:
         line = e.lines[0]
         data = line.data
         if is_header(line):
@@ -189,7 +204,7 @@ class Replay(LineChecks):
                 self._client(data, event)
             case _ if event not in ENVIRONMENT_EVENTS:
                 raise LineRejected("behaviour", f"unknown event `{event}`")
-        self.counts[event] += 1
+        self.counts["no answer" if event == "return" and "status" in data else event] += 1
 
     def _resume(self, data: dict[str, Any], node: RecordedNode) -> None:
         """The record of a node begins: its variables are taken as the line gives them."""
@@ -257,6 +272,11 @@ class Replay(LineChecks):
             raise LineRejected(
                 "behaviour", f"{data.get('client') or data.get('node')} is a node, not a client"
             )
+        if self.own_requests:
+            self._serve(self.own_requests, data, self._find_node(data.get("node")))
+            return
+        if "status" in data:
+            raise LineRejected("client", "a reply of the store has no `status`")
         must_be_valid = self.simulated and self.clients.process and event == "invoke"
         if must_be_valid and not from_store_operation(data["op"], data["args"]):
             # a real node accepts any request, and answers unknown ones with None
@@ -265,13 +285,19 @@ class Replay(LineChecks):
                 f"invalid request {data['op']} {json.dumps(data['args'])}: "
                 "the store has no such operation",
             )
-        try:
-            if event == "invoke":
-                self.clients.request(data)
-            else:
-                self.clients.answer(data)
-        except ClientMismatch as why:
-            raise LineRejected("client", str(why)) from None
+        if event == "invoke":
+            self.clients.request(data)
+        else:
+            self.clients.answer(data)
+
+    def _serve(self, requests: RecordedRequests, data: dict[str, Any], node: RecordedNode) -> None:
+        """A node takes one of the spec's own requests, or replies to it."""
+        self._check_lifecycle(node, "request")
+        at = data["n"] if self.simulated else data["at"]
+        if data["event"] == "invoke":
+            requests.begin(node.name, data, self.follower.own(node.process, node.identity), at)
+        else:
+            requests.end(node.name, data, at)
 
     def _check_number(self, line: LogLine) -> None:
         """Checks that lines are numbered without gaps after each start of a recorder."""
@@ -346,6 +372,8 @@ class Replay(LineChecks):
         self._check_sent(data.get("sent"), node, messages, data)
         self._check_variables(data, node, own, step)
         self._check_clock(data, node, received, starts)
+        if self.own_requests:
+            self._follow_requests(self.own_requests, data, node, step, received, own)
         node.running = True
         if kind == "start":
             self._check_finding(follower.check_start(node.name, before))
@@ -354,6 +382,20 @@ class Replay(LineChecks):
             follower.taken += 1
         else:
             self._check_finding(follower.check(before, step, messages, full_message))
+
+    def _follow_requests(
+        self,
+        requests: RecordedRequests,
+        data: dict[str, Any],
+        node: RecordedNode,
+        step: CompiledAction,
+        received: SentMessage | None,
+        before: State,
+    ) -> None:
+        message = (received.payload, self.nodes[received.source].party) if received else ((), None)
+        bound = name_values(step.action, self._params(data["params"], step), message, self.chosen)
+        after = self.follower.own(node.process, node.identity)
+        requests.follow(node.name, data, bound, before, after)
 
     def _unrecorded_state(
         self, data: dict[str, Any], node: RecordedNode
@@ -402,13 +444,14 @@ class Replay(LineChecks):
         action = data["action"]
         if kind != "action" and cause is not None:
             raise LineRejected("behaviour", f"`{action}` cannot have a `cause`")
-        if action == self.requests:
+        is_called = self.own_requests and self.own_requests.interface.calls(action)
+        if action == self.requests or is_called:
             if not (isinstance(cause, list) and len(cause) == 2):
                 raise LineRejected(
                     "behaviour", f"the cause of `{action}` should be a request, not {cause}"
                 )
         elif kind == "action" and cause != "timer":
-            may_be_absent = self.requests is None
+            may_be_absent = self.requests is None and self.own_requests is None
             if cause is not None or not may_be_absent:
                 raise LineRejected(
                     "behaviour", f"the cause of `{action}` should be a timer, not {cause}"
@@ -422,10 +465,7 @@ class Replay(LineChecks):
         t = next((t for n, t in step.action.params if ir.base_name(n) == name), None)
         value = self.value(t, data["params"][name], name) if t else None
         client, number = data["cause"]
-        try:
-            self.clients.check_command(node.name, client, number, value)
-        except ClientMismatch as why:
-            raise LineRejected("client", str(why)) from None
+        self.clients.check_command(node.name, client, number, value)
 
     def _check_finding(self, finding: PropertyFinding | None) -> None:
         if finding is None:
@@ -439,6 +479,9 @@ class Replay(LineChecks):
     def finish(self) -> None:
         """Checks after the last line. Raises LineRejected."""
         self._check_finding(self.follower.end())
+        if violation := self.own_requests and self.own_requests.check_history():
+            text = f"{LINEARIZABLE} is violated: {violation}"
+            raise LineRejected("property", text, property=LINEARIZABLE)
 
     # ── the step ──
 
@@ -485,6 +528,7 @@ class Replay(LineChecks):
         """A function that returns the recorded choices one by one."""
         rest = iter(given if isinstance(given, list) else ())
         sites = self.follower.compiled.module.sites
+        self.chosen = []
 
         def choose(site: int) -> Value:
             at: Any = sites[site]
@@ -492,7 +536,8 @@ class Replay(LineChecks):
             chosen = ir.base_name(at.name)
             if not isinstance(pair, list) or len(pair) != 2 or pair[0] != chosen:
                 raise LineRejected("behaviour", f"the choice of `{chosen}` is missing")
-            return self.value(at.type, pair[1], pair[0])
+            self.chosen.append((chosen, self.value(at.type, pair[1], pair[0])))
+            return self.chosen[-1][1]
 
         return choose
 

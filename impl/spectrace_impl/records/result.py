@@ -112,7 +112,7 @@ class RecordAnswer(Validated):
             claim = "the spec does not allow this line"
             body = section("the line:", [f"--> {recorded.place}", json_text(recorded.line)])
         elif recorded.counts["return"]:
-            served = ": linearizable, in the order in which nodes executed it" * recorded.served
+            served = ": linearizable, in the order in which nodes executed it" * recorded.has_store
             requests = f"{recorded.counts['invoke']:,} requests of clients"
             details.append(f"{requests}, {recorded.counts['return']:,} answers{served}")
         steps = format_count(recorded.steps, "step")

@@ -26,15 +26,11 @@ from spectrace.core.engines.python.choices import (
     get_chosen_name,
     has_choices,
 )
-from spectrace.core.engines.python.expressions import ExpressionWriter
-from spectrace.core.engines.python.module import GeneratedModule, NotLocal
+from spectrace.core.engines.python.module import GeneratedModule
 from spectrace.core.engines.python.source import write_action
-from spectrace.core.spec.instantiate.bind import bind_expression
-from spectrace.core.spec.instantiate.binder import Binder
 from spectrace.core.spec.semantics.interpreter import EvaluationError
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.instance import Instance, MessageType, Transition, Var
-from spectrace.core.spec.typed.model import Def
 from spectrace.core.spec.typed.values import Value
 
 State = dict[str, Value]
@@ -254,28 +250,6 @@ class CompiledProcesses:
             for i, action in enumerate(instance.actions)
         ]
         self.processes = {name: self._collect_process(name) for name in instance.model.processes}
-
-    def definition(self, definition: Def, anybody: bool = False) -> Callable[[State, Value], Value]:
-        """Compiles a definition of a process to a function of a node's variables and identity.
-
-        Raises NotLocal if it reads anything else; with `anybody`, also if it reads the identity.
-        """
-        instance = self.instance
-        writer = ExpressionWriter(GeneratedModule(instance), local=True)
-        writer.env["self"] = "SELF"
-        binder = Binder(instance.model, instance.sizes)
-        params = {name: binder.type(t) for name, t in definition.params}
-        result = writer.expr(bind_expression(instance, definition.body, params))
-        for var in writer.vars:
-            if instance.vars[var].ghost:
-                text = f"`{definition.name}` reads `{var}`, a ghost, which no node has"
-                raise NotLocal(definition, text)
-        if anybody and any("SELF" in line for line in (*writer.out, result)):
-            text = f"`{definition.name}` depends on `self`: it has to tell from the variables alone"
-            raise NotLocal(definition, text)
-        writer.finish("def definition(S, SELF):", writer.load_state(), result)
-        function: Callable[[State, Value], Value] = writer.module.execute()["definition"]
-        return function
 
     def _collect_process(self, name: str) -> CompiledProcess:
         actions = [local for local in self.actions if local.action.process == name]

@@ -227,11 +227,11 @@ class Core:
     ) -> list[dict[str, Value]]:
         """The parameters to pass to `attempt`, one dict for each call, when a timer expires."""
         timer = self.plan.protocol.timer(name)
-        if timer.unless:
+        if timer.unless or timer.choose:
             before = self.snapshots.get(name)
             now = self.snapshots[name] = Snapshot(self.state, pulses())
             attempts, waited = self.retries.pop(name, (0, 0))
-            if timer.unless(now, self.address.identity, before):
+            if timer.unless and timer.unless(now, self.address.identity, before):
                 return []
             if waited < min(attempts, timer.backoff):
                 self.retries[name] = attempts, waited + 1

@@ -14,7 +14,7 @@ import hashlib
 import re
 import socket
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -22,7 +22,13 @@ import msgspec
 
 from spectrace.core.interface.commands import parse_definitions, validate_sizes
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.files import NestingError, limit_json, replace_file
+from spectrace.core.interface.files import (
+    NestingError,
+    limit_json,
+    read_toml,
+    replace_file,
+    spec_files,
+)
 from spectrace.core.interface.loading import load
 from spectrace.core.interface.runtime import lock_file, locking_folder
 from spectrace.core.interface.spec import Model
@@ -73,6 +79,10 @@ class ClusterConfig:
     run_file: str | None = None  # the text of NAME.run.toml
     # The nodes that accept commands and those that execute them, if they differ.
     roles: tuple[list[str], list[str]] | None = None
+    # The spec's own requests: the nodes that take each, and whether it is idempotent.
+    requests: dict[str, tuple[list[str], bool]] = field(default_factory=dict)
+    # Whether it dates from when a spec had the settings of the shipped one with its name.
+    by_name: bool = False
     max_data: int | None = None  # None: MAX_DATA
 
     def list_addresses(self) -> dict[str, str]:
@@ -105,6 +115,7 @@ def read_config(folder: Path) -> ClusterConfig | None:
     except (msgspec.DecodeError, UnicodeDecodeError, NestingError) as why:
         raise UsageError(f"{file} cannot be read: {why}", HINT) from None
     check_endpoints(cluster.endpoints, str(file))
+    cluster.by_name |= cluster.format < WITH_SECRET
     return cluster
 
 
@@ -154,15 +165,19 @@ def load_cluster_model(cluster: ClusterConfig) -> Model:
 def load_cluster_plan(cluster: ClusterConfig) -> ClusterPlan:
     """The plan of a cluster, with the text and the sizes in its folder."""
     model = load_cluster_model(cluster)
+    shipped = spec_files.shipped_specs().get(model.name) if cluster.by_name else None
+    if cluster.run_file is None and (file := shipped and spec_files.run_file(str(shipped))):
+        with contextlib.suppress(UsageError):  # it is another protocol with that name
+            return _plan_with(cluster, model, read_toml(file))
+    return _plan_with(cluster, model, cluster.run_file or read_run_file(model))
+
+
+def _plan_with(cluster: ClusterConfig, model: Model, run_file: str | None) -> ClusterPlan:
+    protocol = protocol_for(model, run_file, is_strict=False)
     if cluster.text is None or cluster.sizes is None:
         sizes = validate_sizes(model, parse_definitions(cluster.define))
-        return make_plan(model, cluster.instance, cluster.nodes, sizes)
-    return plan_for(
-        model,
-        protocol_for(model, cluster.run_file),
-        cluster.instance,
-        sizes_from_json(model, cluster.sizes),
-    )
+        return make_plan(model, cluster.instance, cluster.nodes, sizes, protocol=protocol)
+    return plan_for(model, protocol, cluster.instance, sizes_from_json(model, cluster.sizes))
 
 
 def prepare_folder(
@@ -216,17 +231,23 @@ def _complete_config(
             [name for name, p in processes.items() if service.accepts(p)],
             [name for name, p in processes.items() if service.executes(p)],
         )
+    for request in plan.protocol.interface.requests.values() if plan.protocol.interface else ():
+        takers = [name for name, a in plan.addresses.items() if a.process == request.process]
+        cluster.requests = cluster.requests | {request.name: (takers, request.idempotent)}
     if old:
         if any(
             getattr(old, n) != getattr(cluster, n) for n in ("spec", "instance", "define", "nodes")
         ):
             raise UsageError(f"{folder} belongs to another cluster", HINT)
         cluster.endpoints = old.endpoints | cluster.endpoints
+        if old.by_name and cluster.run_file is None:
+            cluster.by_name = True
+            cluster.roles = cluster.roles or old.roles
         cluster.max_data = cluster.max_data or old.max_data
         text = text_of(model.name, msgspec.to_builtins(old)) if is_shipped(model) else None
         if text is not None:
             cluster.text = text
-        if cluster.text == old.text:
+        if cluster.text == old.text and (text is not None or cluster.run_file == old.run_file):
             cluster.sizes = old.sizes
         elif cluster.text != model.source.packed:
             # format 0: the sizes have to be computed from the old text

@@ -175,13 +175,15 @@ def make_plan(
     nodes: int | None,
     overrides: dict[str, Any] | None = None,
     clients: int = 0,
+    protocol: Protocol | None = None,
 ) -> ClusterPlan:
     """Plans a cluster. Raises BindError, TooLarge, NotLocal, UsageError.
 
     nodes: the number of nodes of each process (None: as in the instance).
     clients: the number of nodes of each client process (0: like the others).
+    protocol: the settings (None: those beside the spec).
     """
-    protocol = protocol_for(model, read_run_file(model))
+    protocol = protocol or protocol_for(model, read_run_file(model))
     sizes = {**sizes_for(model, nodes, protocol, clients), **(overrides or {})}
     _check_node_counts(model, sizes)
     plan = plan_for(model, protocol, instance, sizes)

@@ -1,6 +1,6 @@
 """What a cluster needs and a spec leaves open: timers, sizes, and how to serve clients.
 
-`protocols/NAME.py` defines it as `PROTOCOL`; a spec without such a module gets the defaults.
+run_file.py reads it from the settings beside the spec.
 """
 
 from __future__ import annotations
@@ -13,18 +13,18 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.core.interface.commands import parse_duration
 from spectrace.core.interface.runtime import dataclass
-from spectrace_impl.records.clients import Entries
+from spectrace_impl.records.clients import SESSIONS, Entries
 from spectrace_impl.records.versions import PowerOfTwo
 
 if TYPE_CHECKING:
     from spectrace.core.interface.spec import Value
+    from spectrace_impl.requests.interface import Interface
     from spectrace_impl.runtime.compiled import CompiledProcess, CompiledProcesses
 
 UNBOUNDED = 1 << 40  # a size that no run reaches
 COMMAND_BYTES = 16_000  # the longest command of a client
 COMMANDS = PowerOfTwo(1 << (8 * COMMAND_BYTES + 8))  # the size of a sort whose values are commands
 MAX_DATA = 200 << 20  # bytes of a real node's durable variables at which writes are refused
-SESSIONS = 10_000  # client sessions that a replica remembers
 
 
 class Snapshot(NamedTuple):
@@ -94,7 +94,7 @@ class Service:
         return process.name == self.replica if self.replica else self.accepts(process)
 
     def describe(self, processes: Iterable[CompiledProcess]) -> dict[str, Any] | None:
-        """The service as data for a record; None if `committed` is not an `Entries`."""
+        """The service as data for a record; None if the spec's `decided` says it all."""
         entries = self.committed
         if not isinstance(entries, Entries):
             return None
@@ -169,12 +169,18 @@ class Protocol:
     # Messages that make their predecessor needless. In a network that may lose messages, a real
     # node sends only the last of several in a row.
     cumulative: tuple[str, ...] = ()
+    # The spec's own requests.
+    interface: Interface | None = None
+    # The name of its failure detector.
+    detector: str | None = None
 
     def timer(self, action: str) -> Timer:
         return self.timers.get(action, self.default)
 
     def needs_client(self, action: str) -> bool:
         """Does this action run only when a client sends a command?"""
+        if self.interface:
+            return self.interface.calls(action)
         return self.service is not None and action == self.service.action
 
     def is_timed(self, action: str) -> bool:
@@ -185,16 +191,24 @@ class Protocol:
 def parse_interval(text: str) -> tuple[float, float]:
     """The bounds of `50ms` or `50ms..100ms` in seconds. Raises UsageError."""
     low, dots, high = text.partition("..")
-    return parse_duration(low), parse_duration(high if dots else low)
+    is_zero = dots and low in ("0", "0s", "0ms")
+    return 0.0 if is_zero else parse_duration(low), parse_duration(high if dots else low)
 
 
 def protocol_of(name: str) -> Protocol:
-    """`PROTOCOL` of `protocols/<name>.py`, or the defaults."""
-    if not name.isidentifier():
-        return Protocol()
-    # In earlier releases, users put the packages of their own protocols into the second one.
-    for package in ("spectrace_impl.protocols", "spectrace.impl"):
-        if importlib.util.find_spec(f"{package}.{name}") is not None:
-            protocol = getattr(importlib.import_module(f"{package}.{name}"), "PROTOCOL", None)
+    """The settings of the shipped or installed protocol of this name, as earlier releases had."""
+    return _import_protocol(name, installed_only=False)
+
+
+def installed_protocol(name: str) -> Protocol:
+    """The `PROTOCOL` that a user of an earlier release has installed under a spec's name."""
+    return _import_protocol(name, installed_only=True)
+
+
+def _import_protocol(name: str, installed_only: bool) -> Protocol:
+    for package in ("spectrace_impl.protocols", "spectrace.impl") if name.isidentifier() else ():
+        found = importlib.util.find_spec(f"{package}.{name}")
+        if found and (found.has_location or not installed_only):
+            protocol = getattr(importlib.import_module(found.name), "PROTOCOL", None)
             return protocol if isinstance(protocol, Protocol) else Protocol()
     return Protocol()

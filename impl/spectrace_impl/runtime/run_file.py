@@ -1,40 +1,54 @@
-"""How to run a user's spec: the file NAME.run.toml, and the spec's definition `decided`.
+"""How to run a spec: the file NAME.run.toml beside it (docs/reference/run-settings.md), and its
+definitions `decided` and `leads`.
 
-The file has what `protocols/NAME.py` has for the shipped protocols. `decided()` of a process says
-what its clients wait for:
-
-- a sequence that grows: the commands that are executed, or records with a command in one field.
-  Then the spec serves a store.
-- a bool or an option: a node has decided as soon as this is neither `false` nor `none`.
+The sizes are read first. All else depends on the instance, and is read by `Protocol.complete`.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from spectrace.core.interface.commands import validate_sizes
-from spectrace.core.interface.errors import Error, UsageError, suggest_name
+from spectrace.core.interface.errors import Error, UsageError
 from spectrace.core.interface.files import TomlFile, read_toml, spec_files
-from spectrace.core.interface.spec import Action, Def, Model, Value, types
+from spectrace.core.interface.spec import Def, Model, Value, types
+from spectrace_impl.expressions import Expression, compile_definition, list_variables
+from spectrace_impl.records.clients import DECIDED, Entries, find_command, find_definition
+from spectrace_impl.records.clients import read_decided as read_decided_entries
+from spectrace_impl.requests import reading
 from spectrace_impl.runtime.compiled import CompiledProcesses
+from spectrace_impl.runtime.detector import add_detector
 from spectrace_impl.runtime.protocol import (
     COMMANDS,
     EAGER,
+    UNBOUNDED,
     Operation,
     Protocol,
     Service,
+    Snapshot,
     Timer,
+    installed_protocol,
     parse_interval,
-    protocol_of,
 )
+from spectrace_impl.settings import Table
 
-KEYS = ("timers", "sizes", "accepts", "begins", "replaces_leader", "one_machine")
-TIMER_KEYS = ("after", "resets", "each")
-DECIDED = "decided"
+KEYS = (
+    *("sizes", "timers", "other_timers", "reliable", "lossy_alone", "cumulative"),
+    *("detector", "peers", "leads", "instead"),
+    *reading.KEYS,
+    *("accepts", "store"),
+    *("client_count", "operations", "begins", "replaces_leader", "one_machine", "fails"),
+    "compared_as",
+)
+TIMER_KEYS = ("after", "resets", "resets_if", "each", "unless", "backoff")
+OPERATIONS = ("acquire", "release", "commit", "read", "write")
+NEVER = 1e9  # seconds
 LEADS = "leads"
+Condition = Callable[[dict[str, Any], Any], bool]  # of the variables and the identity of a node
 
 
 def read_run_file(model: Model) -> str | None:
@@ -43,223 +57,261 @@ def read_run_file(model: Model) -> str | None:
     return read_toml(file) if file else None
 
 
-def protocol_for(model: Model, text: str | None = None) -> Protocol:
-    """Builds a spec's Protocol from its module, the text of NAME.run.toml, and its definitions.
-
-    Raises UsageError.
-    """
-    protocol = protocol_of(model.name)
-    settings = None
-    if text is not None:
-        settings = RunFile(model, text, protocol)
-        protocol = settings.apply()
-    decided = find_definition(model, DECIDED)
-    if protocol.service or protocol.operations or decided is None:
-        return protocol
-    accepts = settings.accepts if settings else None
-    if isinstance(decided.body.type, types.Seq):
-        action, sort = find_accepting_action(model, decided, accepts)
-        sizes = {**protocol.sizes, sort: COMMANDS}
-        return replace(
-            protocol,
-            sizes=sizes,
-            complete=lambda base, nodes: _with_service(base, nodes, decided, action, sort),
-        )
-    if not isinstance(decided.body.type, types.Bool | types.Option):
-        raise UsageError(
-            f"{model.place(decided)}: `{DECIDED}` is neither a sequence nor a bool nor an option"
-        )
-    begins = settings.begins if settings else ()
-    return replace(
-        protocol, complete=lambda base, nodes: _with_operation(base, nodes, decided, begins)
-    )
-
-
-def find_definition(model: Model, name: str) -> Def | None:
-    """The definition with this name, if it belongs to a process and has no parameters."""
-    definition = model.defs.get(name)
-    if definition and definition.process and all(n == "self" for n, _ in definition.params):
-        return definition
-    return None
-
-
-# ── `decided` and `leads` ──
-
-
-def find_accepting_action(model: Model, decided: Def, name: str | None) -> tuple[str, str]:
-    """The action that takes a command, and the sort of commands. Raises UsageError."""
-    assert isinstance(decided.body.type, types.Seq)
-    field_types = _field_types(decided.body.type.elem)
-    entry_sorts = {t.name for t in field_types if isinstance(t, types.Sort)}
-    candidates = {
-        a.name: t.name for a in model.actions if (t := _parameter_sort(a)) and t.name in entry_sorts
-    }
-    if name is not None:
-        candidates = {n: s for n, s in candidates.items() if n == name}
-    if len(candidates) != 1:
-        if candidates:
-            why = f"{', '.join(candidates)} could each take the commands"
-        else:
-            why = "no action has a command as its only parameter"
-        raise UsageError(
-            f"{model.place(decided)}: `{DECIDED}`: {why}",
-            f'name it in the file NAME{spec_files.RUN_FILE}: accepts = "ACTION"',
-        )
-    return next(iter(candidates.items()))
-
-
-def _parameter_sort(a: Action) -> types.Sort | None:
-    """The sort of an action's only parameter; None for handlers and other actions."""
-    others = [t for n, t in a.params if n != "self"]
-    if a.receive is None and len(others) == 1 and isinstance(others[0], types.Sort):
-        return others[0]
-    return None
-
-
-def _field_types(t: types.Type) -> list[types.Type]:
-    """The field types of a record type, or else the type itself, with options unwrapped."""
-    inner = [f for _, f in t.fields] if isinstance(t, types.Record) else [t]
-    return [x.elem if isinstance(x, types.Option) else x for x in inner]
-
-
-def _with_service(
-    protocol: Protocol, nodes: CompiledProcesses, decided: Def, action: str, sort: str
-) -> Protocol:
-    assert isinstance(decided.body.type, types.Seq)
-    value = nodes.definition(decided, True)
-    elem = decided.body.type.elem
-    command_index = next(
-        i for i, t in enumerate(_field_types(elem)) if isinstance(t, types.Sort) and t.name == sort
-    )
-
-    def committed(state: dict[str, Value], after: int) -> list[Value]:
-        entries = value(state, None)[after:]
-        return (
-            [x.values[command_index] for x in entries]
-            if isinstance(elem, types.Record)
-            else list(entries)
-        )
-
-    accepts = next(process for process in nodes.processes.values() if action in process.spontaneous)
-    ((param, _),) = accepts.spontaneous[action].params
-    # an action that is not enabled refuses by itself
-    leads = _compile_leads(nodes) or (lambda state, me: True)
-    replica = None if accepts.name == decided.process else decided.process
-    return replace(
-        protocol,
-        service=Service(action, param, sort, leads, committed, replica),
-        leads=protocol.leads or _compile_leads(nodes),
-    )
-
-
-def _with_operation(
-    protocol: Protocol, nodes: CompiledProcesses, decided: Def, begins: tuple[str, ...]
-) -> Protocol:
-    process = nodes.processes[str(decided.process)]
-    value = nodes.definition(decided, True)
-    all_actions = [
-        *process.spontaneous,
-        *(a.action.name for handlers in process.handlers.values() for a in handlers),
-    ]
-    operation = Operation(
-        process.name, begins or tuple(all_actions), lambda state: value(state, None) or None
-    )
-    return replace(
-        protocol, operations={DECIDED: operation}, leads=protocol.leads or _compile_leads(nodes)
-    )
-
-
-def _compile_leads(nodes: CompiledProcesses) -> Callable[[dict[str, Any], Any], bool] | None:
-    """`leads()` of a process as a function of the variables of any node."""
-    definition = find_definition(nodes.instance.model, LEADS)
-    if definition is None:
-        return None
-    value = nodes.definition(definition)
-    own = nodes.processes[str(definition.process)].vars.keys()
-    return lambda state, me: own <= state.keys() and bool(value(state, me))
-
-
-# ── the run file ──
+def protocol_for(model: Model, text: str | None = None, is_strict: bool = True) -> Protocol:
+    """The Protocol of a spec with this run file. `is_strict`: as for `Table`. Raises UsageError."""
+    return RunFile(model, text or "", is_strict).read()
 
 
 class RunFile:
-    """The content of NAME.run.toml.
+    """The methods raise UsageError."""
 
-    `base`: the settings of the protocol's module, which the file overrides.
-    """
-
-    def __init__(self, model: Model, text: str, base: Protocol) -> None:
+    def __init__(self, model: Model, text: str, is_strict: bool) -> None:
         self.model = model
-        self.base = base
-        # the actions that timers trigger
-        self.actions = [action.name for action in model.actions if action.receive is None]
-        self.file = TomlFile(str(Path(model.source.name).with_suffix(spec_files.RUN_FILE)), text)
-        self.data = self.file.data()
-        self._check_names(self.data, KEYS, "key")
-        self.accepts = next(iter(self._read_names("accepts", self.actions)), None)
-        self.begins = self._read_names("begins", [a.name for a in self.model.actions])
+        file = TomlFile(str(Path(model.source.name).with_suffix(spec_files.RUN_FILE)), text)
+        self.settings = Table(file, file.data(), is_strict=is_strict)
+        self.settings.check_names(self.settings.data, KEYS, "key")
+        self.steps = {action.name: action for action in reversed(model.actions)}
+        # the actions that timers or clients trigger
+        self.actions = list(dict.fromkeys(a.name for a in model.actions if a.receive is None))
+        self.base = installed_protocol(model.name)
+        # `decided` counts only if nothing else says what clients do
+        declares = not {"requests", "store", "operations"}.isdisjoint(self.settings.data)
+        is_known = declares or self.base.service or self.base.operations
+        self.decided = None if is_known else find_definition(model, DECIDED)
+        self.accepts = self._find_accepting_action()
 
-    def apply(self) -> Protocol:
-        """`base` with the settings of the file. Raises UsageError."""
-        timers = self.data.get("timers", {})
-        if not isinstance(timers, Mapping) or not isinstance(self.data.get("sizes", {}), Mapping):
-            raise self.file.error(
-                "`timers` and `sizes` are tables",
-                None,
-                'for example [timers] and Timeout = "150ms..300ms"',
+    def read(self) -> Protocol:
+        settings = self.settings
+        model = self.model
+        given = {
+            "reliable": settings.get("reliable", bool),
+            "lossy_alone": settings.get("lossy_alone", bool),
+            "cumulative": settings.names("cumulative", model.messages, "message"),
+            "together": settings.names("peers", model.processes, "process"),
+            "instead": settings.get("instead", str),
+            "clients": settings.name("client_count", [*model.sorts, *model.params], "size"),
+            "replaces_leader": settings.names("replaces_leader", self.actions, "action"),
+            "one_machine": settings.names("one_machine", model.processes, "process"),
+            "fails": settings.name("fails", self.actions, "action"),
+            "compared_as": settings.get("compared_as", str),
+        }
+        if "begins" in settings.data and (self.accepts or not self.decided):
+            raise settings.error(
+                "begins", f"this needs a `{DECIDED}()` that is a bool or an option"
             )
-        self._check_names(timers, self.actions, "action")
-        try:
-            sizes = validate_sizes(self.model, self.data.get("sizes", {}))
-        except Error as why:
-            raise self.file.error(why.text.removeprefix("-D "), "sizes", why.hint) from None
-        own_timers = {name: self._read_timer(name, given) for name, given in timers.items()}
-        replaces_leader = self._read_names("replaces_leader", self.actions)
-        one_machine = self._read_names("one_machine", self.model.processes)
+        if "requests" in settings.data and {"store", "operations"} & settings.data.keys():
+            raise settings.error("requests", "a spec with these has no `store` or `operations`")
         return replace(
             self.base,
-            timers={**self.base.timers, **own_timers},
-            sizes={**self.base.sizes, **sizes},
-            replaces_leader=replaces_leader or self.base.replaces_leader,
-            one_machine=one_machine or self.base.one_machine,
+            **{field: value for field, value in given.items() if value},
+            sizes=self.base.sizes | self._read_sizes(),
+            complete=self._complete,
         )
 
-    def _read_timer(self, name: str, given: Any) -> Timer:
-        table = given if isinstance(given, Mapping) else {"after": given}
-        self._check_names(table, TIMER_KEYS, "key of a timer")
-        after = table.get("after")
-        resets = table.get("resets", [])
-        each = table.get("each", False)
-        all_actions = [a.name for a in self.model.actions]
-        if after == "eager":
+    def _complete(self, protocol: Protocol, nodes: CompiledProcesses) -> Protocol:
+        settings = self.settings
+        if self.base.complete:
+            protocol = self.base.complete(protocol, nodes)
+        interface = reading.read_interface(settings, nodes.instance)
+        timers = settings.table("timers", self.actions, "action")
+        own_timers = {name: self._read_timer(timers, name, nodes) for name in timers.data}
+        if "other_timers" in settings.data:
+            protocol = replace(protocol, default=self._read_timer(settings, "other_timers", nodes))
+        leads = self._read_leads(nodes)
+        protocol = replace(
+            protocol,
+            timers=protocol.timers | own_timers,
+            interface=interface,
+            leads=leads or protocol.leads,
+            service=self._read_service(nodes, leads) or protocol.service,
+            operations=self._read_operations(nodes) or protocol.operations,
+        )
+        for name in filter(protocol.needs_client, own_timers):
+            raise timers.error(name, "clients call this action, so it has no timer")
+        return add_detector(protocol, settings, self.model)
+
+    # ── sizes and timers ──
+
+    def _read_sizes(self) -> dict[str, Any]:
+        model = self.model
+        table = self.settings.table("sizes", None)
+        sizes = {name: self._read_size(table, name) for name in table.data}
+        try:
+            if table.is_strict:
+                validate_sizes(model, {n: v(None) if callable(v) else v for n, v in sizes.items()})
+        except Error as why:
+            raise table.file.error(why.text.removeprefix("-D "), "sizes", why.hint) from None
+        carriers = list(self.settings.names("data", model.sorts, "sort"))
+        for name in carriers:
+            if name in sizes or any(p.ident == types.Sort(name) for p in model.processes.values()):
+                raise self.settings.error("data", f"`{name}` has a size, or identifies nodes")
+        if self.accepts:
+            carriers.append(self.accepts[2])
+        return sizes | dict.fromkeys(carriers, COMMANDS)
+
+    def _read_size(self, sizes: Table, name: str) -> Any:
+        if not isinstance(sizes.data[name], dict):
+            return UNBOUNDED if sizes.data[name] == "unbounded" else sizes.data[name]
+        table = sizes.table(name, ("nodes_plus", "default"))
+        more, default = table.require("nodes_plus", int), table.require("default", int)
+        return lambda nodes: default if nodes is None else nodes + more
+
+    def _read_timer(self, timers: Table, name: str, nodes: CompiledProcesses) -> Timer:
+        given = timers.data[name]
+        keys = TIMER_KEYS if name in self.steps else ("after", "resets", "each")
+        table = timers.wrap(name, given if isinstance(given, dict) else {"after": given}, keys)
+        after = table.data.get("after")
+        if after == "eager" and len(table.data) == 1:
             return EAGER
         hint = (
-            f'for example {name} = "50ms", "50ms..100ms", "eager" or '
-            f'{{ after = "150ms..300ms", resets = ["{all_actions[-1]}"] }}'
+            f'for example {name} = "50ms", "50ms..100ms", "eager", "never" or '
+            f'{{ after = "150ms..300ms", resets = ["{self.model.actions[-1].name}"] }}'
         )
-        invalid = self.file.error(f"{name}: this is not a timer", name, hint)
+        invalid = timers.file.error(f"{name}: this is not a timer", name, hint)
         try:
-            low, high = parse_interval(str(after))
+            low, high = (NEVER, NEVER) if after == "never" else parse_interval(str(after))
         except UsageError:
             raise invalid from None
-        if low > high or not isinstance(each, bool) or not isinstance(resets, list):
+        if low > high or not high:
             raise invalid
-        self._check_names(map(str, resets), all_actions, "action")
-        return Timer(low, high, tuple(resets), each=each)
+        resets = table.names("resets", self.steps, "action")
+        timer = Timer(low, high, resets, each=table.get("each", bool, False))
+        timer = replace(timer, backoff=table.get("backoff", int, 0))
+        if "resets_if" in table.data:
+            conditions = table.table("resets_if", resets, "step in `resets`")
+            process = self._find_process(table, name)
+            counts = {s: conditions.condition(s, nodes.instance, process) for s in conditions.data}
+            if any(condition.reads_self for condition in counts.values()):
+                raise table.error("resets_if", "this cannot depend on `self`")
+            timer = replace(timer, resets_if=lambda s, state: s not in counts or counts[s](state))
+        if "unless" in table.data:
+            process = self._find_process(table, name)
+            variables = list_variables(nodes.instance, process)
+            unless = table.condition("unless", nodes.instance, process, before=variables)
+            timer = replace(timer, unless=partial(_skips, unless))
+        return timer
 
-    def _read_names(self, key: str, allowed: Collection[str]) -> tuple[str, ...]:
-        given = self.data.get(key, [])
-        names = [given] if isinstance(given, str) else given
-        if not isinstance(names, list) or not all(isinstance(n, str) for n in names):
-            raise self.file.error(f"{key}: this is neither a name nor a list of names", key)
-        self._check_names(names, allowed, "process" if key == "one_machine" else "action")
-        return tuple(names)
+    def _find_process(self, table: Table, step: str) -> str:
+        """The process that has a step."""
+        processes = {str(action.process) for action in self.model.actions if action.name == step}
+        if len(processes) != 1:
+            raise table.file.error(f"`{step}` must be a step of exactly one process here", step)
+        return processes.pop()
 
-    def _check_names(self, given: Iterable[str], allowed: Collection[str], what: str) -> None:
-        for name in given:
-            if name not in allowed:
-                raise self.file.error(
-                    f"there is no {what} `{name}`",
-                    name,
-                    suggest_name(name, allowed) or f"there are {', '.join(allowed)}",
-                )
+    # ── clients and leaders ──
+
+    def _find_accepting_action(self) -> tuple[str, str, str] | None:
+        """For a store: the action that takes a command, its parameter, and the sort of that."""
+        settings = self.settings
+        named = settings.name("accepts", self.actions, "action")
+        if "store" in settings.data:
+            log = self._read_store().require("log", str)
+            entries = self.model.vars[log].cell
+        elif self.decided and isinstance(self.decided.body.type, types.Seq):
+            entries = self.decided.body.type
+        elif named:
+            raise settings.error("accepts", f"this needs [store], or a sequence `{DECIDED}()`")
+        else:
+            return None
+        actions = [
+            a for a in self.model.actions if (a.name == named if named else len(a.params) == 1)
+        ]
+        candidates = {a.name: found for a in actions if (found := find_command(a, entries))}
+        if len(candidates) != 1:
+            why = f"{', '.join(candidates)} could each take the commands"
+            place = f"{self.model.place(self.decided)}: `{DECIDED}`" if self.decided else None
+            raise UsageError(
+                f"{place or settings.file.file}: "
+                + (why if candidates else "no action has a command as its only parameter"),
+                f'name it in the file NAME{spec_files.RUN_FILE}: accepts = "ACTION"',
+            )
+        ((action, (param, sort, _)),) = candidates.items()
+        return action, param, sort
+
+    def _read_store(self) -> Table:
+        store = self.settings.table("store", ("log", "executed", "ready"))
+        variables = [v for v in self.model.vars.values() if v.process and not v.ghost]
+        logs = {v.name: v.process for v in variables if isinstance(v.cell, types.Seq)}
+        store.name("log", logs, "sequence")
+        owner = logs[store.require("log", str)]
+        own = [v.name for v in variables if v.process == owner and isinstance(v.cell, types.Int)]
+        store.name("executed", own, f"number of {owner}")
+        return store
+
+    def _read_service(self, nodes: CompiledProcesses, leads: Condition | None) -> Service | None:
+        if self.accepts is None:
+            return None
+        action, param, sort = self.accepts
+        accepting = self._find_process(self.settings, action)
+        # an action that is not enabled refuses by itself
+        ready: Condition = leads or (lambda state, me: True)
+        entries: Callable[[dict[str, Value], int], list[Value]]
+        if self.decided:
+            executing = self.decided.process
+            entries = read_decided_entries(nodes.instance, self.decided, self.steps[action])
+        else:
+            store = self._read_store()
+            log = self.model.vars[store.require("log", str)]
+            executing = log.process
+            command = find_command(self.steps[action], log.cell)
+            assert command
+            entries = Entries(log.name, store.get("executed", str), command[2])
+            if "ready" in store.data:
+                ready = store.condition("ready", nodes.instance, accepting)
+        replica = None if executing == accepting else executing
+        return Service(action, param, sort, ready, entries, replica)
+
+    def _read_operations(self, nodes: CompiledProcesses) -> dict[str, Operation]:
+        if self.decided and not self.accepts:
+            return {DECIDED: self._read_decision(nodes, self.decided)}
+        tables = self.settings.table("operations", OPERATIONS, "operation")
+        operations = {}
+        for name in tables.data:
+            table = tables.table(name, ("begins", "done", "result"))
+            begins = table.names("begins", self.steps, "action")
+            if not begins:
+                raise table.error("begins", "this key is missing")
+            scope = nodes.instance, self._find_process(table, begins[0])
+            done = table.condition("done", *scope)
+            result = table.expression("result", *scope) if "result" in table.data else done
+            if done.reads_self or result.reads_self:
+                raise table.error("done", "an operation cannot depend on `self`")
+            operations[name] = Operation(scope[1], begins, partial(_find_result, done, result))
+        return operations
+
+    def _read_decision(self, nodes: CompiledProcesses, decided: Def) -> Operation:
+        if not isinstance(decided.body.type, types.Bool | types.Option):
+            what = "is neither a sequence nor a bool nor an option"
+            raise UsageError(f"{self.model.place(decided)}: `{DECIDED}` {what}")
+        process = nodes.processes[str(decided.process)]
+        value = compile_definition(nodes.instance, decided, anybody=True)
+        handlers = [a.action.name for each in process.handlers.values() for a in each]
+        begins = self.settings.names("begins", self.steps, "action")
+        return Operation(
+            process.name,
+            begins or (*process.spontaneous, *handlers),
+            lambda state: value(state) or None,
+        )
+
+    def _read_leads(self, nodes: CompiledProcesses) -> Condition | None:
+        """[leads], or else `leads()`, as a condition for the nodes of any process."""
+        table = self.settings.table("leads", self.model.processes, "process")
+        conditions = {name: table.condition(name, nodes.instance, name) for name in table.data}
+        definition = find_definition(self.model, LEADS)
+        if definition and not conditions and (self.decided or "requests" in self.settings.data):
+            conditions[str(definition.process)] = compile_definition(nodes.instance, definition)
+        own = [(nodes.processes[name].vars.keys(), leads) for name, leads in conditions.items()]
+        if not own:
+            return None
+        return lambda state, me: any(names == state.keys() and f(state, me) for names, f in own)
+
+
+def _skips(unless: Expression, now: Snapshot, me: Value, before: Snapshot | None) -> bool:
+    """A condition on `before` skips the first attempt, as there is nothing to compare with."""
+    if before is None:
+        return "before" in unless.names or bool(unless(now.state, me))
+    return bool(unless(now.state, me, {"before": before.state}))
+
+
+def _find_result(done: Expression, result: Expression, state: Mapping[str, Value]) -> Value:
+    return result(state) if done(state) else None

@@ -458,7 +458,9 @@ def _collect_texts(model: SweptSpec, release: str | None) -> list[str]:
         texts = [text]
     else:
         texts = [model.source.text, *(module.text for module in model.source.imported)]
-    if file := spec_files.run_file(model.source.name):
+    file = spec_files.run_file(model.source.name)
+    # The settings of a shipped spec belong to the release, like its code.
+    if file and file.resolve().parent.parent != spec_files.shipped_folder():
         texts.append(read_toml(file))
     for refinement in model.refinements:
         texts += _collect_texts(refinement.spec, release)

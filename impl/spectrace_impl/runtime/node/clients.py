@@ -24,6 +24,7 @@ from functools import partial
 from typing import Any
 
 from spectrace_impl.runtime.core import Core, Ready
+from spectrace_impl.runtime.node.requests import RequestHandler
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.store.kv import Command, Refusal, Replica
 from spectrace_impl.runtime.wire import encode_frame
@@ -55,6 +56,10 @@ class ClientHandler:
         self.guard = guard
         service = core.plan.protocol.service
         self.replica = Replica(service, core.process) if service else None
+        interface = None if service else core.plan.protocol.interface
+        self.own = interface and RequestHandler(
+            interface, core, recorder, take, guard, lambda: self.explain_fullness(False)
+        )
         self.leads = False  # the node accepts commands now
         # which size limit keeps the node from accepting more commands
         self.exhausted: str | None = None
@@ -69,8 +74,11 @@ class ClientHandler:
         """Handles one request."""
         call = c, writer
         replica = self.replica
-        if replica is None:
-            _send(call, False, f"{self.core.plan.nodes.instance.model.name} serves no clients")
+        if self.own:
+            self.own.receive(c, partial(_send, call))
+        elif replica is None:
+            name = self.core.plan.nodes.instance.model.name
+            _send(call, False, f"{name} serves no clients; see `spectrace docs run` for requests")
         elif c.number <= 0:
             _send(call, replica.executes, replica.machine.applied if replica.executes else None)
         else:

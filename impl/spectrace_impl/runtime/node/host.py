@@ -15,6 +15,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
+from spectrace.core.interface.spec import EvaluationError
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.clients import ClientHandler
@@ -132,6 +133,9 @@ class Host:
             self.commits.flush()
             self.fault = fault
             self.finished.set()
+        except EvaluationError as fault:  # in `decided`, the settings or a detector
+            self.fault = SpecFault(self.address.name, "a definition", fault)
+            self.finished.set()
         except (OSError, sqlite3.Error, DiskError) as why:
             self.commits.fail(why)
 
@@ -232,6 +236,8 @@ class Host:
                 self._soon(self._on_arrival, e)
         self.observe(ready)
         self.clients.advance(ready.state)
+        if self.clients.own:
+            self._guard(self.clients.own.follow, ready)
 
     # messages that arrive
 

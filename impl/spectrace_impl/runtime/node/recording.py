@@ -70,7 +70,8 @@ class Recording:
 
         A repeated step gets the messages of the first one.
         """
-        if ready.changed:
+        # A request may end with a step that has been taken before, so that one is recorded anew.
+        if ready.changed or (ready.request and self.core.plan.protocol.interface):
             self.unchanged.clear()
         elif (
             self.omits_repeats

@@ -12,7 +12,7 @@
 
 The first line describes the run; impl/spectrace_impl/records/ validates the others
 against the spec. `clients` in it names the action that accepts commands of clients, and `service`
-says where the committed commands are.
+says where the committed commands are. `settings` declares a spec's own requests.
 
 | key | meaning |
 |---|---|
@@ -107,6 +107,7 @@ class Recorder:
         self.contents.clear()
         instance = self.plan.nodes.instance
         service = self.plan.protocol.service
+        interface = self.plan.protocol.interface
         nodes = {
             a.name: [a.process, self.encoders.plain.value(a.identity)]
             for a in self.plan.addresses.values()
@@ -129,6 +130,7 @@ class Recorder:
             **about,
             clients=service.action if service else None,
             service=served,
+            settings=interface.settings if interface else None,
             **more,
         )
 

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
 MAX_CLIENTS = 100_000
 OWN_STORE_HINT = (
-    "to serve one from your own spec, add `def decided() = …`: see `spectrace docs run`"
+    "declare requests in NAME.run.toml, or add `def decided() = …`: see `spectrace docs run`"
 )
 
 
@@ -112,6 +112,9 @@ def run(
         plan = replace(plan, protocol=replace(plan.protocol, reliable=False))
     if plan.clients:
         clients = 0  # the clients are nodes of the cluster
+    elif plan.protocol.interface:
+        if workload != "store":
+            raise UsageError(f"--workload {workload} is for the store", "set it in NAME.run.toml")
     elif clients and not plan.protocol.service:
         name = plan.nodes.instance.model.name
         text = f"--clients {clients}: {name} does not serve a key-value store"

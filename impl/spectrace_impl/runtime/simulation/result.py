@@ -208,6 +208,7 @@ def result_of(
     reason = "it was not evaluated" if shadow else "switched off by --no-check"
     omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason)
     omissions = mark_intended(omissions, intended if shadow else ["*"])
+    omissions += mark_intended(outcome.omissions, [*intended, *plan.nodes.instance.intended])
     return Run(
         verdict,
         property=finding.name if finding and verdict == "violated" else None,

@@ -18,13 +18,19 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
+from spectrace.core.interface.reports import NotChecked
 from spectrace.core.interface.spec import EvaluationError
 from spectrace_impl.records.follower import PropertyFinding
 from spectrace_impl.records.versions import FORMAT
+from spectrace_impl.requests.history import LINEARIZABLE, History
+from spectrace_impl.requests.interface import Status
+from spectrace_impl.requests.pending import Outcome
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.records.record import Recorder
 from spectrace_impl.runtime.records.states import StateCollector
+from spectrace_impl.runtime.serving import Call, RequestServer, describe_event
+from spectrace_impl.runtime.simulation.callers import Caller
 from spectrace_impl.runtime.simulation.clients import LockMonitor, SimulatedClient, store_workload
 from spectrace_impl.runtime.simulation.faults import FaultRates
 from spectrace_impl.runtime.simulation.linearizable import find_nonlinearizable
@@ -53,6 +59,7 @@ class SimulatedNode:
     writing: Ready | None = None
     undelivered: list[Envelope] = field(default_factory=list)  # messages for the next start
     replica: Replica | None = None
+    server: RequestServer | None = None
     timers: dict[str, int] = field(default_factory=dict)  # action → number of its current timer
 
 
@@ -72,6 +79,8 @@ class RunOutcome:
     leaderless: list[float] = field(default_factory=list)
     # Seconds until each client request was answered.
     latencies: list[float] = field(default_factory=list)
+    # What the check of the history of a spec's own requests has left out.
+    omissions: list[NotChecked] = field(default_factory=list)
 
 
 class Simulator:
@@ -125,9 +134,15 @@ class Simulator:
         }
         self.outcome = RunOutcome(seed)
         sources = [random.Random(self.rng.getrandbits(64)) for _ in range(clients)]
-        self.clients = [
-            self.make_client(f"client{i}", self, rng, workload) for i, rng in enumerate(sources, 1)
-        ]
+        named = {f"client{i}": rng for i, rng in enumerate(sources, 1)}
+        self.clients: list[SimulatedClient] = []
+        self.callers: list[Caller] = []
+        self.history: History | None = None
+        if interface := plan.protocol.interface:
+            self.callers = [Caller(name, self, interface, rng) for name, rng in named.items()]
+            self.history = History(interface, plan.nodes.instance.model)
+        else:
+            self.clients = [self.make_client(n, self, rng, workload) for n, rng in named.items()]
         self.monitor = LockMonitor(self.clients, self.report_violation)
         self.states: StateCollector | None = None  # set by a caller that wants all states
         # the leaders at the last leader crash; cleared when another node leads
@@ -145,6 +160,8 @@ class Simulator:
             self._arm_faults()
             for client in self.clients:
                 self.after(0.0, client.begin)
+            for caller in self.callers:
+                self.after(0.0, caller.begin)
             while self.queue and not self.outcome.finding:
                 at, _, callback, args = heapq.heappop(self.queue)
                 if at > self.end:
@@ -170,7 +187,7 @@ class Simulator:
             for c in self.clients
             for operation in c.history
             if operation.returned is not None
-        ]
+        ] + [seconds for caller in self.callers for seconds in caller.latencies]
         if self.shadow:
             self.outcome.witnesses = self.shadow.witnesses
         return self.outcome
@@ -180,6 +197,11 @@ class Simulator:
         if self.shadow and not self.outcome.finding:
             self.outcome.finding = self.shadow.end()
         if self.outcome.finding:
+            return
+        if self.history:
+            why, self.outcome.omissions = self.history.check()
+            if why:
+                self.report_violation(LINEARIZABLE, why)
             return
         violation = find_nonlinearizable(call for client in self.clients for call in client.history)
         if violation:
@@ -211,6 +233,9 @@ class Simulator:
         node.core = self.make_core(self.plan, node.address, random.Random(self.rng.getrandbits(64)))
         service = self.plan.protocol.service
         node.replica = self.make_replica(service, node.core.process) if service else None
+        if interface := self.plan.protocol.interface:
+            hooks = partial(self._note_call, node), partial(self._wake_after, node)
+            node.server = RequestServer(interface, node.core, *hooks)
         ready = node.core.boot(self._stored(node), node.boots, node.clock)
         for envelope in node.undelivered:
             node.core.deliver(envelope)
@@ -233,6 +258,8 @@ class Simulator:
             if core is None or node.writing or self.outcome.finding:
                 return
             ready = core.poll() or core.attempt_eager()
+            if ready is None and node.server:
+                ready = node.server.next_step()
             if ready is None:
                 return
             self._take(node, ready, work=False)
@@ -290,6 +317,8 @@ class Simulator:
                 self.send(envelope)
         if node.replica and node.core:
             node.replica.advance(ready.state)
+        if node.server and node.core:
+            node.server.follow(ready)
 
     def request(
         self, name: str, command: Command, answer: Callable[[Any], None], refuse: Callable[[], None]
@@ -309,6 +338,44 @@ class Simulator:
             self._take(node, accepted)
         elif not accepted:
             refuse()
+
+    def call(self, name: str, call: Call) -> None:
+        """A client sends one of the spec's own requests. Its connection loses nothing."""
+
+        def answer(outcome: Outcome) -> None:
+            self.after(self.client_delay(name), call.answer, outcome)
+
+        arrived = call._replace(answer=answer)
+        self.after(self.client_delay(name), self._on_call, self.nodes[name], arrived)
+
+    def client_delay(self, node: str) -> float:
+        """Seconds that a message between a client and this node takes."""
+        return self.delay()
+
+    def _on_call(self, node: SimulatedNode, call: Call) -> None:
+        if node.server is None:
+            call.answer(Outcome(Status.REFUSED))
+        else:
+            node.server.submit(call)
+            self.work(node)
+
+    def _wake_after(
+        self, node: SimulatedNode, delay: float, act: Callable[..., None], *args: Any
+    ) -> None:
+        self.after(delay, act, *args)
+        self.after(delay, self.work, node)
+
+    def _note_call(self, node: SimulatedNode, call: Call, outcome: Outcome | None) -> None:
+        assert self.history
+        name = node.address.name
+        event, fields = describe_event(self.history.interface, call, outcome)
+        self.note(event, name, **fields)
+        self.number += 1
+        if outcome is None:
+            self.history.begin(name, call.key, call.request, call.arguments, self.number)
+        else:
+            self.history.end(name, call.key, outcome, self.number)
+            self.outcome.counts[event] -= outcome.status is not Status.OK  # it is no answer
 
     # timers
 
@@ -454,6 +521,9 @@ class Simulator:
         writing = node.writing
         assert core is not None
         node.core = node.writing = node.replica = None
+        if node.server:
+            node.server.close()
+            node.server = None
         inbox = core.inbox if self.plan.reliable else []
         if writing and self.rng.random() < self.faults.torn:
             # a reliable network's outbox is in the same transaction

@@ -1,4 +1,4 @@
-"""`spectrace client`: sends commands to the replicated store of a running cluster."""
+"""`spectrace client`: sends a request to a running cluster."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from spectrace.core.interface.reports import CommandResult
 
 @dataclass
 class Reply(CommandResult):
-    """The answer of the store.
+    """The answer of the store, or the reply to a spec's own request.
 
     result: the value for `get` (None if the key is absent), the token for `lock`, a list of answers
     for `txn`. It is False, and the verdict "refused", if the store has another value, holder or
@@ -23,14 +23,15 @@ class Reply(CommandResult):
     request: list[str]
     result: Any
     text: str = field(repr=False)
+    is_of_store: bool = field(default=True, repr=False)
 
     @property
     def verdict(self) -> str:  # type: ignore[override]
-        return "refused" if self.result is False else "done"
+        return "refused" if self.is_of_store and self.result is False else "done"
 
     @property
     def verdict_exit(self) -> int:
-        return Exit.USAGE if self.result is False else Exit.OK
+        return Exit.USAGE if self.verdict == "refused" else Exit.OK
 
     def lines(self) -> list[str]:
         return self.text.splitlines() or [""]
@@ -46,9 +47,15 @@ class Reply(CommandResult):
 
 @arguments.validate_arguments
 def client(
-    request: Sequence[str | int | None], *, data: str | Path, ttl: float = 10.0, wait: float = 30.0
+    request: Sequence[str | int | None],
+    *,
+    data: str | Path,
+    ttl: float = 10.0,
+    wait: float = 30.0,
+    node: str | None = None,
+    timeout: float = 10.0,
 ) -> Reply:
-    """Sends one request to the replicated store of a running cluster, in a session of its own.
+    """Sends one request to a running cluster, in a session of its own.
 
         spectrace.client(["put", "colour", "red"], data="cluster")
         assert spectrace.client(["get", "colour"], data="cluster").result == "red"
@@ -58,10 +65,14 @@ def client(
     data: the folder of `spectrace run --data`.
     ttl: the seconds for which a lock is leased.
     wait: the seconds to wait for a lock.
+    node: the only node to ask, for a spec's own request.
+    timeout: the seconds to wait for a reply.
 
     Raises UsageError if the request was not executed, and NoReplyError if that is unknown.
     """
-    from spectrace_impl.runtime.store.requests import NONE, perform
+    from spectrace_impl.runtime.folder import read_config
+    from spectrace_impl.runtime.store.caller import Client
+    from spectrace_impl.runtime.store.requests import NONE, perform, perform_own
 
     if not request:
         raise arguments.InvalidArgumentError(
@@ -69,6 +80,11 @@ def client(
         )
     words = [NONE if word is None else str(word) for word in request]
     lease = arguments.validate_seconds(ttl=ttl)
-    timeout = arguments.validate_seconds(wait=wait)
-    assert lease and timeout
-    return Reply(words, *perform(Path(data), words, lease, timeout))
+    patience = arguments.validate_seconds(wait=wait)
+    assert lease and patience
+    arguments.validate_seconds(timeout=timeout)
+    cluster = read_config(Path(data))
+    if node is not None or (cluster and cluster.requests):
+        with Client(data, node=node, timeout=timeout) as caller:
+            return Reply(words, *perform_own(caller, words), is_of_store=False)
+    return Reply(words, *perform(Path(data), words, lease, patience, timeout))

@@ -21,7 +21,7 @@ from spectrace_impl.runtime.folder import read_config
 from spectrace_impl.runtime.handshake import StrangerError, connect, receive_exactly
 from spectrace_impl.runtime.membership import is_copy, read_credentials
 from spectrace_impl.runtime.protocol import COMMAND_BYTES
-from spectrace_impl.runtime.store.kv import session_name
+from spectrace_impl.runtime.store.kv import Command, is_valid_request, session_name
 from spectrace_impl.runtime.store.locks import Script
 from spectrace_impl.runtime.wire import DECODER, encode_frame
 
@@ -52,6 +52,7 @@ class Session:
                 f"{folder} has no running cluster", "start one: spectrace run SPEC --data DIR"
             )
         self.folder = folder
+        self.cluster = cluster
         self.limit = limit
         self.endpoints = cluster.endpoints
         self.nodes: Iterator[str] = cycle(self.endpoints)
@@ -91,10 +92,17 @@ class Session:
     def count_executed(self, node: str) -> int:
         """How many commands one node has executed; 0 if it does not answer."""
         try:
-            with self._connect(node) as connection:
+            with self.connect(node) as connection:
                 return self._exchange(connection, [self.name, 0, "begin"])[1] or 0
         except (OSError, EOFError):
             return 0
+
+    def ask_valid(self, op: str, args: list[Any], named: dict[str, Any]) -> Any:
+        """Like `ask`, but refuses what is no command of the store."""
+        if named or not is_valid_request(Command(self.name, 0, op, tuple(args))):
+            usage = "get KEY; put KEY VALUE; cas KEY OLD NEW; txn CONDITIONS OPERATIONS"
+            raise UsageError(f"`{op}` with these arguments is not a request of the store", usage)
+        return self.ask(op, *args)
 
     def _begin(self) -> None:
         """Begins a new session.
@@ -201,7 +209,7 @@ class Session:
                 nodes = accepting
                 self._drop_executor()
         if self.executor is None:
-            self.executor = self._connect(next(nodes))
+            self.executor = self.connect(next(nodes))
             self.connected = True
         done, result = self._exchange(self.executor, request)
         if result and not done and not self.leader:
@@ -209,7 +217,7 @@ class Session:
             self.executor = None
         return done, result
 
-    def _connect(self, name: str) -> socket.socket:
+    def connect(self, name: str) -> socket.socket:
         """Raises OSError, EOFError.
 
         The credentials are read each time, as a cluster that is starting may still replace them.
@@ -242,14 +250,7 @@ class Session:
         node.settimeout(ANSWER_TIMEOUT)
         self.unknown += 1
         node.sendall(encode_frame(request))
-        while True:
-            try:
-                length = int.from_bytes(receive_exactly(node, 4), "big")
-                number, done, result = DECODER.decode(receive_exactly(node, length))
-            except (msgspec.DecodeError, ValueError, TypeError):  # another program listens there
-                raise EOFError from None
-            if number == request[1]:
-                break
+        done, result = read_reply(node, request[1])
         self.unknown -= 1
         if isinstance(result, str) and not done:
             raise RefusedByNode(result, expired=done is None)
@@ -257,3 +258,15 @@ class Session:
             self.accepted += 1
             self.leader_asked = time.monotonic()
         return done, result
+
+
+def read_reply(node: socket.socket, awaited: int) -> tuple[Any, Any]:
+    """The answer to the request with this number. Raises OSError, EOFError."""
+    while True:
+        try:
+            length = int.from_bytes(receive_exactly(node, 4), "big")
+            number, done, result = DECODER.decode(receive_exactly(node, length))
+        except (msgspec.DecodeError, ValueError, TypeError):  # another program listens there
+            raise EOFError from None
+        if number == awaited:
+            return done, result

@@ -25,10 +25,10 @@ from typing import Any
 
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import Id, Value, types
-from spectrace_impl.records.clients import began, commands_in
+from spectrace_impl.records.clients import SESSIONS, began, commands_in
 from spectrace_impl.runtime.compiled import CompiledProcess
 from spectrace_impl.runtime.core import Core, Ready
-from spectrace_impl.runtime.protocol import COMMAND_BYTES, SESSIONS, Service
+from spectrace_impl.runtime.protocol import COMMAND_BYTES, Service
 from spectrace_impl.runtime.wire import ENCODER
 
 

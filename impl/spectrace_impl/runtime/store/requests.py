@@ -1,4 +1,4 @@
-"""Turns the arguments of `spectrace client` into requests to the replicated store."""
+"""Turns the arguments of `spectrace client` into requests."""
 
 from __future__ import annotations
 
@@ -8,7 +8,11 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any
 
+import msgspec
+
 from spectrace.core.interface.errors import UsageError
+from spectrace_impl.requests.values import to_text
+from spectrace_impl.runtime.store.caller import Client
 from spectrace_impl.runtime.store.client import Session
 from spectrace_impl.runtime.store.locks import acquire, fencing_condition, release, renew_token
 
@@ -25,7 +29,9 @@ NONE = "none"  # the value of an absent key, on the command line
 Answer = tuple[Any, str]
 
 
-def perform(folder: Path, words: list[str], ttl: float, wait: float) -> Answer:
+def perform(
+    folder: Path, words: list[str], ttl: float, wait: float, timeout: float = 10.0
+) -> Answer:
     """Executes a request at the cluster of a folder.
 
     Returns the answer (False if the store refused it) and its text. Raises UsageError.
@@ -42,7 +48,7 @@ def perform(folder: Path, words: list[str], ttl: float, wait: float) -> Answer:
         parsed: Sequence[Any] = args[0], parse_token(args[1])
     else:
         parsed = parse_transaction(args) if op == "txn" else [*map(parse_value, args)]
-    with closing(Session(folder)) as session:
+    with closing(Session(folder, timeout)) as session:
         match op:
             case "lock":
                 lease = session.do(acquire(args[0], session.name, ttl, time.monotonic, wait))
@@ -54,6 +60,22 @@ def perform(folder: Path, words: list[str], ttl: float, wait: float) -> Answer:
             case _:
                 return _with_text(session.ask(op, *parsed))
     return bool(done), "ok" if done else "another token"
+
+
+def perform_own(client: Client, words: list[str]) -> Answer:
+    """Makes one of the spec's own requests. A word is JSON, `none`, or else a text."""
+    name, *args = words
+    result = client.call(name, *map(_parse_json, args))
+    return result, NONE if result is None else result if isinstance(result, str) else to_text(
+        result
+    )
+
+
+def _parse_json(word: str) -> Any:
+    try:
+        return msgspec.json.decode(word)
+    except (msgspec.DecodeError, RecursionError, UnicodeError):
+        return parse_value(word)
 
 
 def _with_text(answer: Any) -> Answer:

@@ -490,17 +490,21 @@ class Phrases:
         scope: str = "constant",
         name: str = "<argument>",
         names: dict[str, Type] | None = None,
+        process: str | None = None,
     ) -> ir.Expr:
         """Parses and type-checks an expression. Raises SpecErrors.
 
         `names` has the types of additional names in scope, possibly `self`. Each becomes a Local of
-        the same name.
+        the same name. `process`: the one in whose scope the expression stands.
         """
         source = Source(name, text)
         loader = self.loader
         given = dict(names or {})
         report = loader.names.report = Report(source)
         inner_scope = Scope(scope, self_type=given.pop("self", None), what="this")
+        if process:
+            inner_scope.process = loader.names.processes[process]
+            inner_scope.self_type = inner_scope.process.ident
         nowhere = Span(1, 1, 1, 1)
         inner_scope.locals = {
             n: LocalName(ir.Local(t, n), "a name of the binding", nowhere) for n, t in given.items()

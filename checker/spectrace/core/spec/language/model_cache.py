@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base import cache
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import Same
 from spectrace.core.base.spec_files import find_abstract_spec, find_module, read
 from spectrace.core.spec.language.parsing.pasted import normalize
 from spectrace.core.spec.typed.cache_keys import code_version, set_cache_key
@@ -20,8 +21,11 @@ from spectrace.core.spec.typed.relocation import find_code, pickle_movable, unpi
 
 if TYPE_CHECKING:
     from spectrace.core.base.source import Source
+    from spectrace.core.spec.language.load import Phrases
     from spectrace.core.spec.typed.instance import Instance
+    from spectrace.core.spec.typed.ir import Expr
     from spectrace.core.spec.typed.model import Model
+    from spectrace.core.spec.typed.types import Type
 
 MODELS_IN_MEMORY = 64  # models that are also kept in memory
 
@@ -60,6 +64,24 @@ def _stored_model(source: Source, refined: bool) -> Model:
     if not model.refinements and model.source.imported == source.imported:  # it depends on no file
         _write(name, model, model)
     return model
+
+
+def read_phrase(model: Model, text: str, process: str, names: dict[str, Type]) -> Expr:
+    """An expression in the scope of a process, as from `Phrases.read`. Raises SpecErrors."""
+    name = f"phrase {code_version()} {process} {names!r} {text!r} {model.source.packed}"
+    if data := cache.read(name):
+        cached: Expr = unpickle_spec(data)
+        return cached
+    expression = _make_phrases(Same(model)).read(text, "process", names=names, process=process)
+    cache.write(name, pickle_spec(expression))
+    return expression
+
+
+@lru_cache(maxsize=1)
+def _make_phrases(model: Same[Model]) -> Phrases:
+    from spectrace.core.spec.language.load import Phrases
+
+    return Phrases(model.value)
 
 
 def describe_code(source: Source) -> str:

@@ -1,0 +1,1 @@
+"""The failure detectors that a settings file can name, as those of the shipped specs do."""

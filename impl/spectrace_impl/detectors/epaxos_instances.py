@@ -1,0 +1,43 @@
+"""Tells a replica of specs/epaxos_instances which instances to take over."""
+
+from typing import Any
+
+from spectrace_impl.runtime.detector import Detector
+from spectrace_impl.runtime.protocol import Snapshot
+
+MAX_TAKEN_OVER = 64  # instances that a replica takes over at once
+
+
+def find_blocked(state: dict[str, Any]) -> list[int]:
+    """The first instances that are known and not committed."""
+    done = state["done"]
+    known = state["known"]
+    votes = state["votes"]
+    # Replica r owns the instances r, r + n, r + 2n, …, where n is the number of replicas.
+    upcoming = sorted(
+        replica + len(done) * row
+        for replica in done
+        for row in range(done[replica], min(known[replica], done[replica] + MAX_TAKEN_OVER))
+    )
+    uncommitted = [i for i in upcoming if votes[i] is None or votes[i].values[0] != "committed"]
+    return uncommitted[:MAX_TAKEN_OVER]
+
+
+def skips_recovery(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
+    """Skip `Recover`?
+
+    Yes, unless an instance has been blocked for a whole interval and no lower-numbered replica is
+    up.
+    """
+    return (
+        before is None
+        or any(r < me for r in now.pulses)
+        or not set(find_blocked(before.state)) & set(find_blocked(now.state))
+    )
+
+
+DETECTOR = Detector(
+    pulse=lambda state: 0,
+    unless={"Recover": skips_recovery},
+    choose={"Recover": lambda now, me, replicas: [{"i": i} for i in find_blocked(now.state)]},
+)

@@ -1,0 +1,120 @@
+"""Tells the nodes of specs/multi_paxos when to start a ballot, and when to repeat messages."""
+
+from typing import Any
+
+from spectrace_impl.runtime.detector import Detector
+from spectrace_impl.runtime.protocol import Snapshot
+
+MAX_RESENT = 64  # open proposals that a leader repeats at once
+TOLD = 512  # decisions in a reply to `Ask`
+
+
+def pulse(state: dict[str, Any]) -> Any:
+    """For a replica, the length of its log; for an acceptor, the ballot that it has promised.
+
+    For a proposer, its ballot (-1 if it is idle) and how many slots it knows to be executed.
+    """
+    if "log" in state:
+        return len(state["log"])
+    if "promised" in state:
+        return -1 if state["promised"] is None else state["promised"]
+    return [-1 if state["phase"] == "idle" else state["ballot"], state.get("known", 0)]
+
+
+def pulses_of(process: str, pulses: dict[Any, Any]) -> list[Any]:
+    """The pulses of one process. The identities of proposers are plain numbers."""
+    return [x for node, x in pulses.items() if getattr(node, "sort", "Proposer") == process]
+
+
+def open_slots(state: dict[str, Any]) -> Any:
+    """The slots whose proposals are not known to be chosen, in order."""
+    return state["entries"].other(None, 0, state["next"] - 1)
+
+
+def open_proposals(now: Snapshot, me: Any, proposers: tuple[Any, ...]) -> list[dict[str, Any]]:
+    """Parameters of `Again` for the first open slots."""
+    return [{"s": s} for s in open_slots(now.state)[:MAX_RESENT]]
+
+
+def longest_log(pulses: dict[Any, Any]) -> int | None:
+    """The length of the longest log among the replicas' pulses; None if there are none."""
+    return max(pulses_of("Replica", pulses), default=None)
+
+
+def is_stuck(now: Snapshot, before: Snapshot | None) -> bool:
+    """Has a leader made no progress?
+
+    Either no proposal was chosen, or the replicas wait for a decision that was lost.
+    """
+    if not before or before.state["ballot"] != now.state["ballot"]:
+        return False
+    awaited = longest_log(now.pulses)  # the slot that the replicas execute next
+    replicas_wait = awaited is not None and awaited == longest_log(before.pulses)
+    if (
+        replicas_wait
+        and awaited < before.state["next"]
+        and before.state["entries"][awaited] is None
+    ):
+        return True
+    slots = open_slots(before.state)
+    return bool(slots) and set(slots) <= set(open_slots(now.state))
+
+
+def is_progressing(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
+    """Is no slot open, or has the ballot or the first open slot changed?
+
+    Then no proposal needs to be repeated.
+    """
+    slots = open_slots(now.state)
+    if not slots or not before or before.state["ballot"] != now.state["ballot"]:
+        return True
+    return bool(open_slots(before.state)[:1] != slots[:1])
+
+
+def is_reported(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
+    """Does every proposer know how far this replica is? One that restarts has forgotten it."""
+    return all(known >= len(now.state["log"]) for _, known in pulses_of("Proposer", now.pulses))
+
+
+def up_to_date(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
+    """Has this replica executed what any other had executed one interval ago?
+
+    One that is far behind also waits while a reply is arriving, or the replies would pile up.
+    """
+    longest = longest_log(before.pulses) if before else None
+    if longest is None or before is None:
+        return True
+    length = len(now.state["log"])
+    is_receiving = 0 < length - len(before.state["log"]) < TOLD < longest - length
+    return length >= longest or is_receiving
+
+
+def is_superseded(now: Snapshot) -> bool:
+    """Does another proposer prepare or lead a higher ballot?"""
+    ballot = -1 if now.state["ballot"] is None else now.state["ballot"]
+    return any(other > ballot for other, _ in pulses_of("Proposer", now.pulses))
+
+
+def outbid(now: Snapshot, me: Any, proposers: tuple[Any, ...]) -> list[dict[str, Any]]:
+    """Enough attempts of `Begin` to pass the acceptors' promises, as they ignore lower ballots."""
+    promised: int = max(pulses_of("Acceptor", now.pulses), default=-1)
+    ballot: int = me - len(proposers) if now.state["ballot"] is None else now.state["ballot"]
+    return [{}] * max(1, (promised - ballot) // len(proposers) + 1)
+
+
+def has_leader(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
+    """Is there a leader with a higher ballot, or does this proposer lead and make progress?"""
+    return is_superseded(now) or (now.state["phase"] == "leading" and not is_stuck(now, before))
+
+
+DETECTOR = Detector(
+    pulse=pulse,
+    unless={
+        "Begin": has_leader,
+        "Again": is_progressing,
+        "Resign": lambda now, me, before: not is_superseded(now),
+        "Report": is_reported,
+        "Miss": up_to_date,
+    },
+    choose={"Begin": outbid, "Again": open_proposals},
+)

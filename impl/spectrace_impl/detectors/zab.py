@@ -1,0 +1,64 @@
+"""Leader election for specs/zab, from the status pulses of the servers.
+
+A follower keeps its leader while the leader's pulse lists it, so a long synchronization is not
+interrupted. A leader stays while the pulses of a majority name it.
+"""
+
+from typing import Any, NamedTuple
+
+from spectrace_impl.runtime.detector import Detector
+from spectrace_impl.runtime.protocol import Snapshot
+
+
+class Status(NamedTuple):
+    """The pulse of a server. Servers are given by their indexes."""
+
+    rank: list[int]  # its epoch, whether it leads that, and its last zxid
+    leader: int | None
+    accepted_epoch: int
+    followers: list[int]
+
+
+def pulse(state: dict[str, Any]) -> Status:
+    zxid = state["history"][-1].values[0].values if state["history"] else (0, 0)
+    return Status(
+        [state["current_epoch"], "active" in state["stage"].values(), *zxid],
+        None if state["leader"] is None else state["leader"].index,
+        state["accepted_epoch"],
+        [server.index for server, stage in state["stage"].items() if stage != "absent"],
+    )
+
+
+def find_best(now: Snapshot, me: Any) -> Any:
+    """The reachable server with the latest history, as in ZooKeeper's fast leader election."""
+    pulses = {**now.pulses, me: pulse(now.state)}
+    return max(pulses, key=lambda server: (Status(*pulses[server]).rank, -server.index))
+
+
+def has_leader(now: Snapshot, me: Any, before: Snapshot | None) -> bool:
+    """Is this server in a working epoch, or on its way there, however long that takes?"""
+    state = now.state
+    leader = state["leader"]
+    peers = {server: Status(*status) for server, status in now.pulses.items()}
+    if state["phase"] == "discovery" and leader != find_best(now, me):
+        return False
+    if leader != me:
+        return leader in peers and me.index in peers[leader].followers
+    stages = state["stage"]
+    if stages[me] == "joined":  # it waits for a majority
+        return True
+    followers = [server for server, status in peers.items() if status.leader == me.index]
+    if any(peers[server].accepted_epoch > state["accepted_epoch"] for server in followers):
+        return False  # that server can only join a later epoch
+    # A follower stays `known` if the leader lacks the promises to synchronize it.
+    return 2 * (1 + sum(stages[server] != "known" for server in followers)) > len(stages)
+
+
+DETECTOR = Detector(
+    pulse=pulse,
+    unless={"Elect": has_leader},
+    choose={"Elect": lambda now, me, servers: [{"l": find_best(now, me)}]},
+    resets_if={
+        "Elect": lambda name, state: name != "on FOLLOWERINFO" or bool(pulse(state).followers)
+    },
+)

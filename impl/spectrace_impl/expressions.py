@@ -1,0 +1,114 @@
+"""Expressions of the spec language that a settings file has about one node, compiled to Python."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+
+from spectrace.core.engines.python.expressions import ExpressionWriter
+from spectrace.core.engines.python.module import GeneratedModule, NotLocal
+from spectrace.core.spec.instantiate.bind import bind_expression
+from spectrace.core.spec.instantiate.binder import Binder
+from spectrace.core.spec.language.model_cache import read_phrase
+from spectrace.core.spec.semantics.interpreter import EvaluationError
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.model import Def
+from spectrace.core.spec.typed.traversal import free_names
+from spectrace.core.spec.typed.values import Rec, Value
+
+State = Mapping[str, Value]
+Fields = Mapping[str, types.Type]
+
+
+class Expression:
+    """A function of the variables and the identity of a node, and of further names.
+
+    `names`: the types of these in the model. `records`: names whose values are given as dicts.
+    Raises NotLocal and DomainTooLarge.
+    """
+
+    def __init__(
+        self,
+        instance: Instance,
+        process: str,
+        body: ir.Expr,
+        text: str,
+        names: Fields,
+        records: Mapping[str, Fields] | None = None,
+    ) -> None:
+        self.text = text
+        self.process = instance.model.processes[process]
+        self.names = sorted(free_names(body) & names.keys())
+        self.records = records or {}
+        binder = Binder(instance.model, instance.sizes)
+        known = {name: binder.type(names[name]) for name in self.names}
+        if self.process.ident:
+            known["self"] = binder.type(self.process.ident)
+        bound = bind_expression(instance, body, known)
+        self.type = bound.type
+        writer = ExpressionWriter(GeneratedModule(instance), local=True)
+        writer.env |= {name: f"GIVEN[{i}]" for i, name in enumerate(self.names)} | {"self": "SELF"}
+        result = writer.expr(bound)
+        for var in writer.vars:
+            if instance.vars[var].ghost:
+                raise NotLocal(body, f"`{text}` reads `{var}`, a ghost, which no node has")
+        self.reads_self = any("SELF" in line for line in (*writer.out, result))
+        writer.finish("def expression(S, SELF, GIVEN):", writer.load_state(), result)
+        self.function = writer.module.execute()["expression"]
+
+    def __call__(self, state: State, me: Value = None, given: State | None = None) -> Value:
+        """Raises EvaluationError."""
+        values = [self._look_up(name, given or {}) for name in self.names]
+        try:
+            return self.function(state, me, values)
+        except EvaluationError as fault:
+            raise EvaluationError(self.process, f"`{self.text}`: {fault.text}") from None
+
+    def _look_up(self, name: str, given: State) -> Value:
+        if name not in given:
+            raise EvaluationError(self.process, f"`{self.text}`: this step has no `{name}`")
+        if name in self.records:
+            return Rec(name, tuple(given[name].get(field) for field in self.records[name]))
+        return given[name]
+
+
+def compile_text(
+    instance: Instance, process: str, text: str, names: Fields, records: Mapping[str, Fields]
+) -> Expression:
+    """An expression in the scope of a process. Raises SpecErrors, NotLocal and DomainTooLarge.
+
+    records: more names, each with its fields. A variable or another name hides one.
+    """
+    taken = {*names, *map(_plain_name, list_variables(instance, process))}
+    used = {n: fs for n, fs in records.items() if n not in taken and re.search(rf"\b{n}\.", text)}
+    scope = {**names} | {
+        name: types.Record(name, tuple((_plain_name(f), t) for f, t in fields.items()))
+        for name, fields in used.items()
+    }
+    body = read_phrase(instance.model, text, process, scope)
+    return Expression(instance, process, body, text, scope, used)
+
+
+def compile_definition(instance: Instance, definition: Def, anybody: bool = False) -> Expression:
+    """A definition of a process that has no parameters.
+
+    Raises NotLocal if it reads more than the node has; with `anybody`, also if it reads `self`.
+    """
+    name = definition.name
+    expression = Expression(instance, str(definition.process), definition.body, name, {})
+    if anybody and expression.reads_self:
+        text = f"`{name}` depends on `self`: it has to tell from the variables alone"
+        raise NotLocal(definition, text)
+    return expression
+
+
+def list_variables(instance: Instance, process: str) -> Fields:
+    """The variables that a node of this process has, with their types in the model."""
+    variables = instance.model.vars.values()
+    return {v.name: v.cell for v in variables if v.process == process and not v.ghost}
+
+
+def _plain_name(variable: str) -> str:
+    """A variable without the process, which its name has if several processes use it."""
+    return variable.rpartition(".")[2]

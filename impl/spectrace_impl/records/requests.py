@@ -1,0 +1,138 @@
+"""Checks the lines about a spec's own requests in a record.
+
+The first line has the settings that declare them. Each request must be taken by a step of its
+action with its arguments, and each reply must be what these settings make of the node's steps.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from copy import copy
+from typing import Any
+
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.reports import NotChecked
+from spectrace.core.interface.spec import Model, Value
+from spectrace_impl.expressions import State
+from spectrace_impl.records.clients import ClientMismatch
+from spectrace_impl.requests.history import History, omit
+from spectrace_impl.requests.interface import Interface, Status
+from spectrace_impl.requests.pending import Key, Outcome, PendingRequests
+from spectrace_impl.requests.values import to_text
+
+
+class RecordedRequests:
+    """The methods raise ClientMismatch and EvaluationError.
+
+    `nodes`: name → process and identity. `partial`: the record begins in the middle of the run.
+    """
+
+    def __init__(
+        self,
+        interface: Interface,
+        model: Model,
+        nodes: Mapping[str, tuple[str, Value]],
+        partial: bool,
+    ) -> None:
+        self.interface = interface
+        self.partial = partial
+        self.processes = {name: process for name, (process, _) in nodes.items()}
+        self.pending = {name: PendingRequests(interface, me) for name, (_, me) in nodes.items()}
+        # node → the requests that a step has ended, and whose reply is still to come
+        self.ended: dict[str, dict[Key, Outcome]] = {name: {} for name in nodes}
+        self.begun: set[tuple[str, Key]] = set()
+        self.history = History(interface, model)
+        self.omissions: list[NotChecked] = []
+
+    def copy(self) -> RecordedRequests:
+        """An independent copy."""
+        other = copy(self)
+        other.pending = {name: copy(pending) for name, pending in self.pending.items()}
+        other.ended = {name: dict(ended) for name, ended in self.ended.items()}
+        other.begun = set(self.begun)
+        other.history = copy(self.history)
+        other.history.calls = dict(self.history.calls)
+        other.history.ends = dict(self.history.ends)
+        return other
+
+    def position(self) -> Any:
+        """The state that decides how further lines are checked, for comparing copies."""
+        return self.pending, self.ended, self.begun, self.history.calls, self.history.ends
+
+    def begin(self, node: str, line: dict[str, Any], state: State, at: float) -> None:
+        """A node with these variables takes a request."""
+        key = _read_key(line.get("client"), line["number"])
+        if not isinstance(line["args"], list):
+            raise ClientMismatch("`args` should be a list")
+        try:
+            request, arguments = self.interface.read_call(str(line["op"]), line["args"], {})
+        except UsageError as why:
+            raise ClientMismatch(why.text) from None
+        if (node, key) in self.begun:
+            raise ClientMismatch(f"{node} has taken {_describe(key)} before")
+        if request.process != self.processes[node] or not self.pending[node].admits(request):
+            raise ClientMismatch(f"{node} cannot take `{request.name}` here")
+        self.begun.add((node, key))
+        self.history.begin(node, key, request, arguments, at)
+        if outcome := self.pending[node].begin(key, request, arguments, state):
+            self.ended[node][key] = outcome
+
+    def end(self, node: str, line: dict[str, Any], at: float) -> None:
+        """A node replies."""
+        key = _read_key(line.get("client"), line["number"])
+        if self.partial and (node, key) not in self.begun:
+            return
+        status = line.get("status", Status.OK)
+        outcome = self.ended[node].pop(key, None)
+        was_pending = self.pending[node].pop(key, None)
+        if outcome is None and was_pending is None:
+            raise ClientMismatch(f"{_describe(key)} is not pending at {node}")
+        if status == Status.UNKNOWN:  # a node may always stop waiting
+            outcome = Outcome(Status.UNKNOWN)
+        if outcome is None:
+            raise ClientMismatch(f"no step of {node} has answered {_describe(key)}")
+        if status != outcome.status:
+            raise ClientMismatch(f"the status of {_describe(key)} should be {outcome.status}")
+        expected, logged = to_text(outcome.result), to_text(line.get("result"))
+        if expected != logged:
+            raise ClientMismatch(f"{_describe(key)} should return {expected:.99}, not {logged:.99}")
+        self.history.end(node, key, outcome, at)
+
+    def follow(
+        self, node: str, line: dict[str, Any], bound: State, before: State, after: State
+    ) -> None:
+        """A node has taken the step of this line. `bound`: from `name_values`."""
+        pending = self.pending[node]
+        if line["event"] != "step":
+            pending.clear()
+            self.ended[node].clear()
+            return
+        cause = _read_key(*line["cause"]) if self.interface.calls(line["action"]) else None
+        if cause and (not self.partial or (node, cause) in self.begun):
+            request, arguments, called = pending.get(cause, (None, {}, None))
+            if request is None or called is not None or request.action != line["action"]:
+                raise ClientMismatch(f"{_describe(cause)} does not ask {node} for this step")
+            known = request.compute_parameters(before, pending.me, arguments)
+            for name in known.keys() & bound.keys():
+                if known[name] != bound[name]:
+                    raise ClientMismatch(f"{_describe(cause)} gives `{name}` another value")
+        self.ended[node].update(pending.follow(line["action"], cause, bound, before, after))
+
+    def check_history(self) -> str | None:
+        """Why the history is not linearizable, if it is not. Raises UsageError."""
+        if self.partial and self.interface.object:
+            why = "the record does not begin with the run"
+            self.omissions = [omit(why, "keep more of it with --record-size")]
+            return None
+        violation, self.omissions = self.history.check()
+        return violation
+
+
+def _read_key(client: Any, number: Any) -> Key:
+    if not isinstance(client, str) or type(number) is not int:
+        raise ClientMismatch("the client or the number of its request is missing")
+    return client, number
+
+
+def _describe(key: Key) -> str:
+    return f"request {key[1]} of {key[0]}"

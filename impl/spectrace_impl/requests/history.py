@@ -1,0 +1,121 @@
+"""Checks the requests that nodes took, and their replies, against the spec of an object.
+
+A request counts from when a node takes it until that node replies. Its client waits longer, so
+every client sees a linearizable object if this history is linearizable.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import tempfile
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.loading import load
+from spectrace.core.interface.reports import NotChecked, Unchecked
+from spectrace.core.interface.spec import Model, ir
+from spectrace_impl.expressions import State
+from spectrace_impl.requests.interface import Interface, Request, SequentialObject, Status
+from spectrace_impl.requests.pending import Key, Outcome
+from spectrace_impl.requests.values import to_text
+
+LINEARIZABLE = "Linearizable"  # the name of the property
+
+
+def load_object(named: SequentialObject, model: Model) -> Model:
+    """The spec of the object of `model`, which is found like that of `refines`."""
+    path = spec_files.find_abstract_spec(model.source.name, named.spec)
+    if path is None:
+        hint = f"name a shipped object such as `register`, or a spec beside {model.source.name}"
+        raise UsageError(f"there is no object `{named.spec}`", hint)
+    return load(str(path))
+
+
+class History:
+    """The requests of a run. Times need only be in order."""
+
+    def __init__(self, interface: Interface, model: Model) -> None:
+        self.interface = interface
+        self.model = model
+        # by node, client and number: the request, its arguments and its begin; its outcome and end
+        self.calls: dict[tuple[str, Key], tuple[Request, State, float]] = {}
+        self.ends: dict[tuple[str, Key], tuple[Outcome, float]] = {}
+
+    def begin(self, node: str, key: Key, request: Request, arguments: State, at: float) -> None:
+        if self.interface.object and request.in_history:
+            self.calls[node, key] = request, arguments, at
+
+    def end(self, node: str, key: Key, outcome: Outcome, at: float) -> None:
+        if outcome.status is Status.REFUSED:
+            self.calls.pop((node, key), None)
+        elif outcome.status is Status.OK and (node, key) in self.calls:
+            self.ends[node, key] = outcome, at
+
+    def check(self) -> tuple[str | None, list[NotChecked]]:
+        """Why the history is not linearizable, or else what was left out. Raises UsageError."""
+        from spectrace.histories.api import linearizable
+        from spectrace.histories.result import HistoryResult
+
+        named = self.interface.object
+        if named is None:
+            return None, []
+        if not self.ends:
+            return None, [omit("no client got a reply", "let clients call, as with --clients")]
+        spec = load_object(named, self.model)
+        has_keys = any(ir.base_name(n) == "key" for a in spec.actions for n, _ in a.params)
+        lines = [self._describe(call, not has_keys) for call in self.calls]
+        with tempfile.TemporaryDirectory(prefix="spectrace-") as folder:
+            file = Path(folder, "history.ndjson")
+            file.write_text("".join(json.dumps(line) + "\n" for line in lines))
+            whole = not any("key" in line for line in lines)
+            try:
+                result = linearizable(
+                    file, spec, named.instance, whole=whole, initial=named.initial
+                )
+            except UsageError as why:
+                text = re.sub(rf"{re.escape(str(file))}(:\d+)?: ", "", why.text)
+                raise UsageError(f"the requests do not fit their `object`: {text}") from None
+        assert isinstance(result, HistoryResult)
+        if result.witness:
+            return self._explain(list(self.calls)[result.witness.operation["call"] - 1]), []
+        if result.verdict != "accept":
+            reason = result.reason or "the search reached its limit"
+            return None, [omit(reason, "use fewer clients or faults, or a shorter run")]
+        dropped = [
+            x for x in result.not_checked if x.kind in (Unchecked.ARGUMENT, Unchecked.RESULT)
+        ]
+        return None, [replace(entry, place=None) for entry in dropped]
+
+    def _describe(self, call: tuple[str, Key], splits_keys: bool) -> dict[str, Any]:
+        """A line for `linearizable`. An argument `key` or `process` has its meaning there."""
+        request, values, start = self.calls[call]
+        plain = self.interface.write_arguments(request, values, quotes=True)
+        arguments = dict(zip(request.arguments, plain))
+        line = {"id": to_text(call), "op": request.name, "start": start}
+        line["process"] = arguments.pop("process", call[0])
+        if splits_keys and "key" in arguments:
+            line["key"] = arguments.pop("key")
+        if arguments:
+            line["value"] = arguments if len(arguments) > 1 else next(iter(arguments.values()))
+        if call not in self.ends:
+            return line | {"status": Status.UNKNOWN}
+        outcome, line["end"] = self.ends[call]
+        return line | ({"result": outcome.quoted} if outcome.has_result else {})
+
+    def _explain(self, call: tuple[str, Key]) -> str:
+        node, (client, number) = call
+        request, values, _ = self.calls[call]
+        arguments = ", ".join(map(to_text, self.interface.write_arguments(request, values)))
+        outcome, _ = self.ends[call]
+        reply = f"the result {to_text(outcome.result)}" if outcome.has_result else "its reply"
+        what = f"request {number} of {client} at {node}, {request.name}({arguments})"
+        return f"{what}: no linearization allows {reply}"
+
+
+def omit(reason: str, remedy: str) -> NotChecked:
+    """The entry for a history that was not checked."""
+    return NotChecked(Unchecked.PROPERTY, LINEARIZABLE, reason, remedy)

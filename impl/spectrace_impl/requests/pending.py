@@ -1,0 +1,93 @@
+"""Finds the step that ends each request that a node has taken."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, NamedTuple
+
+from spectrace.core.interface.spec import Transition, Value, ir
+from spectrace_impl.expressions import State
+from spectrace_impl.requests.interface import Interface, Request, Status
+
+Key = tuple[str, int]  # a client, and the number of its request
+
+
+class Outcome(NamedTuple):
+    """How a request has ended. `quoted`: the result as a history has it."""
+
+    status: Status
+    result: Any = None
+    quoted: Any = None
+    has_result: bool = False
+
+
+class Pending(NamedTuple):
+    """A request that has begun. `called`: the variables after its action, once that is taken."""
+
+    request: Request
+    values: State
+    called: State | None = None
+
+
+def name_values(
+    action: Transition,
+    params: Sequence[Value],
+    message: tuple[Sequence[Value], Value],
+    choices: Iterable[tuple[str, Value]],
+) -> State:
+    """The values that a step binds, by their names in the spec.
+
+    `params`: without `self`. `message`: the fields of the received one, and its sender.
+    """
+    fields, sender = message
+    bound = [*zip((name for name, _ in action.params if name != "self"), params), *choices]
+    if action.receive:
+        bound += [*zip(action.receive.fields, fields), (action.receive.sender or "", sender)]
+    return {ir.base_name(name): value for name, value in bound}
+
+
+class PendingRequests(dict[Key, Pending]):
+    """Those of the node with the identity `me`. The methods raise EvaluationError."""
+
+    def __init__(self, interface: Interface, me: Value) -> None:
+        self.interface = interface
+        self.me = me
+
+    def admits(self, request: Request) -> bool:
+        """May this request begin now?"""
+        return request.concurrent or all(other.request.concurrent for other in self.values())
+
+    def begin(self, key: Key, request: Request, arguments: State, state: State) -> Outcome | None:
+        """Begins a request. One that only reads may end at once."""
+        self[key] = Pending(request, arguments, None if request.action else state)
+        return None if request.action else self._try_to_end(key, "", {}, state)
+
+    def follow(
+        self, step: str, cause: Key | None, bound: State, before: State, after: State
+    ) -> Iterator[tuple[Key, Outcome]]:
+        """Yields and forgets the requests that a step ends. `bound`: from `name_values`."""
+        if cause is not None and cause in self:
+            request, arguments, _ = self[cause]
+            self[cause] = Pending(request, {**bound, **arguments}, after)
+        for key in [key for key, pending in self.items() if pending.called is not None]:
+            if outcome := self._try_to_end(key, step, bound, after, before):
+                yield key, outcome
+
+    def _try_to_end(
+        self, key: Key, step: str, bound: State, state: State, before: State | None = None
+    ) -> Outcome | None:
+        request, values, called = self[key]
+        given = {"request": values, "called": called, "before": before, **bound}
+        for ending in request.endings:
+            if ending.step not in (None, step):
+                continue
+            if ending.when and not ending.when(state, self.me, given):
+                continue
+            del self[key]
+            if ending.value is None:
+                return Outcome(ending.status)
+            value = ending.value(state, self.me, given)
+            write = self.interface.values.write
+            t = ending.value.type
+            return Outcome(ending.status, write(t, value), write(t, value, quotes=True), True)
+        return None

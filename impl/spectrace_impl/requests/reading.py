@@ -1,0 +1,209 @@
+"""Reads the requests of a settings file: docs/reference/run-settings.md."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from spectrace.core.interface.commands import parse_duration
+from spectrace.core.interface.errors import UsageError, suggest_name
+from spectrace.core.interface.spec import Action, Binder, Instance, conjuncts, free_names, ir, types
+from spectrace_impl.expressions import Expression, Fields, list_variables
+from spectrace_impl.requests.interface import Ending, Interface, Request, SequentialObject, Status
+from spectrace_impl.requests.values import ValueConverter
+from spectrace_impl.settings import Table
+
+KEYS = ("requests", "data", "object", "workload", "timeout")  # of the file
+ENDINGS = {"reply": Status.OK, "refused": Status.REFUSED, "unknown": Status.UNKNOWN}
+REQUEST_KEYS = (
+    *("action", "process", "arguments", "given", *ENDINGS),
+    *("concurrent", "idempotent", "in_history"),
+)
+RESULT = "result"  # a parameter or choice with this name is the reply, as in the spec of an object
+TIMEOUT = "2s"
+
+
+def read_interface(settings: Table, instance: Instance) -> Interface | None:
+    """The requests in a file, if it has any. Raises UsageError."""
+    tables = settings.table("requests", None)
+    if not tables.data:
+        for key in filter(settings.data.__contains__, KEYS):
+            raise settings.error(key, "this needs a table [requests.NAME]")
+        return None
+    requests = {
+        name: RequestReader(tables.table(name, REQUEST_KEYS), instance).read(name)
+        for name in tables.data
+    }
+    try:
+        timeout = parse_duration(settings.get("timeout", str, TIMEOUT))
+    except UsageError as why:
+        raise settings.error("timeout", why.text, why.hint) from None
+    return Interface(
+        requests,
+        ValueConverter(instance, settings.names("data", instance.model.sorts, "sort")),
+        _read_object(settings),
+        _read_workload(settings, list(requests)),
+        timeout,
+        {key: value for key, value in settings.data.items() if key in KEYS},
+    )
+
+
+def _read_object(settings: Table) -> SequentialObject | None:
+    given = settings.data.get("object")
+    if given is None:
+        return None
+    data = given if isinstance(given, dict) else {"spec": given}
+    table = settings.wrap("object", data, ("spec", "instance", "initial"))
+    if not isinstance(data.get("initial", 0), int | str | list | dict):
+        raise table.error("initial", "this is no value of a spec")
+    return SequentialObject(
+        table.require("spec", str), table.get("instance", str), data.get("initial")
+    )
+
+
+def _read_workload(settings: Table, requests: list[str]) -> tuple[tuple[str, ...], ...]:
+    groups = tuple(
+        Table(settings.file, {"workload": group}).names("workload", requests, "request")
+        for group in settings.get("workload", list, [requests])
+    )
+    if not groups or not all(groups):
+        raise settings.error("workload", "a list is empty")
+    return groups
+
+
+class RequestReader:
+    """Reads one table [requests.NAME]. Raises UsageError."""
+
+    def __init__(self, table: Table, instance: Instance) -> None:
+        self.table = table
+        self.instance = instance
+        model = instance.model
+        callable_actions = [action for action in model.actions if action.receive is None]
+        called = table.name("action", dict.fromkeys(a.name for a in callable_actions), "action")
+        owners = [str(a.process) for a in callable_actions if a.name == called]
+        owners = owners or list(model.processes)
+        process = table.name("process", owners, "process with this request")
+        if process is None and len(owners) > 1:
+            raise table.error("process", "this key is missing", f"one of {', '.join(owners)}")
+        self.process = process or owners[0]
+        self.steps = {a.name: a for a in reversed(model.actions) if a.process == self.process}
+        self.action = self.steps[called] if called else None
+        self.parameters = _list_parameters(self.action) if self.action else {}
+        self.given = table.table("given", self.parameters, "parameter")
+        self.arguments = self._read_arguments()
+        self.known = self.arguments | {name: self.parameters[name] for name in self.given.data}
+
+    def read(self, name: str) -> Request:
+        table = self.table
+        if not self.action and "reply" not in table.data:
+            raise table.error("action", "a request needs an `action`, or a `reply` to read")
+        binder = Binder(self.instance.model, self.instance.sizes)
+        return Request(
+            name,
+            self.process,
+            self.action.name if self.action else None,
+            {argument: binder.type(t) for argument, t in self.arguments.items()},
+            self._read_given(),
+            tuple(ending for key in ENDINGS for ending in self._read_endings(key)),
+            table.get("concurrent", bool, self.action is None),
+            table.get("idempotent", bool, self.action is None),
+            table.get("in_history", bool, True),
+        )
+
+    def _read_arguments(self) -> dict[str, types.Type]:
+        """By default, the parameters that the node does not provide."""
+        open_parameters = [n for n in self.parameters if n != RESULT and n not in self.given.data]
+        declared: dict[str, types.Type] = {"bool": types.BOOL, **self.instance.model.types}
+        arguments = {}
+        for text in self.table.get("arguments", list, open_parameters):
+            name, _, written = (part.strip() for part in str(text).partition(":"))
+            is_new = name not in self.parameters
+            t = declared.get(written.removesuffix("?")) if is_new else self.parameters[name]
+            if t is None or not name.isidentifier() or (written and not is_new):
+                hint = suggest_name(written or name, declared if written else self.parameters)
+                why = f"`{text}` is neither a parameter of the action nor a new NAME: TYPE"
+                raise self.table.error("arguments", why, hint)
+            if name in arguments or name in self.given.data:
+                raise self.table.error("arguments", f"`{name}` is given twice")
+            arguments[name] = types.Option(t) if written.endswith("?") else t
+        return arguments
+
+    def _read_given(self) -> dict[str, Expression]:
+        """The parameters in `given`, and those that the action begins by equating with a value."""
+        given = {
+            name: self.given.expression(name, self.instance, self.process, request=self.arguments)
+            for name in self.given.data
+        }
+        if self.action is None or RESULT not in self.parameters or RESULT in self.known:
+            return given
+        local_names = {ir.base_name(name): name for name, _ in self.action.params}
+        if (value := _find_required_value(self.action, local_names[RESULT])) is not None:
+            renamed = {local_names[n]: n for n in self.known if n in local_names}
+            if free_names(value) <= {"self", *renamed}:
+                for local, name in renamed.items():
+                    value = ir.Let(value.type, local, ir.Local(self.known[name], name), value)
+                given[RESULT] = Expression(self.instance, self.process, value, RESULT, self.known)
+        return given
+
+    def _read_endings(self, key: str) -> Iterator[Ending]:
+        written: Any = self.table.data.get(key, {} if key == "reply" else [])
+        keys = ("step", "when", "value") if key == "reply" else ("step", "when")
+        if key == "reply" and written == []:
+            raise self.table.error(key, "the list is empty")
+        for data in written if isinstance(written, list) else [written]:
+            if isinstance(data, str):
+                data = {keys[-1]: data}
+            if not isinstance(data, dict) or (key != "reply" and not data):
+                raise self.table.error(key, "this is neither an expression nor a table with keys")
+            table = self.table.wrap(key, data, keys)
+            steps = table.names("step", self.steps, f"step of {self.process}")
+            if steps and not self.action:
+                raise table.error("step", "a request without an `action` waits for no step")
+            if not steps and "when" not in data and self.action:
+                steps = (self.action.name,)
+            for step in steps or [None]:
+                yield self._read_ending(table, ENDINGS[key], step)
+
+    def _read_ending(self, table: Table, status: Status, step: str | None) -> Ending:
+        names = self._list_names(self.steps[step]) if step else {}
+        records: dict[str, Fields] = {"request": self.parameters | self.arguments}
+        if self.action:
+            records["before"] = records["called"] = list_variables(self.instance, self.process)
+        instance, process = self.instance, self.process
+        if status is Status.OK and RESULT in names:
+            table = Table(table.file, {"value": RESULT, **table.data}, table.path)
+        when = value = None
+        if "when" in table.data:
+            when = table.condition("when", instance, process, names, **records)
+        if "value" in table.data:
+            value = table.expression("value", instance, process, names, **records)
+        return Ending(status, step, when, value)
+
+    def _list_names(self, step: Action) -> Fields:
+        """The parameters of a step, its choices outside blocks, and its message and sender."""
+        names = _list_parameters(step)
+        if step.receive:
+            message = self.instance.model.messages[step.receive.message]
+            for name, (_, t) in zip(step.receive.fields, message.payload.fields):
+                names[ir.base_name(name)] = t
+            if step.receive.sender and message.sender:
+                names[ir.base_name(step.receive.sender)] = message.sender
+        return names | {ir.base_name(s.name): s.type for s in step.body if isinstance(s, ir.Choose)}
+
+
+def _list_parameters(action: Action) -> dict[str, types.Type]:
+    return {ir.base_name(name): t for name, t in action.params}
+
+
+def _find_required_value(action: Action, parameter: str) -> ir.Expr | None:
+    """`e`, if the action begins with `require parameter == e`, perhaps among other conditions."""
+    for statement in action.body:
+        if not isinstance(statement, ir.Require):
+            break
+        for condition in conjuncts(statement.cond):
+            match condition:
+                case ir.Apply(op="eq", args=(ir.Local(name=name), value)) if name == parameter:
+                    return value
+                case ir.Apply(op="eq", args=(value, ir.Local(name=name))) if name == parameter:
+                    return value
+    return None

@@ -1,0 +1,97 @@
+"""Converts between the values of a spec and those of clients, which are JSON.
+
+An identity of a data sort carries any JSON value: its index is the byte 3 and the text of that
+value, read as one number. So equal values are the same identity on every node, without a table.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from typing import Any
+
+from spectrace.core.interface.machine import PlainReader, UnreadableValue
+from spectrace.core.interface.spec import REST, Display, Id, Instance, Sparse, Value, types
+
+MARK = b"\x03"  # batches of the store's commands begin with 1 or 2
+
+
+def to_text(plain: Any) -> str:
+    """The one JSON text of a value. Raises TypeError and ValueError."""
+    return json.dumps(
+        plain, sort_keys=True, separators=(",", ":"), ensure_ascii=False, allow_nan=False
+    )
+
+
+class ValueConverter(PlainReader):
+    """For one instance. `data`: the sorts that carry data."""
+
+    def __init__(self, instance: Instance, data: Collection[str]) -> None:
+        super().__init__(Display(instance))
+        self.data = data
+
+    def list_names(self, t: types.Type) -> Mapping[str, Value] | None:
+        is_large = isinstance(t, types.Sort) and types.card(t) > types.MAX_DENSE_KEYS
+        is_data = isinstance(t, types.Sort) and t.name in self.data
+        return None if is_large or is_data else super().list_names(t)
+
+    def read_identity(self, t: types.Sort, given: Any) -> Id:
+        if t.name not in self.data:
+            raise UnreadableValue(f"{t.name} is too large to list", "name it in `data`")
+        if given is None:
+            raise UnreadableValue(f"none is not of type {t.name}")
+        try:
+            encoded = MARK + to_text(given).encode()
+        except (TypeError, ValueError):
+            raise UnreadableValue(f"{self.show(given)} is not a JSON value") from None
+        identity = Id(t.name, int.from_bytes(encoded, "big"))
+        if not types.is_member(identity, t):
+            most = (types.card(t).bit_length() - 1) // 8 - len(MARK)
+            raise UnreadableValue(f"a value of {t.name} has at most {max(most, 0):,} bytes of JSON")
+        return identity
+
+    def read_member(self, t: types.Type, given: Any) -> Value:
+        """Like `read`, but also checks ranges and capacities."""
+        value = self.read(t, given)
+        if not types.is_member(value, t):
+            raise UnreadableValue(f"{self.show(given)} is not of type {types.show(t)}")
+        return value
+
+    def write(self, t: types.Type, v: Value, quotes: bool = False) -> Any:
+        """The inverse of `read`. With `quotes`, data remains JSON text."""
+        match t:
+            case _ if v is None:
+                return None
+            case types.Option(element):
+                return self.write(element, v, quotes)
+            case types.Sort():
+                return self._write_identity(v, quotes)
+            case types.Record(_, fields):
+                return {n: self.write(f, x, quotes) for (n, f), x in zip(fields, v.values)}
+            case types.Union(variants):
+                variant = next(each for each in variants if each.name == v.name)
+                return {"type": v.name, **self.write(variant, v, quotes)}
+            case types.Tuple(parts):
+                return [self.write(part, x, quotes) for part, x in zip(parts, v)]
+            case types.Seq(element):
+                return [self.write(element, x, quotes) for x in v]
+            case types.Set(element):
+                return [self.write(element, x, quotes) for x in self.display.sort(v)]
+            case types.BagOf(element):
+                items = [x for x in self.display.sort(v) for _ in range(v[x])]
+                return [self.write(element, x, quotes) for x in items]
+            case types.MapOf(_, cell):
+                entries = {REST: v.rest} if isinstance(v, Sparse) else {}
+                entries |= {self.display.value(key): x for key, x in v.items()}
+                return {key: self.write(cell, x, quotes) for key, x in entries.items()}
+        return v
+
+    def _write_identity(self, v: Id, quotes: bool) -> Any:
+        encoded = v.index.to_bytes((v.index.bit_length() + 7) // 8, "big")
+        if v.sort in self.data and encoded.startswith(MARK):
+            with suppress(ValueError):  # an identity that the spec has chosen itself
+                plain = json.loads(encoded[1:])
+                return to_text(plain) if quotes else plain
+        name = self.display.identity(v)
+        return to_text(name) if quotes and v.sort in self.data else name

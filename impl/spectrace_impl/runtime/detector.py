@@ -1,0 +1,131 @@
+"""Failure detectors: the part of a protocol's settings that needs Python.
+
+A settings file names one of spectrace_impl/detectors/, or a file of the user's. As settings are
+data, that file runs only if the user has also named it, in the variable that `permitting` sets.
+The processes of nodes and of sweeps inherit it.
+"""
+
+from __future__ import annotations
+
+import importlib
+import os
+import runpy
+import traceback
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Any
+
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.spec import EvaluationError, Model
+from spectrace_impl.runtime.protocol import Protocol, Snapshot
+from spectrace_impl.settings import Table
+
+VARIABLE = "SPECTRACE_DETECTORS"
+BUILT_IN = Path(__file__).parent.with_name("detectors")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Detector:
+    """A failure detector, which decides when the timers of a spec's nodes try their actions.
+
+    It cannot make a node take a step that the spec does not allow. A Python file defines it as
+    `DETECTOR`. The keys of `unless`, `choose` and `resets_if` are actions that have a timer.
+    """
+
+    pulse: Callable[[dict[str, Any]], Any] | None = None
+    """Computes from a node's variables what it tells its peers ten times a second."""
+    unless: Mapping[str, Callable[[Snapshot, Any, Snapshot | None], bool]] = field(
+        default_factory=dict
+    )
+    """Whether to skip an attempt, given the snapshot, the node's identity and the last snapshot."""
+    choose: Mapping[str, Callable[[Snapshot, Any, tuple[Any, ...]], list[dict[str, Any]]]] = field(
+        default_factory=dict
+    )
+    """The parameters of each attempt, given the snapshot, the identity and those of its process."""
+    resets_if: Mapping[str, Callable[[str, dict[str, Any]], bool]] = field(default_factory=dict)
+    """Whether a step in `resets` restarts the timer, given its name and the variables after it."""
+
+
+@contextmanager
+def permitting(files: str | Path | Iterable[str | Path]) -> Iterator[None]:
+    """Lets settings load these Python files. Raises UsageError."""
+    paths = [Path(file) for file in ([files] if isinstance(files, str | Path) else files)]
+    for path in paths:
+        if not os.path.isfile(path):
+            raise UsageError(f"--detector {path}: there is no such file")
+    before = os.environ.get(VARIABLE, "")
+    if paths:
+        os.environ[VARIABLE] = os.pathsep.join([*(str(p.resolve()) for p in paths), before])
+    try:
+        yield
+    finally:
+        if paths:
+            os.environ[VARIABLE] = before
+
+
+def check_used(files: str | Path | Iterable[str | Path], protocols: Iterable[Protocol]) -> None:
+    """Raises UsageError for a file that none of these protocols has loaded."""
+    used = {protocol.detector for protocol in protocols}
+    for file in [files] if isinstance(files, str | Path) else files:
+        if (name := Path(file).name) not in used:
+            hint = f'write detector = "{name}" into the file NAME.run.toml'
+            raise UsageError(f"--detector {file}: no settings name this file", hint)
+
+
+def add_detector(protocol: Protocol, settings: Table, model: Model) -> Protocol:
+    """The protocol with the detector that its settings name, if any. Raises UsageError."""
+    name = settings.get("detector", str)
+    if name is None:
+        return protocol
+    detector = _run_file(settings, name) if name.endswith(".py") else _import(settings, name)
+    timed = [a.name for a in model.actions if not a.receive and protocol.is_timed(a.name)]
+    timers = dict(protocol.timers)
+
+    def guard(function: Callable[..., Any]) -> Callable[..., Any]:
+        def call(*args: Any) -> Any:
+            try:
+                return function(*args)
+            except Exception as why:
+                where = next(iter(model.processes.values()))
+                raise EvaluationError(where, f"the detector {name}: {_describe(why)}") from None
+
+        return call
+
+    for kind in ("unless", "choose", "resets_if"):
+        for action, function in getattr(detector, kind).items():
+            if action not in timed and settings.is_strict:
+                raise settings.error("detector", f"it needs an action `{action}` with a timer")
+            changes: dict[str, Any] = {kind: guard(function)}
+            timers[action] = replace(timers.get(action, protocol.default), **changes)
+    pulse = detector.pulse and guard(detector.pulse)
+    return replace(protocol, timers=timers, pulse=pulse, detector=Path(name).name)
+
+
+def _import(settings: Table, name: str) -> Detector:
+    known = sorted(path.stem for path in BUILT_IN.glob("[a-z]*.py"))
+    if name not in known:
+        raise settings.error("detector", f"this is neither FILE.py nor one of {', '.join(known)}")
+    detector: Detector = importlib.import_module(f"spectrace_impl.detectors.{name}").DETECTOR
+    return detector
+
+
+def _run_file(settings: Table, name: str) -> Detector:
+    permitted = map(Path, os.environ.get(VARIABLE, "").split(os.pathsep))
+    path = next((path for path in permitted if path.name == Path(name).name), None)
+    if path is None:
+        hint = f"pass --detector {name}, or set {VARIABLE} to its path"
+        raise settings.error("detector", "Python runs only if you name it yourself", hint)
+    try:
+        detector = runpy.run_path(str(path)).get("DETECTOR")
+    except (Exception, SystemExit) as why:
+        raise UsageError(f"{path} cannot be loaded: {_describe(why)}") from None
+    if not isinstance(detector, Detector):
+        raise UsageError(f"{path} does not define DETECTOR = spectrace.Detector(…)")
+    return detector
+
+
+def _describe(error: BaseException) -> str:
+    frame = traceback.extract_tb(error.__traceback__)[-1]
+    return f"{type(error).__name__}: {error} ({frame.filename}:{frame.lineno})"

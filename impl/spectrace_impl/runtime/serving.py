@@ -1,0 +1,144 @@
+"""Serves a spec's own requests at one node, real or simulated.
+
+A call waits until the node can take it: its action is enabled, and no other request is in its way.
+If that takes too long, it is refused, and its client may ask elsewhere. So a node takes each call
+at most once, and needs no memory of clients.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from spectrace.core.interface.spec import EvaluationError
+from spectrace_impl.expressions import State
+from spectrace_impl.requests.interface import Interface, Request, Status
+from spectrace_impl.requests.pending import Key, Outcome, PendingRequests, name_values
+from spectrace_impl.runtime.core import Core, Ready, SpecFault
+
+MAX_HOLD = 0.1  # seconds that a call waits to be taken
+SOON = 0.001  # seconds
+
+
+class Call(NamedTuple):
+    """A request of a client. `answer` is called once, within about `timeout` seconds."""
+
+    key: Key
+    request: Request
+    arguments: State
+    timeout: float
+    answer: Callable[[Outcome], None]
+
+
+class RequestServer:
+    """The calls at one node. Its driver asks for `next_step`, and reports each durable step.
+
+    `note`: called with an event for the record, its call, and for a reply the outcome.
+    `after`: schedules a function with arguments, after which the driver asks for steps again.
+    """
+
+    def __init__(
+        self,
+        interface: Interface,
+        core: Core,
+        note: Callable[[Call, Outcome | None], None],
+        after: Callable[..., Any],
+    ) -> None:
+        self.core = core
+        self.note = note
+        self.after = after
+        self.queue: dict[Key, Call] = {}
+        self.taken: dict[Key, Call] = {}
+        self.pending = PendingRequests(interface, core.address.identity)
+        self.state: State | None = None  # the variables after the last durable step
+
+    def submit(self, call: Call) -> None:
+        is_known = call.key in self.queue or call.key in self.taken
+        if is_known or call.request.process != self.core.address.process:
+            call.answer(Outcome(Status.UNKNOWN if is_known else Status.REFUSED))
+            return
+        self.queue[call.key] = call
+        self.after(min(MAX_HOLD, call.timeout), self._refuse, call.key)
+
+    def _refuse(self, key: Key) -> None:
+        if call := self.queue.pop(key, None):
+            call.answer(Outcome(Status.REFUSED))
+
+    def _expire(self, key: Key) -> None:
+        if key in self.pending and self.pending[key].called is None:
+            self.after(SOON, self._expire, key)  # in the record, its step has to come first
+        elif self.pending.pop(key, None):
+            self._end(key, Outcome(Status.UNKNOWN))
+
+    def next_step(self) -> Ready | None:
+        """Takes calls until one needs a step, and returns that. Raises SpecFault."""
+        for call in list(self.queue.values()) if self.state is not None else ():
+            try:
+                if self.pending.admits(call.request) and (ready := self._take(call)):
+                    return ready
+            except EvaluationError as fault:
+                raise SpecFault(self.core.address.name, call.request.name, fault) from None
+        return None
+
+    def _take(self, call: Call) -> Ready | None:
+        core = self.core
+        request = call.request
+        ready = None
+        if request.action:
+            try:
+                known = request.compute_parameters(core.state, self.pending.me, call.arguments)
+            except EvaluationError:  # as in the head of an empty queue: it is not enabled yet
+                return None
+            ready = core.attempt(request.action, known)
+            if ready is None:
+                return None
+        self.taken[call.key] = self.queue.pop(call.key)
+        self.note(call, None)
+        if outcome := self.pending.begin(call.key, request, call.arguments, self.state or {}):
+            self._end(call.key, outcome)
+        else:
+            self.after(call.timeout, self._expire, call.key)
+        return ready and replace(ready, request=call.key)
+
+    def follow(self, ready: Ready) -> None:
+        """Answers the calls that a step ends, once it is durable. Raises SpecFault."""
+        before = self.state or {}
+        self.state = ready.state
+        if not self.pending:
+            return
+        message = (ready.received.fields, ready.received.sender) if ready.received else ((), None)
+        bound = name_values(ready.action.action, ready.params, message, ready.choices)
+        try:
+            ended = list(self.pending.follow(ready.name, ready.request, bound, before, ready.state))
+        except EvaluationError as fault:
+            raise SpecFault(ready.node, ready.name, fault) from None
+        for key, outcome in ended:
+            self._end(key, outcome)
+
+    def _end(self, key: Key, outcome: Outcome) -> None:
+        call = self.taken.pop(key)
+        self.note(call, outcome)
+        call.answer(outcome)
+
+    def close(self) -> None:
+        """The node has stopped. Its clients cannot tell which calls it had taken."""
+        calls = [*self.queue.values(), *self.taken.values()]
+        self.queue.clear()
+        self.taken.clear()
+        self.pending.clear()
+        for call in calls:
+            call.answer(Outcome(Status.UNKNOWN))
+
+
+def describe_event(
+    interface: Interface, call: Call, outcome: Outcome | None
+) -> tuple[str, dict[str, Any]]:
+    """The event and the fields of the line for the begin of a call, or for its outcome."""
+    fields: dict[str, Any] = {"client": call.key[0], "number": call.key[1]}
+    if outcome is None:
+        arguments = interface.write_arguments(call.request, call.arguments)
+        return "invoke", fields | {"op": call.request.name, "args": arguments}
+    if outcome.status is Status.OK:
+        return "return", fields | {"result": outcome.result}
+    return "return", fields | {"status": outcome.status.value}

@@ -1,0 +1,159 @@
+"""Simulated clients of a spec's own requests.
+
+A client works in rounds: it calls one request of each group of the workload, at the same node and
+with the same value for arguments of the same name. It retries as a real client does.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable, Generator
+from functools import partial
+from itertools import islice
+from typing import Any, Protocol
+
+from spectrace.core.interface.spec import Bag, Id, Map, Rec, Value, types
+from spectrace_impl.requests.interface import Interface, Request, Status
+from spectrace_impl.requests.pending import Outcome
+from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.serving import Call
+from spectrace_impl.runtime.simulation.clients import PAUSE
+
+MAX_RANGE = 64  # numbers and identities are drawn from this many
+MOVE = 0.2  # the probability that a client uses another node in the next round
+RETRY_DELAY = 0.005  # seconds between a refusal and the next attempt
+# It yields a node and what to call there, or seconds to wait, and gets the outcome.
+Round = Generator[tuple[str, Request, dict[str, Value], float] | float, Any, Any]
+
+
+class Environment(Protocol):
+    """The parts of the simulation that a client uses."""
+
+    now: float
+    plan: ClusterPlan
+
+    def after(self, delay: float, act: Callable[..., None], *args: Any) -> None: ...
+    def call(self, node: str, call: Call) -> None: ...
+
+
+class Caller:
+    """One client. `latencies`: the seconds that each answered request took."""
+
+    def __init__(
+        self, name: str, simulation: Environment, interface: Interface, rng: random.Random
+    ) -> None:
+        self.name = name
+        self.simulation = simulation
+        self.interface = interface
+        self.rng = rng
+        self.number = 0
+        self.written = 0
+        self.seen: dict[str, Value] = {}  # data sort → the value that it last sent or got
+        self.node: str | None = None  # the node that it asked last
+        self.latencies: list[float] = []
+
+    def begin(self) -> None:
+        self._continue(self._work(), None)
+
+    def _continue(self, script: Round, outcome: Outcome | None) -> None:
+        step = script.send(outcome)
+        if isinstance(step, float):
+            self.simulation.after(step, self._continue, script, None)
+            return
+        node, request, arguments, timeout = step
+        self.number += 1
+        answer = partial(self._continue, script)
+        key = self.name, self.number
+        self.simulation.call(node, Call(key, request, arguments, timeout, answer))
+
+    def _work(self) -> Round:
+        while True:
+            if self.rng.random() < MOVE:
+                self.node = None
+            yield from self.play_round()
+            yield self.rng.expovariate(1 / PAUSE)
+
+    def play_round(self) -> Round:
+        """Returns whether every request was answered."""
+        drawn: dict[tuple[str, types.Type], Value] = {}
+        is_answered = True
+        for n, group in enumerate(self.interface.workload):
+            request = self.interface.requests[self.rng.choice(group)]
+            for argument in request.arguments.items():
+                if argument not in drawn:
+                    drawn[argument] = self._draw(argument[1])
+            arguments = {name: drawn[name, t] for name, t in request.arguments.items()}
+            status = yield from self._call(request, arguments, stays=n > 0)
+            is_answered &= status is Status.OK
+            if status is Status.REFUSED and n == 0:
+                break
+        if not is_answered:
+            self.node = None
+        return is_answered
+
+    def _call(self, request: Request, arguments: dict[str, Value], stays: bool) -> Round:
+        """Returns the status. `stays`: the client does not change the node."""
+        simulation = self.simulation
+        addresses = simulation.plan.addresses.values()
+        nodes = [address.name for address in addresses if address.process == request.process]
+        begun = simulation.now
+        stays = stays and self.node in nodes
+        if self.node not in nodes:
+            self.node = self.rng.choice(nodes)
+        status = Status.REFUSED
+        while (left := begun + self.interface.timeout - simulation.now) > 0:
+            outcome = yield str(self.node), request, arguments, left
+            if outcome.status is Status.OK:
+                self.latencies.append(simulation.now - begun)
+                self._remember(request, outcome)
+                return Status.OK
+            if outcome.status is Status.UNKNOWN:
+                status = Status.UNKNOWN
+                if not request.idempotent:
+                    break
+            if not stays:
+                self.node = self.rng.choice([n for n in nodes if n != self.node] or nodes)
+            yield RETRY_DELAY
+        return status
+
+    def _remember(self, request: Request, outcome: Outcome) -> None:
+        """Keeps a result that is data, so that a later compare-and-set can succeed."""
+        for ending in request.endings:
+            t = ending.value.type if ending.value else None
+            t = t.elem if isinstance(t, types.Option) else t
+            values = self.interface.values
+            if isinstance(t, types.Sort) and t.name in values.data and outcome.result is not None:
+                self.seen[t.name] = values.read(t, outcome.result)
+
+    def _draw(self, t: types.Type) -> Value:
+        """A random argument. Data is either new, or the last that the client has seen."""
+        rng = self.rng
+        match t:
+            case types.Option(element):
+                return None if rng.random() < 0.2 else self._draw(element)
+            case types.Sort(name) if name in self.interface.values.data:
+                if name in self.seen and rng.random() < 0.5:
+                    return self.seen[name]
+                self.written += 1
+                self.seen[name] = self.interface.values.read(t, f"{self.name}.{self.written}")
+                return self.seen[name]
+            case types.Sort(name):
+                return Id(name, rng.randrange(min(types.card(t), MAX_RANGE)))
+            case types.Int(int(low), int(high)):
+                low = max(low, min(high - MAX_RANGE, -MAX_RANGE // 2))
+                return rng.randint(low, min(high, low + MAX_RANGE))
+            case types.Record(name, fields):
+                return Rec(name, tuple(self._draw(field) for _, field in fields))
+            case types.Union(variants):
+                return self._draw(rng.choice(variants))
+            case types.Tuple(parts):
+                return tuple(map(self._draw, parts))
+            case types.Seq(element, most) | types.Set(element, most) | types.BagOf(element, most):
+                length = rng.randint(0, min(most, 3) if isinstance(most, int) else 3)
+                items = [self._draw(element) for _ in range(length)]
+                if isinstance(t, types.BagOf):
+                    return Bag({item: items.count(item) for item in items})
+                return tuple(items) if isinstance(t, types.Seq) else frozenset(items)
+            case types.MapOf(key, cell) if not types.is_sparse(t):
+                return Map((k, self._draw(cell)) for k in types.values(key))
+        return rng.choice(list(islice(types.values(t), MAX_RANGE)))

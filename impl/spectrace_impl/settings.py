@@ -1,0 +1,118 @@
+"""Reads the tables of a settings file, so that a mistake is reported with its line."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any
+
+from spectrace.core.interface.errors import Error, SpecErrors, UsageError, suggest_name
+from spectrace.core.interface.files import TomlFile
+from spectrace.core.interface.spec import DomainTooLarge, Instance, NotLocal, types
+from spectrace_impl.expressions import Expression, Fields, compile_text
+
+KINDS = {bool: "true or false", int: "a number", str: "a string", dict: "a table", list: "a list"}
+
+
+class Table:
+    """One table of a file. `path`: the keys that lead to it.
+
+    Unless `is_strict`, names that the spec lacks are let through. That is for the settings in a
+    cluster's folder, whose spec may be older.
+    """
+
+    def __init__(
+        self, file: TomlFile, data: Mapping[str, Any], path: str = "", is_strict: bool = True
+    ) -> None:
+        self.file = file
+        self.data = data
+        self.path = path
+        self.is_strict = is_strict
+
+    def error(self, key: str, text: str, hint: str | None = None) -> UsageError:
+        """The error for the value of a key."""
+        value = self.data.get(key)
+        own = self.path.rstrip(".")
+        near = value if isinstance(value, str) and value else key
+        if key not in self.data or (own and near == key and f"[{own}]" in self.file.text):
+            near = own if own in self.file.text else own.rpartition(".")[2]
+        return self.file.error(f"{self.path}{key}: {text}", near, hint)
+
+    def check_names(self, given: Iterable[str], allowed: Collection[str], what: str) -> None:
+        """Raises UsageError for the first name that is not allowed."""
+        for name in given if self.is_strict else ():
+            if name not in allowed:
+                hint = suggest_name(name, allowed) or f"there are {', '.join(allowed) or 'none'}"
+                raise self.file.error(f"there is no {what} `{name}`", name, hint)
+
+    def get(self, key: str, kind: type, default: Any = None) -> Any:
+        """The value of a key, which must be of this kind. Raises UsageError."""
+        if key in self.data and type(self.data[key]) is not kind:
+            raise self.error(key, f"this is not {KINDS[kind]}")
+        return self.data.get(key, default)
+
+    def require(self, key: str, kind: type) -> Any:
+        """Like `get`, for a key that must be there."""
+        if key not in self.data:
+            raise self.error(key, "this key is missing")
+        return self.get(key, kind)
+
+    def table(self, key: str, keys: Collection[str] | None, what: str = "key") -> Table:
+        """The table under a key, or an empty one. `keys`: those that it may have (None: any)."""
+        return self.wrap(key, self.get(key, dict, {}), keys, what)
+
+    def wrap(
+        self, key: str, data: Mapping[str, Any], keys: Collection[str] | None, what: str = "key"
+    ) -> Table:
+        """Like `table`, with the content given."""
+        self.check_names(data, data if keys is None else keys, what)
+        return Table(self.file, data, f"{self.path}{key}.", self.is_strict)
+
+    def names(self, key: str, allowed: Collection[str], what: str) -> tuple[str, ...]:
+        """A name or a list of names. Raises UsageError."""
+        given = self.data.get(key, [])
+        names = [given] if isinstance(given, str) else given
+        if not isinstance(names, list) or not all(isinstance(n, str) for n in names):
+            raise self.error(key, "this is neither a name nor a list of names")
+        self.check_names(names, allowed, what)
+        return tuple(names)
+
+    def name(self, key: str, allowed: Collection[str], what: str) -> str | None:
+        """A name, if the key is there. Raises UsageError."""
+        names = self.names(key, allowed, what)
+        if len(names) > 1:
+            raise self.error(key, "this takes only one name")
+        return next(iter(names), None)
+
+    def expression(
+        self,
+        key: str,
+        instance: Instance,
+        process: str,
+        names: Fields | None = None,
+        **records: Fields,
+    ) -> Expression:
+        """The expression under a key, as for `compile_text`. Raises UsageError."""
+        text = self.require(key, str)
+        try:
+            return compile_text(instance, process, text, names or {}, records)
+        except SpecErrors as errors:
+            first = errors.diagnostics[0]
+            raise self.error(key, first.message, first.hint) from None
+        except Error as why:
+            raise self.error(key, why.text, why.hint) from None
+        except (NotLocal, DomainTooLarge) as why:
+            raise self.error(key, str(why)) from None
+
+    def condition(
+        self,
+        key: str,
+        instance: Instance,
+        process: str,
+        names: Fields | None = None,
+        **records: Fields,
+    ) -> Expression:
+        """Like `expression`, for one that is true or false."""
+        expression = self.expression(key, instance, process, names, **records)
+        if not isinstance(expression.type, types.Bool):
+            raise self.error(key, f"this is not a condition, but {types.show(expression.type)}")
+        return expression
