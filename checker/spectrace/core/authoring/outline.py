@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Unpack
 
 from spectrace.core.base import arguments, spec_files
 from spectrace.core.base.command_result import to_lines
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.checking.loading import choose_loader
-from spectrace.core.models.loading.tla_options import LoadOptions
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
 from spectrace.core.report import text as report
 from spectrace.core.report import trace
 from spectrace.core.report.document import TextDocument, document_from_lines, file_of
@@ -28,7 +28,7 @@ def show(
     form: str | None = None,
     unused: bool = False,
     output: str | Path | None = None,
-    config: str | Path | None = None,
+    **tla: Unpack[TlaKeywords],
 ) -> TextDocument:
     """The structure of a spec, or the steps of a trace (ITF, TLC).
 
@@ -40,7 +40,8 @@ def show(
         diagram is the `text` of the result.
     unused: list the declarations that no instance needs.
     output: the file to write the diagram to.
-    config: for TLA+, as for `check`.
+
+    A TLA+ module needs no configuration here. The keywords for TLA+ are those of `check`.
 
     Raises the same errors as `load`.
     """
@@ -72,7 +73,7 @@ def show(
             f"--as draws a trace, and {spec} is not one",
             "`spectrace check SPEC --html FILE` draws what it finds",
         )
-    outline = choose_loader(spec, LoadOptions(config=config)).load_outline()
+    outline = choose_loader(spec, LoadOptions(**tla)).load_outline()
     return document_from_lines(format_outline(outline), outline)
 
 

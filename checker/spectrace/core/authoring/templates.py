@@ -1,11 +1,11 @@
-"""`spectrace new`: a small working spec to start from, a binding for a log, or a driver."""
+"""`spectrace new`: a spec to start from, a binding for a log, a driver or a configuration."""
 
 from __future__ import annotations
 
 import os
 import re
 import subprocess
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Unpack
 
@@ -13,8 +13,9 @@ from spectrace.core.base import arguments, spec_files
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.spec_files import ENDINGS, is_named_spec
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords
+from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
 from spectrace.core.report.document import TextDocument, file_of
+from spectrace.core.system.shell import join_words
 
 if TYPE_CHECKING:
     from spectrace.core.spec.typed.model import Model
@@ -103,14 +104,18 @@ def new(
         assert spectrace.check(spectrace.new("lock", write=True).file).verdict == "holds"
         print(spectrace.new(binding="run.ndjson", spec="two_phase_commit").text)
 
-    write: write the spec to NAME.spec, or to NAME if it already has the extension of a spec. The
-        file must not exist.
+    name: that of the protocol; or a TLA+ module, for which a configuration is drafted.
+    write: write the spec to NAME.spec, or to NAME if it already has the extension of a spec, and a
+        configuration beside its module. The file must not exist.
     binding: create a binding for this log instead of a spec.
 
     The other keywords are like the flags of `spectrace new --help`.
 
     Raises UsageError.
     """
+    if name and Path(name).suffix == ".tla" and not (binding or driver or spec or instance):
+        beside = Path(name).with_suffix(".cfg") if write and not output else None
+        return _create_config(name, file_of(output) or beside, LoadOptions(**tla))
     if any(tla.values()) and not (binding and spec):
         raise UsageError(
             "--config, --library and the other flags for TLA+ go with --binding and --spec"
@@ -152,6 +157,26 @@ def _create_spec(name: str, write: bool) -> Created:
     return Created(
         text, {"file": str(path), "ignored_by": rule}, message, file=path, ignored_by=rule
     )
+
+
+def _create_config(module: str | Path, file: Path | None, loading: LoadOptions) -> Created:
+    from spectrace.core.authoring.configurations import ConfigDraft
+    from spectrace.core.models.loading.tla import resolve_files
+
+    if loading.config:
+        raise UsageError("--config names a configuration that exists", "-o says where a draft goes")
+    if file and os.path.exists(file):
+        raise UsageError(f"{file} is there already", "-o names another file")
+    options = find_tla_options(module, loading)
+    assert options
+    text, problems = ConfigDraft(resolve_files(options)).write()
+    data = {"file": str(file) if file else None, "text": text, "to_correct": problems}
+    if file is None:
+        return Created(text, data, None, file=None)
+    spec_files.write(file, text)
+    command = join_words(["spectrace", "check", *replace(options, config=file).flags()])
+    lines = [f"wrote {file}; read it, then `{command}`", *(f"to correct: {x}" for x in problems)]
+    return Created(text, data, lines, file=file)
 
 
 def _create_binding(

@@ -14,8 +14,9 @@ import re
 import sys
 from collections.abc import Callable, Iterator
 from dataclasses import field
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
+from typing import TextIO
 
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import UsageError
@@ -312,11 +313,32 @@ def is_spec(path: Path) -> bool:
 def read(spec: str) -> Source:
     """The text of SPEC. Raises UsageError."""
     if spec == "-":
-        return Source("<stdin>", _decode_spec(sys.stdin.buffer.read(), "standard input"))
+        if find_piped_module():
+            raise UsageError("this command does not work for TLA+", TLA_COMMANDS)
+        return Source("<stdin>", _decode_spec(_read_stream(sys.stdin), "standard input"))
     path = find(spec)
     if is_tla(path):
         raise UsageError(f"this command does not work for TLA+, such as {spec}", TLA_COMMANDS)
     return Source(_display_path(path), _decode_spec(load_bytes(path), str(path)))
+
+
+@lru_cache(maxsize=1)
+def _read_stream(stream: TextIO) -> bytes:
+    """Standard input is looked at before its language is known, and can be read only once."""
+    return stream.buffer.read()
+
+
+def find_module_name(text: str) -> str | None:
+    """The name of the first module, if a text is TLA+."""
+    header = None if SPEC_BEGINNING.match(text) else re.search(r"-{4,}\s*MODULE\s+(\w+)", text)
+    return header[1] if header else None
+
+
+def find_piped_module() -> Source | None:
+    """Standard input if it is TLA+, named as its file in the current folder would be."""
+    text = decode_text(_read_stream(sys.stdin), errors="replace")
+    name = find_module_name(text)
+    return Source(f"{name}.tla", text) if name else None
 
 
 def lemma_file(spec: str | Path) -> Path | None:

@@ -1,4 +1,4 @@
-"""`spectrace new`: a small working spec to start from, a binding for a log, or a driver."""
+"""`spectrace new`: a spec to start from, a binding for a log, a driver or a configuration."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from spectrace.core.report.document import print_document
 from spectrace.core.report.output import print_lines
 
 FLAGS = [
-    Flag("NAME", "The protocol; the file is NAME.spec, if NAME has no extension."),
+    Flag("NAME", "The protocol, which goes to NAME.spec; or a .tla file, to draft its .cfg."),
     Flag("--binding TRACE", "Write a starter binding for this log instead."),
     Flag("--spec SPEC", "The spec of the binding."),
     Flag("--driver SPEC", "Write the outline of a driver instead."),
     reword("instance", "The instance of the driver."),
-    reword("output", "Where to write the binding or driver (default, or `-`: stdout)."),
+    reword("output", "Where to write the binding, driver or configuration (`-`: stdout)."),
 ]
 
 
@@ -25,7 +25,8 @@ FLAGS = [
 def command(json: bool, **keywords: Any) -> int:
     """Write a starter spec, or a starter binding for a log.
 
-    With --driver, write the outline of a pytest file in which the spec drives your code.
+    For a TLA+ module, draft a configuration. With --driver, write the outline of a pytest file in
+    which the spec drives your code.
     """
     result = new(**keywords, write=not (keywords.get("binding") or keywords.get("driver")))
     code = print_document(result, json)

@@ -215,6 +215,8 @@ def _format_sections(data: Json) -> Iterator[tuple[str, list[str]]]:
     messages = [_format_message(name, data) for name in data["messages"]]
     yield f"messages (network {data['network']})", messages
     yield "properties", [f"{prop['kind']} {prop['name']}" for prop in data["properties"]]
+    if not data["actions"]:  # a TLA+ module without a configuration
+        yield "definitions", [f"{x['name']}: {x['kind']}" for x in data.get("definitions", ())]
     yield "instances", [_format_instance(instance) for instance in data["instances"]]
 
 

@@ -19,10 +19,11 @@ from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.assumptions import check_assumptions
 from spectrace.core.checking.tla.model import TlaModel
 from spectrace.core.checking.walk_options import WalkOptions
-from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.models.loading.tla import OpenModel, resolve_files
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.report.tla.display import TlaDisplay
 from spectrace.core.spec.typed.model import Expect
+from spectrace.core.tla.language.config import find_embedded_config
 from spectrace.core.tla.replay import silence
 
 if TYPE_CHECKING:
@@ -69,7 +70,29 @@ class TlaLoader(ModelLoader):
         return present_module(self.options)
 
     def load_outline(self) -> dict[str, Any]:
-        return self.open_presenter().outline()
+        """Without a configuration, it is unknown what the actions and the properties are."""
+        resolved = resolve_files(self.options)
+        root, source = resolved.require_root(), resolved.loader.root
+        definitions = [
+            {"name": x.name, "kind": kind, "arity": len(x.arities), "line": x.location.span.line}
+            for x, kind in resolved.list_symbols()
+            if x.location and x not in root.declarations
+        ]
+        path = self.options.module
+        is_configured = path.with_suffix(".cfg").exists() or find_embedded_config(source, path.stem)
+        if self.options.config or is_configured:
+            return self.open_presenter().outline() | {"definitions": definitions}
+        declared = root.declarations
+        return {
+            "spec": root.name,
+            "file": source.name,
+            "config": None,
+            "params": {x.name: {"default": None} for x in declared if not x.is_variable},
+            "variables": [{"name": x.name, "kind": "var"} for x in declared if x.is_variable],
+            "actions": [],
+            "properties": [],
+            "definitions": definitions,
+        }
 
     def read_expectation(self) -> Expect:
         opened = OpenModel(self.options)  # only loading finds the file of the configuration

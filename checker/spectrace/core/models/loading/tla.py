@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
+from typing import TYPE_CHECKING
 
 from spectrace.core.base.errors import AssumptionFails, BindError, UndefinedAssumption
 from spectrace.core.models.loading.tla_options import TlaOptions
@@ -12,6 +13,7 @@ from spectrace.core.report.explanations.explain import format_pairs
 from spectrace.core.report.tla.explain import Scope, TlaExplainer
 from spectrace.core.tla.algorithms.loading import load_with_algorithms
 from spectrace.core.tla.language.load import load
+from spectrace.core.tla.language.text import make_source, read_source
 from spectrace.core.tla.replay import silence
 from spectrace.core.tla.semantics.context import EvaluatorOptions
 from spectrace.core.tla.semantics.errors import EvaluationError, UnsupportedOperator
@@ -20,6 +22,9 @@ from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.printing import show_briefly
 from spectrace.core.tla.semantics.terms import Location, Term
 from spectrace.core.tla.semantics.values import FALSE, TRUE
+
+if TYPE_CHECKING:
+    from spectrace.core.tla.algorithms.resolving import ResolvedModule
 
 MAX_PRINTED = 1_000  # lines of output that a result keeps
 
@@ -35,7 +40,12 @@ class OpenModel:
     ) -> None:
         self.options = options
         load_files = partial(
-            load, options.module, options.config, options.library, constants=options.constants
+            load,
+            options.module,
+            options.config,
+            options.library,
+            constants=options.constants,
+            text=options.text,
         )
         self.module = load_with_algorithms(load_files, options.pluscal)
         model = self.module.split_as_tlc() if options.tlc_actions else self.module.model
@@ -85,6 +95,17 @@ class OpenModel:
                 message = f"{condition.name} is {show_briefly(value)}, whatever the state"
                 hint = "check the values of the constants"
                 raise _locate(BindError(message, hint=hint), condition.location)
+
+
+def resolve_files(options: TlaOptions) -> ResolvedModule:
+    """The modules alone, without a configuration. Raises UsageError."""
+    from spectrace.core.tla.algorithms.resolving import resolve_module
+
+    choices = {"algorithm": ("matches", "stale", "missing"), "translation": ()}
+    path = options.module
+    source = read_source(path) if options.text is None else make_source(str(path), options.text)
+    translates = choices[options.pluscal] if options.pluscal else None
+    return resolve_module(source, [path.parent, *options.library], translates)
 
 
 def check_periodic(evaluator: Evaluator) -> None:

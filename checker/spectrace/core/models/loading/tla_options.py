@@ -13,7 +13,12 @@ from typing import Literal, NamedTuple, TypedDict
 
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.files import is_dir
-from spectrace.core.base.spec_files import find_configured_module, is_tla, probe_input
+from spectrace.core.base.spec_files import (
+    find_configured_module,
+    find_piped_module,
+    is_tla,
+    probe_input,
+)
 
 PlusCalChoice = Literal["algorithm", "translation"]
 LIBRARY_VARIABLE = "TLA_PATH"
@@ -70,10 +75,12 @@ class TlaOptions:
     """What is checked of a module with an algorithm; by default its translation, if it has one."""
     tlc_actions: bool = False
     """Divide the next-state relation into the actions that TLC names and counts."""
+    text: str | None = None
+    """The module, if it has come on standard input. `module` is then only its name."""
 
     def flags(self) -> list[str]:
         """The words of a command line that select this model."""
-        words = [str(self.module)]
+        words = [str(self.module) if self.text is None else "-"]
         if self.config:
             words += ["--config", str(self.config)]
         for folder in self.library:
@@ -94,7 +101,8 @@ def find_tla_options(
 
     Raises UsageError for an argument that does not apply to the language of the spec.
     """
-    if not is_tla(spec):
+    piped = find_piped_module() if isinstance(spec, str) and spec == "-" else None
+    if not (piped or is_tla(spec)):
         for name in ("allow_writes", *TlaKeywords.__annotations__):
             if getattr(options, name):
                 flag = "--" + name.replace("_", "-")
@@ -104,7 +112,7 @@ def find_tla_options(
         if given:
             flag, hint = NOT_FOR_TLA[name]
             raise UsageError(f"{flag} does not work for TLA+", hint)
-    module = Path(str(spec))
+    module = Path(piped.name if piped else str(spec))
     config, instance = options.config, options.instance
     if config and instance:
         raise UsageError("--config and --instance both select a configuration")
@@ -119,15 +127,16 @@ def find_tla_options(
     return TlaOptions(
         module=module,
         config=Path(config) if config else None,
-        library=_list_library(options.library or ()),
+        library=list_library(options.library or ()),
         constants={name: _format_constant(value) for name, value in (options.sizes or {}).items()},
         allow_writes=options.allow_writes,
         on_print=options.on_print,
         pluscal=options.pluscal,
+        text=piped.text if piped else None,
     )
 
 
-def _list_library(given: str | Path | Sequence[str | Path]) -> tuple[Path, ...]:
+def list_library(given: str | Path | Sequence[str | Path]) -> tuple[Path, ...]:
     entries = [given] if isinstance(given, str | Path) else given
     folders = [part for entry in entries for part in str(entry).split(os.pathsep) if part]
     for folder in folders:

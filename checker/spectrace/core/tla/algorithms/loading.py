@@ -23,7 +23,9 @@ def load_with_algorithms(load: Callable[..., LoadedSpec], choice: str | None) ->
     missing translations are made if the files do not load without them, or have no behaviour. So
     an algorithm may also be a mere comment on a handwritten spec.
     """
-    reader = _Reader(translates=("matches", "stale", "missing") if choice == "algorithm" else ())
+    reader = AlgorithmReader(
+        translates=("matches", "stale", "missing") if choice == "algorithm" else ()
+    )
     try:
         loaded = reader.load(load, is_chosen=choice is not None)
     except (SpecErrors, UsageError):
@@ -33,10 +35,10 @@ def load_with_algorithms(load: Callable[..., LoadedSpec], choice: str | None) ->
         model = loaded.model
         if choice or model.init is not None or model.sources[0] not in reader.list_untranslated():
             return loaded
-    return _Reader(translates=("missing",)).load(load, is_chosen=False)
+    return AlgorithmReader(translates=("missing",)).load(load, is_chosen=False)
 
 
-class _Reader:
+class AlgorithmReader:
     """translates: the states of a file's translation in which it is replaced."""
 
     def __init__(self, translates: tuple[str, ...]) -> None:
@@ -50,13 +52,17 @@ class _Reader:
         try:
             loaded = load(read=self.read)
         except SpecErrors as error:
-            unchecked = [_describe(each) for each in self.algorithms if not each.is_checked]
+            unchecked = [
+                describe_algorithm(each) for each in self.algorithms if not each.is_checked
+            ]
             if not unchecked:
                 raise
             first, *others = error.diagnostics
             hint = "; ".join(filter(None, [first.hint, *unchecked]))
             raise SpecErrors([replace(first, hint=hint), *others]) from None
-        warnings = [_describe(each) for each in self.algorithms if each.problem and each.text]
+        warnings = [
+            describe_algorithm(each) for each in self.algorithms if each.problem and each.text
+        ]
         warnings += [warning for each in self.algorithms for warning in each.warnings]
         omissions = list(self._list_omissions(loaded.model, is_chosen))
         warnings += [entry.warning for entry in omissions if entry.warning]
@@ -75,7 +81,7 @@ class _Reader:
                 reason = f"the translation is stale ({each.problem})"
                 if each.translation == "missing":
                     reason = "the file has no translation"
-                warning = "" if is_chosen else f"{_describe(each)}; {CHOICES}"
+                warning = "" if is_chosen else f"{describe_algorithm(each)}; {CHOICES}"
             elif each.added_fairness and model.temporal_properties:
                 reason = f"{each.added_fairness} has added fairness to its translation"
             else:
@@ -96,7 +102,7 @@ class _Reader:
         return module
 
 
-def _describe(algorithm: Algorithm) -> str:
+def describe_algorithm(algorithm: Algorithm) -> str:
     place = algorithm.location.place
     if algorithm.translation == "missing":
         return f"{place}: the PlusCal algorithm is not checked: the file has no translation"

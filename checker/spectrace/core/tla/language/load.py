@@ -85,7 +85,7 @@ def load(
         if not is_dir(Path(folder)):
             raise UsageError(f"the library {folder} is not a folder")
     loader = ModuleLoader(source, [path.parent, *map(Path, library)], read)
-    with _limit_nesting(source):
+    with limit_nesting(source):
         root = loader.load_root()
         own_config = path.with_suffix(".cfg")
         note_inputs(Path(config or own_config))
@@ -151,7 +151,7 @@ def _read_config(spec: Path, source: Source, path: Path | None) -> Config:
             if part := find_embedded_config(source, spec.stem):
                 return parse_config(source, part)
             others = ", ".join(sorted(other.name for other in spec.parent.glob("*.cfg")))
-            hint = "write one, such as `SPECIFICATION Spec` and `INVARIANT TypeOK`"
+            hint = f"`spectrace new {spec}` drafts one"
             if others:
                 hint = f"choose one with --config: {others}"
             raise UsageError(f"there is no configuration {path}", hint)
@@ -168,7 +168,7 @@ def _read_config(spec: Path, source: Source, path: Path | None) -> Config:
 
 
 @contextmanager
-def _limit_nesting(source: Source) -> Iterator[None]:
+def limit_nesting(source: Source) -> Iterator[None]:
     try:
         yield
     except RecursionError:
@@ -312,7 +312,7 @@ class LoadedSpec:
     def expression(self, text: str, names: Sequence[Term] = (), definitions: str = "") -> Term:
         """An expression that may use these names and definitions. Raises SpecErrors."""
         source = make_source("<expression>", text)
-        with _limit_nesting(source):
+        with limit_nesting(source):
             expression = parse_expression(source)
             if definitions.strip():
                 let = parse_expression(make_source("<definitions>", f"LET\n{definitions}\nIN 0"))

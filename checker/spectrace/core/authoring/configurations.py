@@ -1,0 +1,278 @@
+"""Drafts a configuration for a TLA+ module that has none.
+
+Each constant starts with a value that fits its uses. Then one at a time gets another, as long as
+that makes more assumptions true or lets more states be evaluated.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from itertools import combinations, islice
+from typing import NamedTuple
+
+from spectrace.core.base.errors import Error, UsageError
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
+from spectrace.core.base.thread_stack import with_deep_stack
+from spectrace.core.tla.algorithms.resolving import ResolvedModule, walk_syntax
+from spectrace.core.tla.language import syntax
+from spectrace.core.tla.language.config import parse_config
+from spectrace.core.tla.language.load import LoadedSpec
+from spectrace.core.tla.language.text import make_source
+from spectrace.core.tla.semantics.context import EvaluatorOptions
+from spectrace.core.tla.semantics.errors import EvaluationError
+from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.terms import Kind, Level
+from spectrace.core.tla.semantics.values import FALSE, TRUE
+
+MAX_TRIALS = 150
+TRIAL_STATES = 30
+TRIAL_UNITS = 200_000
+OPERANDS = {  # what the operands of an operator are
+    **dict.fromkeys(["+", "-", "*", "%", "\\div", "..", "<", ">", "<=", ">="], ("number",) * 2),
+    **dict.fromkeys(["\\subseteq", "\\cup", "\\cap", "\\", "\\X"], ("set",) * 2),
+    **dict.fromkeys(["SUBSET", "UNION", "Cardinality", "IsFiniteSet", "Seq"], ("set",)),
+    **dict.fromkeys(["\\in", "\\notin"], ("", "set")),
+    **dict.fromkeys(["/\\", "\\/", "=>", "~"], ("boolean",) * 2),
+}
+PARTS = {
+    **dict.fromkeys([Kind.FUNCTION_SET, Kind.RECORD_SET, Kind.PRODUCT], ("set",) * 99),
+    **dict.fromkeys([Kind.AND, Kind.OR], ("boolean",) * 99),
+    Kind.IF: ("boolean",),
+}
+ELEMENTS = {"Nat": "number", "Int": "number", "..": "number", "BOOLEAN": "boolean", "SUBSET": "set"}
+INVARIANT_NAME = re.compile("type|inv|safe|correct", re.I)
+CONSTRAINT_NAME = re.compile("constr", re.I)
+
+
+class Trial(NamedTuple):
+    """How far a configuration gets. A larger one is better."""
+
+    assumptions: int = -1
+    states: int = 0
+    problem: str = ""
+
+
+class ConfigDraft:
+    """Raises SpecErrors or UsageError."""
+
+    def __init__(self, resolved: ResolvedModule) -> None:
+        self._resolved = resolved
+        self._root = root = resolved.require_root()
+        self._definitions = {
+            name: symbol
+            for name, symbol in root.symbols.items()
+            if isinstance(syntax.original_of(symbol), syntax.Definition) and not symbol.arities
+        }
+        self._behaviour = self._choose_behaviour()
+        self._fixed = [f"{keyword} {name}" for keyword, name in self._behaviour.items()]
+        constraints = filter(CONSTRAINT_NAME.search, self._list_unused(Level.STATE))
+        self._constraints = list(constraints)
+        self._initial_values: dict[str, object] = {}
+        self._candidates = self._list_unused(Level.STATE)
+
+    # ── definitions ──
+
+    def _list_reached(self, *names: str) -> list[object]:
+        """The syntax of these definitions, and of all that they use."""
+        pending = [syntax.original_of(self._definitions[name]) for name in names]
+        seen, nodes = set(pending), []
+        while pending:
+            for node in walk_syntax(pending.pop()):
+                nodes.append(node)
+                symbol = getattr(node, "symbol", None)
+                if symbol and (symbol := syntax.original_of(symbol)) not in seen:
+                    seen.add(symbol)
+                    pending.append(symbol)
+        return nodes
+
+    def _has(self, name: str, *kinds: Kind) -> bool:
+        return any(getattr(node, "kind", None) in kinds for node in self._list_reached(name))
+
+    def _list_at(self, level: Level) -> list[str]:
+        return [n for n, x in self._definitions.items() if self._resolved.get_level(x) is level]
+
+    def _list_unused(self, level: Level) -> list[str]:
+        used = set(self._list_reached(*self._behaviour.values()))
+        return [
+            x for x in self._list_at(level) if syntax.original_of(self._definitions[x]) not in used
+        ]
+
+    def _choose_behaviour(self) -> dict[str, str]:
+        def choose(names: list[str], usual: str) -> str | None:
+            similar = [name for name in names if usual.lower() in name.lower()]
+            return usual if usual in names else next(iter(similar), None)
+
+        specs = [x for x in self._list_at(Level.TEMPORAL) if self._has(x, Kind.STEP_OR_STUTTER)]
+        init = choose(self._list_at(Level.STATE), "Init")
+        step = choose(self._list_at(Level.ACTION), "Next")
+        if spec := choose(specs, "Spec") or (specs and not (init and step) and specs[0]):
+            return {"SPECIFICATION": spec}
+        if init and step:
+            return {"INIT": init, "NEXT": step}
+        if any(declaration.is_variable for declaration in self._root.declarations):
+            text = f"{self._root.name} has no `Init` and `Next`, and no formula with `[][A]_vars`"
+            raise UsageError(text, "define `Spec == Init /\\ [][Next]_vars`")
+        return {}
+
+    # ── constants ──
+
+    def _count_uses(self) -> dict[str, Counter[str]]:
+        """By name, since an INSTANCE mostly passes constants on under theirs."""
+        uses: dict[str, Counter[str]] = defaultdict(Counter)
+        for node in walk_syntax(*self._resolved.loader.modules.values()):
+            pairs: Iterator[tuple[object, str]] = iter(())
+            if isinstance(node, syntax.Binding):
+                pairs = ((bound.domain, "set") for bound in node.bounds)
+            elif isinstance(node, syntax.Construct):
+                pairs = zip(node.operands, PARTS.get(node.kind, ()))
+            elif isinstance(node, syntax.Reference):
+                kinds = OPERANDS.get(node.name, ())
+                if node.name == "\\in" and node.arguments:
+                    kinds = (ELEMENTS.get(getattr(node.arguments[1], "name", ""), ""), "set")
+                pairs = zip(node.arguments, kinds)
+            for operand, kind in pairs:
+                if kind and isinstance(operand, syntax.Reference):
+                    uses[operand.name][kind] += 1
+        return uses
+
+    def _list_options(self) -> dict[str, list[str]]:
+        """The values that each constant may get, the likeliest first."""
+        uses = self._count_uses()
+        names = [x.name for x in self._root.declarations if not (x.is_variable or x.arities)]
+        kinds = {name: max(uses[name], key=uses[name].__getitem__, default="") for name in names}
+        members = {
+            name: [f"{name[0].lower() + name[1:].removesuffix('s')}{i}" for i in (1, 2, 3)]
+            for name in names
+        }
+        sets = [members[name] for name in names if kinds[name] == "set"]
+        majorities = [_format_set(map(_format_set, combinations(own, 2))) for own in sets]
+        options = {}
+        for name in names:
+            own = _format_set(members[name])
+            others = [x for x in sets if x != members[name]]
+            by_kind = {
+                "": [name, *(x[0] for x in others), '"text"', "{}"],
+                "number": ["3", "2", "1", "0", "4", "10"],
+                "set": [own, "{1, 2, 3}", *(_format_set(x[:1]) for x in others)],
+                "boolean": ["FALSE", "TRUE"],
+            }
+            by_kind["set"] += [x for x in majorities if members[name][0] not in x]
+            options[name] = [*by_kind.pop(kinds[name]), *(x for y in by_kind.values() for x in y)]
+        return options | dict(self._list_overrides())
+
+    def _list_overrides(self) -> Iterator[tuple[str, list[str]]]:
+        """For definitions such as `Ballot == Nat` and `None == CHOOSE x : x \\notin S`."""
+        for name, symbol in self._definitions.items():
+            match getattr(symbol, "body", None):
+                case syntax.Reference(name="Nat" | "Int"):
+                    yield name, ["{0, 1, 2}"]
+                case syntax.Binding(kind=Kind.CHOOSE, bounds=[syntax.Bound(domain=None)]):
+                    yield name, [name]
+
+    def _try(self, values: Mapping[str, str]) -> Trial:
+        text = "\n".join([*self._fixed, *(f"CONSTANT {x} = {y}" for x, y in values.items())])
+        config = make_source(f"{self._root.name}.cfg", text)
+        try:
+            loaded = LoadedSpec(self._root, parse_config(config), self._resolved.loader)
+        except Error as error:
+            return Trial(problem=next((x.message for x in getattr(error, "diagnostics", ())), ""))
+        evaluator = Evaluator(loaded.model, EvaluatorOptions(lambda _: None))
+        false = []
+        for assumption in loaded.model.assumptions:
+            false.append(assumption)
+            with suppress(EvaluationError, WorkLimitExceeded), Meter(TRIAL_UNITS).running():
+                false = false[:-1] if evaluator.holds(assumption.term) else false
+        count = len(loaded.model.assumptions) - len(false)
+        states, problem = self._explore(loaded, evaluator)
+        if false:
+            problem = f"the assumption at {false[0].location.place} is not true"
+        return Trial(count, states, problem)
+
+    def _explore(self, loaded: LoadedSpec, evaluator: Evaluator) -> tuple[int, str]:
+        """How many states can be evaluated, and why the next one cannot."""
+        self._initial_values = {}
+        if loaded.model.init is None:
+            return 0, ""
+        done = 0
+        try:
+            with Meter(TRIAL_UNITS).running():
+                states = list(islice(evaluator.initial_states(), 1))
+                if not states:
+                    return 0, "there is no initial state"
+                for name in self._candidates:
+                    with suppress(Error, EvaluationError):
+                        term = loaded.expand(self._definitions[name]).term
+                        self._initial_values[name] = evaluator.evaluate(term, states[0])
+                for done, state in enumerate(islice(states, TRIAL_STATES), 1):  # noqa: B007
+                    evaluator.visit_successors(state, lambda step: states.append(step.state))
+        except EvaluationError as error:
+            return done, f"{error.place}: {error.text}"
+        except WorkLimitExceeded:
+            pass
+        return TRIAL_STATES + 1, ""
+
+    def _choose_values(self) -> tuple[dict[str, str], Trial]:
+        options = self._list_options()
+        values = {name: own[0] for name, own in options.items()}
+        best = self._try(values)
+        most = max(map(len, options.values()), default=0)
+        changes = [(name, x[i]) for i in range(most) for name, x in options.items() if x[i:]]
+        for name, value in (changes * 2)[:MAX_TRIALS]:
+            if not best.problem:
+                break
+            if value != values[name] and (new := self._try(values | {name: value}))[:2] > best[:2]:
+                values[name], best = value, new
+        return values, self._try(values)
+
+    # ── text ──
+
+    def _list_properties(self) -> Iterator[str]:
+        """What may not be meant as a property is commented out."""
+        definitions = {name: syntax.original_of(x) for name, x in self._definitions.items()}
+        named = {getattr(node, "name", "") for x in definitions.values() for node in _list_parts(x)}
+        for name in self._candidates:
+            value = self._initial_values.get(name)
+            is_meant = INVARIANT_NAME.search(name) or (value is TRUE and name not in named)
+            if name in self._constraints:
+                yield f"CONSTRAINT {name}"
+            elif value is TRUE or value is FALSE or (value is None and is_meant):
+                yield _comment_unless(is_meant and "init" not in name.lower(), f"INVARIANT {name}")
+        spec = self._behaviour.get("SPECIFICATION")
+        fairness = (Kind.WEAK_FAIRNESS, Kind.STRONG_FAIRNESS)
+        is_fair = spec and self._has(spec, *fairness)
+        for name in self._list_unused(Level.TEMPORAL):
+            if not (self._has(name, *fairness) or "spec" in name.lower()):
+                yield _comment_unless(is_fair and name not in named, f"PROPERTY {name}")
+
+    @with_deep_stack
+    def write(self) -> tuple[str, list[str]]:
+        """The text, and what its reader has to correct."""
+        operators = [x for x in self._root.declarations if x.arities]
+        values, trial = self._choose_values()
+        problems = [f"define an operator for `{x.name}`, and name it here" for x in operators]
+        problems = problems or [trial.problem] * bool(trial.problem)
+        constants = [f"    {name} = {value}" for name, value in values.items()]
+        constants += [f"    \\* {x.name} <- MC{x.name}" for x in operators]
+        sections = [
+            [f"\\* A draft for {self._root.name}. Check the sizes and the list of properties."],
+            [f"\\* To correct: {' '.join(text.split())}" for text in problems],
+            self._fixed,
+            ["CONSTANTS", *constants] * bool(constants),
+            list(self._list_properties()),
+        ]
+        return "\n\n".join("\n".join(lines) for lines in sections if lines) + "\n", problems
+
+
+def _list_parts(definition: syntax.Symbol) -> Iterator[object]:
+    return walk_syntax(getattr(definition, "body", None))
+
+
+def _format_set(elements: Iterator[str] | list[str] | tuple[str, ...]) -> str:
+    return "{" + ", ".join(elements) + "}"
+
+
+def _comment_unless(is_meant: object, line: str) -> str:
+    return line if is_meant else f"\\* {line}"

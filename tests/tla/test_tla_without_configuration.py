@@ -1,0 +1,82 @@
+"""Modules that have no configuration, and modules on standard input."""
+
+import io
+import json
+
+import pytest
+
+import spectrace
+from spectrace.cli import run
+
+MODULE = r"""---- MODULE Ballots ----
+EXTENDS Naturals, FiniteSets
+CONSTANTS Voter, Quorum, Chair, Low, High, Strict, Nobody
+ASSUME /\ Low \in Nat /\ High \in Nat /\ Low < High
+ASSUME Chair \in Voter
+ASSUME \A Q, R \in Quorum : Q \subseteq Voter /\ Q \cap R # {}
+Round == Nat
+None == CHOOSE v : v \notin Voter
+VARIABLES votes, round, last
+Init == votes = {} /\ round \in Round /\ last \in {None, Nobody}
+Vote(v) == /\ IF Strict THEN v # Chair ELSE TRUE
+           /\ votes' = votes \cup {v} /\ last' = v /\ UNCHANGED round
+Next == \E v \in Voter : Vote(v)
+Spec == Init /\ [][Next]_<<votes, round, last>> /\ WF_votes(Next)
+Decided == \E Q \in Quorum : Q \subseteq votes
+TypeOK == votes \subseteq Voter
+Count == Cardinality(votes)
+Ends == <>Decided
+====
+"""
+
+
+@pytest.fixture
+def module(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "Ballots.tla").write_text(MODULE)
+    return tmp_path / "Ballots.tla"
+
+
+def test_a_draft_satisfies_the_assumptions_and_lists_the_properties(module):
+    draft = spectrace.new(module, write=True)
+    assert (draft.file, draft.data()["to_correct"]) == (module.with_suffix(".cfg"), [])
+    listed = [line for line in draft.text.splitlines() if "INVARIANT" in line or "PROPERTY" in line]
+    assert listed == ["\\* INVARIANT Decided", "INVARIANT TypeOK", "PROPERTY Ends"]
+    assert spectrace.check(module).verdict == "holds"
+    with pytest.raises(spectrace.UsageError, match="there already"):
+        spectrace.new(module, write=True)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "problem"),
+    [
+        ("Nobody\n", "Nobody, Rank(_)\n", "define an operator for `Rank`"),
+        ("ASSUME Chair", "ASSUME FALSE /\\ Chair", "Ballots.tla:5 is not true"),
+    ],
+)
+@pytest.mark.mostly_slow(every=2)
+def test_a_draft_says_what_still_fails(module, old, new, problem):
+    module.write_text(MODULE.replace(old, new))
+    assert problem in spectrace.new(module).data()["to_correct"][0]
+
+
+def test_the_outline_needs_no_configuration(module):
+    outline = spectrace.show(module)
+    assert outline.data()["config"] is None
+    assert "    Vote: action" in outline.lines()
+    module.write_text(MODULE.replace("# Chair", "# Chiar").replace("<>Decided", "<>Done"))
+    with pytest.raises(spectrace.SpecErrors) as raised:
+        spectrace.show(module)
+    assert [error.span.line for error in raised.value.diagnostics] == [11, 18]
+
+
+def test_standard_input_counts_instead_of_the_file(module, monkeypatch, capsys):
+    spectrace.new(module, write=True)
+    text = "A remark.\r\n" + MODULE.replace(
+        "TypeOK == votes \\subseteq Voter", "TypeOK == votes = {}"
+    )
+    for words, code in (["check"], 12), (["simulate"], 12), (["weaken"], 1):
+        monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(text.encode("utf-16"))))
+        assert run([*words, "-", "--json"]) == code
+        answer = json.loads(capsys.readouterr().out)
+        assert answer.get("property") == "TypeOK" or "TLA+" in answer["error"]["message"]
