@@ -42,7 +42,18 @@ def test_tools() -> None:
                 return response.structured_content
 
             tools = {t.name for t in (await client.list_tools()).tools}
-            assert tools == {"check", "explain", "scenario", "prove", "validate", "guide"}
+            assert tools == {
+                "check",
+                "explain",
+                "scenario",
+                "prove",
+                "validate",
+                "guide",
+                "parse",
+                "simulate",
+                "evaluate",
+                "why_not_enabled",
+            }
             response = await ask("check", spec=SPEC + "instance one:\n    expect violates Small\n")
             assert response["verdict"] == "violated" and "2  Up" in response["lines"]
             failed = await client.call_tool("check", {"spec": SPEC.replace("n < 3", "n <> 3")})

@@ -1,9 +1,9 @@
 """Serves editors and language models: `lsp` and `mcp`.
 
     editor ─ lsp/server.py ─▶ lsp/document.py ─▶ diagnostics, hovers, names; lsp/worker.py checks
-    language model ─ mcp_server.py ─▶ a command in a process of its own ─▶ its JSON
+    language model ─ mcp/server.py ─▶ a command in a process of its own ─▶ its JSON
 
-lsp/ extends the front end of `.spec`, so it may import the internals of the core. The VS Code
+lsp/ extends the front ends, so it may import the internals of the core. The VS Code
 extension is in editors/ at the top of the repository.
 
 Tests: python -m pytest tests/editors

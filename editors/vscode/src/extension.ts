@@ -20,7 +20,7 @@ export async function activate(context: ExtensionContext): Promise<void> {
 async function start(): Promise<void> {
   const settings = workspace.getConfiguration("spectrace");
   const [command, ...args] = settings.get<string[]>("command", ["spectrace", "lsp"]);
-  const options = { documentSelector: [{ language: "spectrace" }] };
+  const options = { documentSelector: [{ language: "spectrace" }, { pattern: "**/*.tla" }] };
   client = new LanguageClient("spectrace", "Spectrace", { command, args }, options);
   try {
     await client.start();

@@ -9,12 +9,15 @@ from typing import TYPE_CHECKING
 from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
+    from spectrace.core.base import RESULT_OBSERVERS
     from spectrace.core.base.hooks import load_hook
     from spectrace.core.base.version import __version__
     from spectrace.core.commands.deriving import derive_flags
     from spectrace.core.commands.flags import REPORT_FLAGS, SHARED, Flag, reword, split_commas
     from spectrace.core.commands.printing import Printer
     from spectrace.core.manual.guide import guide
+    from spectrace.core.manual.pages import docs
+    from spectrace.core.report.failures import print_failure
     from spectrace.core.report.output import is_stdout, print_json, print_lines, write_output
     from spectrace.core.spec.language.settings import (
         Size,

@@ -61,6 +61,7 @@ if TYPE_CHECKING:
         LITERALS,
         TRUE,
         Kind,
+        Level,
         Location,
         Term,
         Variable,

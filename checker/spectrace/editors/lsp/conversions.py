@@ -5,6 +5,7 @@ from __future__ import annotations
 import difflib
 from collections.abc import Sequence
 from itertools import accumulate
+from typing import Protocol
 
 from lsprotocol import types as lsp
 
@@ -14,7 +15,7 @@ from spectrace.core.spec.language.fixes import suggest_fixes
 from spectrace.core.spec.language.format import format_text
 from spectrace.editors.lsp.completion import Item, Signature
 from spectrace.editors.lsp.document import Declared, Document
-from spectrace.editors.lsp.positions import Place
+from spectrace.editors.lsp.positions import Place, PositionConverter
 
 UNUSED_CODES = ("W601", "W603")
 SYMBOL_KINDS = {
@@ -52,11 +53,17 @@ COMPLETION_KINDS = {
 }  # the others are classes
 
 
+class HasPlaces(Protocol):
+    """A document of either language."""
+
+    places: PositionConverter
+
+
 def to_place(position: lsp.Position) -> Place:
     return Place(position.line, position.character)
 
 
-def to_range(document: Document, span: Span) -> lsp.Range:
+def to_range(document: HasPlaces, span: Span) -> lsp.Range:
     start, end = document.places.range(span)
     return lsp.Range(lsp.Position(*start), lsp.Position(*end))
 
@@ -65,7 +72,7 @@ def to_markdown(text: str) -> lsp.MarkupContent:
     return lsp.MarkupContent(lsp.MarkupKind.Markdown, text)
 
 
-def to_diagnostic(document: Document, problem: Diagnostic, span: Span) -> lsp.Diagnostic:
+def to_diagnostic(document: HasPlaces, problem: Diagnostic, span: Span) -> lsp.Diagnostic:
     """An error or warning, shown at `span`."""
     lines = [problem.message]
     if problem.expected:

@@ -81,15 +81,20 @@ def _expand_tabs(text: str) -> Iterator[tuple[int, int, str]]:
 
 
 class PositionConverter:
-    """Converts positions in one text. `read`: the text as the parser sees it."""
+    """Converts positions in one text. `read`: the text as the parser sees it.
 
-    def __init__(self, text: str, encoding: str = "utf-16") -> None:
+    is_verbatim: the parser's columns count the characters as they are, as for TLA+.
+    """
+
+    def __init__(self, text: str, encoding: str = "utf-16", is_verbatim: bool = False) -> None:
         self.text = text
         self.encoding = encoding
         self.starts = [0, *(m.end() for m in EDITOR_LINE_ENDS.finditer(text))]
         self.shifts: list[Shift] = []
         self.read = text
-        if not text.isascii() or re.search(r"[\r\x0b\x0c\t]", text):
+        if is_verbatim:
+            self._replace((m.start(), m.end(), "\n") for m in re.finditer("\r\n?", text))
+        elif not text.isascii() or re.search(r"[\r\x0b\x0c\t]", text):
             self._replace((m.start(), m.end(), "\n") for m in re.finditer(LINE_ENDS, text))
             self._replace(
                 (m.start(), m.end(), replacement(m)) for m in re.finditer(PASTED, self.read)

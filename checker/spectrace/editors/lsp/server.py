@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import re
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 from lsprotocol import types as lsp
@@ -34,8 +36,12 @@ from spectrace.editors.lsp.conversions import (
     to_symbols,
 )
 from spectrace.editors.lsp.document import Document
+from spectrace.editors.lsp.positions import PositionConverter
 from spectrace.editors.lsp.specs import Specs
+from spectrace.editors.lsp.tla import LANGUAGE_IDS, TlaDocument
 from spectrace.editors.lsp.verdicts import Key, Verdicts
+
+Handler = Callable[[Any], Any]
 
 DEBOUNCE_SECONDS = 0.1  # seconds without typing before diagnostics are published
 
@@ -49,6 +55,8 @@ class SpecServer(LanguageServer):
         )
         self.specs = Specs()
         self.verdicts = Verdicts(self.specs, seconds, self.show_verdicts)
+        self.tla_texts: dict[str, str] = {}  # of open TLA+ modules, by path
+        self.tla_documents: dict[str, TlaDocument] = {}
         self.uris: dict[str, str] = {}  # of open files, by path
         self.pending_diagnostics: dict[str, asyncio.TimerHandle] = {}
         self.was_shut_down = False
@@ -90,15 +98,20 @@ class SpecServer(LanguageServer):
     def locate(self, path: str, span: Span) -> lsp.Location:
         return lsp.Location(self.uri(path), to_range(self.specs.document(path), span))
 
-    def update_text(self, uri: str, text: str) -> None:
+    def update_text(self, uri: str, text: str, is_tla: bool = False) -> None:
         """Stores a new text, and publishes its diagnostics once typing pauses."""
         path = self.path(uri)
         self.uris[path] = uri
-        if self.specs.texts.get(path) == text:
+        is_tla = is_tla or path in self.tla_texts or path.endswith(".tla")
+        texts = self.tla_texts if is_tla else self.specs.texts
+        if texts.get(path) == text:
             return
-        opened = path not in self.specs.texts
-        self.specs.change(path, text)
-        self.verdicts.stop(path)
+        opened = path not in texts
+        if is_tla:
+            texts[path] = text
+        else:
+            self.specs.change(path, text)
+            self.verdicts.stop(path)
         if handle := self.pending_diagnostics.pop(path, None):
             handle.cancel()
         if opened:
@@ -111,10 +124,47 @@ class SpecServer(LanguageServer):
     def diagnose(self, path: str) -> None:
         """Publishes the diagnostics of an open file, and of the open files that depend on it."""
         self.pending_diagnostics.pop(path, None)
+        if path in self.tla_texts:
+            self._diagnose_tla(path)
+            return
         dependents = [name for name in self.specs.texts if path in self.specs.collect_texts(name)]
         for name in sorted(dependents, key=lambda name: name != path):
             diagnostics = self._list_diagnostics(self.specs.document(name))
             self._publish(self.uri(name), diagnostics)
+
+    def _diagnose_tla(self, path: str) -> None:
+        texts = self.tla_texts
+        importers = [path]
+        for name in importers:
+            word = re.compile(rf"\b{re.escape(Path(name).stem)}\b")
+            importers += [x for x in texts if x not in importers and word.search(texts[x])]
+        for name in importers:
+            previous = self.tla_documents.get(name)
+            document = TlaDocument(name, texts, self.specs.encoding, previous)
+            self.tla_documents[name] = document
+            self._publish(self.uri(name), document.diagnostics)
+
+    def answer_for_tla(self, method: str, params: Any) -> Any:
+        """The other requests have no answer for TLA+."""
+        path = self.path(params.text_document.uri)
+        if path not in self.tla_texts:
+            return None
+        if method not in (lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL, lsp.TEXT_DOCUMENT_DEFINITION):
+            return None
+        if handle := self.pending_diagnostics.get(path):
+            handle.cancel()
+            self.diagnose(path)
+        document = self.tla_documents[path]
+        if method == lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL:
+            return document.list_symbols()
+        if (found := document.find_definition(params.position)) is None:
+            return None
+        target = SimpleNamespace(
+            places=PositionConverter(found.source.text, self.specs.encoding, is_verbatim=True)
+        )
+        name = found.source.name
+        uri = self.uri(name if name in self.uris else str(Path(name).resolve()))
+        return lsp.Location(uri, to_range(target, found.span))
 
     def _publish(self, uri: str, diagnostics: list[lsp.Diagnostic]) -> None:
         with suppress(BrokenPipeError):  # the editor has gone; the server stops when stdin closes
@@ -143,6 +193,8 @@ class SpecServer(LanguageServer):
         path = self.path(uri)
         self.verdicts.stop(path)
         self.specs.close(path)
+        self.tla_texts.pop(path, None)
+        self.tla_documents.pop(path, None)
         self.uris.pop(path, None)
         if handle := self.pending_diagnostics.pop(path, None):
             handle.cancel()
@@ -180,6 +232,20 @@ def register_handlers(server: SpecServer) -> None:
     feature = server.feature
     specs = server.specs
 
+    def request(method: str, *options: Any) -> Callable[[Handler], Handler]:
+        """Registers the handler of a request about a `.spec` file."""
+
+        def register(handler: Handler) -> Handler:
+            def dispatch(params: Any) -> Any:
+                path = server.path(params.text_document.uri)
+                is_tla = path in server.tla_texts or path.endswith(".tla")
+                return server.answer_for_tla(method, params) if is_tla else handler(params)
+
+            feature(method, *options)(dispatch)
+            return handler
+
+        return register
+
     @feature(lsp.INITIALIZE)
     def initialize(params: lsp.InitializeParams) -> None:
         specs.encoding = str(server.workspace.position_encoding or "utf-16")
@@ -188,7 +254,8 @@ def register_handlers(server: SpecServer) -> None:
 
     @feature(lsp.TEXT_DOCUMENT_DID_OPEN)
     def did_open(params: lsp.DidOpenTextDocumentParams) -> None:
-        server.update_text(params.text_document.uri, params.text_document.text)
+        item = params.text_document
+        server.update_text(item.uri, item.text, item.language_id in LANGUAGE_IDS)
 
     @feature(lsp.TEXT_DOCUMENT_DID_CHANGE)
     def did_change(params: lsp.DidChangeTextDocumentParams) -> None:
@@ -213,7 +280,7 @@ def register_handlers(server: SpecServer) -> None:
         server.exit_code = 0 if server.was_shut_down else 1  # as the protocol says
         server.end()
 
-    @feature(lsp.TEXT_DOCUMENT_HOVER)
+    @request(lsp.TEXT_DOCUMENT_HOVER)
     def on_hover(params: lsp.HoverParams) -> lsp.Hover | None:
         document = server.document(params.text_document.uri)
         result = hover.hover(specs, document, to_place(params.position))
@@ -222,13 +289,13 @@ def register_handlers(server: SpecServer) -> None:
         text, span = result
         return lsp.Hover(to_markdown(text), to_range(document, span))
 
-    @feature(lsp.TEXT_DOCUMENT_DEFINITION)
+    @request(lsp.TEXT_DOCUMENT_DEFINITION)
     def definition(params: lsp.DefinitionParams) -> lsp.Location | None:
         document, name = server.find_name(params)
         origin = specs.origin(document, name) if name else None
         return lsp.Location(server.uri(origin[0].path), to_range(*origin)) if origin else None
 
-    @feature(lsp.TEXT_DOCUMENT_REFERENCES)
+    @request(lsp.TEXT_DOCUMENT_REFERENCES)
     def references(params: lsp.ReferenceParams) -> list[lsp.Location]:
         document, name = server.find_name(params)
         origin = specs.origin(document, name) if name else None
@@ -241,13 +308,13 @@ def register_handlers(server: SpecServer) -> None:
             if params.context.include_declaration or (path, span) != (origin[0].path, origin[1])
         ]
 
-    @feature(lsp.TEXT_DOCUMENT_DOCUMENT_HIGHLIGHT)
+    @request(lsp.TEXT_DOCUMENT_DOCUMENT_HIGHLIGHT)
     def highlight(params: lsp.DocumentHighlightParams) -> list[lsp.DocumentHighlight]:
         document, name = server.find_name(params)
         spans = document.uses(document.declaration_of(name)) if name else []
         return [lsp.DocumentHighlight(to_range(document, span)) for span in spans]
 
-    @feature(lsp.TEXT_DOCUMENT_PREPARE_RENAME)
+    @request(lsp.TEXT_DOCUMENT_PREPARE_RENAME)
     def prepare_rename(params: lsp.PrepareRenameParams) -> lsp.Range | None:
         document, name = server.find_name(params)
         if name is None:
@@ -256,7 +323,7 @@ def register_handlers(server: SpecServer) -> None:
             renaming.find_renamable(specs, document, name)
         return to_range(document, name)
 
-    @feature(lsp.TEXT_DOCUMENT_RENAME)
+    @request(lsp.TEXT_DOCUMENT_RENAME)
     def rename(params: lsp.RenameParams) -> lsp.WorkspaceEdit | None:
         document, name = server.find_name(params)
         if name is None:
@@ -271,7 +338,7 @@ def register_handlers(server: SpecServer) -> None:
         }
         return lsp.WorkspaceEdit(changes)
 
-    @feature(
+    @request(
         lsp.TEXT_DOCUMENT_CODE_ACTION,
         lsp.CodeActionOptions(code_action_kinds=[lsp.CodeActionKind.QuickFix]),
     )
@@ -279,21 +346,21 @@ def register_handlers(server: SpecServer) -> None:
         document = server.document(params.text_document.uri)
         return find_quick_fixes(document, params.text_document.uri, params.range)
 
-    @feature(lsp.TEXT_DOCUMENT_FORMATTING)
+    @request(lsp.TEXT_DOCUMENT_FORMATTING)
     def formatting(params: lsp.DocumentFormattingParams) -> list[lsp.TextEdit]:
         return find_format_edits(server.document(params.text_document.uri))
 
-    @feature(lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL)
+    @request(lsp.TEXT_DOCUMENT_DOCUMENT_SYMBOL)
     def document_symbol(params: lsp.DocumentSymbolParams) -> list[lsp.DocumentSymbol]:
         document = server.document(params.text_document.uri)
         return to_symbols(document, document.declared, len(document.source.lines))
 
-    @feature(lsp.TEXT_DOCUMENT_COMPLETION, lsp.CompletionOptions(trigger_characters=["."]))
+    @request(lsp.TEXT_DOCUMENT_COMPLETION, lsp.CompletionOptions(trigger_characters=["."]))
     def on_completion(params: lsp.CompletionParams) -> list[lsp.CompletionItem]:
         document = server.document(params.text_document.uri)
         return to_completions(completion.complete(document, to_place(params.position)))
 
-    @feature(
+    @request(
         lsp.TEXT_DOCUMENT_SIGNATURE_HELP, lsp.SignatureHelpOptions(trigger_characters=["(", ","])
     )
     def signature_help(params: lsp.SignatureHelpParams) -> lsp.SignatureHelp | None:
@@ -301,7 +368,7 @@ def register_handlers(server: SpecServer) -> None:
         signature = completion.signature(document, to_place(params.position))
         return to_signature_help(signature) if signature else None
 
-    @feature(lsp.TEXT_DOCUMENT_CODE_LENS)
+    @request(lsp.TEXT_DOCUMENT_CODE_LENS)
     def code_lens(params: lsp.CodeLensParams) -> list[lsp.CodeLens]:
         return list_code_lenses(server, params.text_document.uri)
 

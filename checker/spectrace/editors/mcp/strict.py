@@ -7,7 +7,7 @@ from typing import Any
 from mcp.server.mcpserver import MCPServer
 from mcp.types import CallToolResult, TextContent, Tool
 
-from spectrace.core.interface.errors import suggest_name
+from spectrace.core.interface.errors import UsageError, suggest_name
 
 
 class StrictServer(MCPServer[Any]):
@@ -32,7 +32,13 @@ class StrictServer(MCPServer[Any]):
                         or f"it has {', '.join(accepted) or 'none'}"
                     )
                     return error_result(f"`{name}` has no argument `{argument}`; {hint}")
-        return await super().call_tool(name, arguments, *more, **options)
+        try:
+            return await super().call_tool(name, arguments, *more, **options)
+        except Exception as error:
+            if not isinstance(cause := error.__cause__, UsageError):
+                raise
+            data = {"error": {"kind": "usage", "message": cause.text, "hint": cause.hint}}
+            return error_result("; ".join(filter(None, [cause.text, cause.hint])), data)
 
 
 def error_result(text: str, data: dict[str, Any] | None = None) -> CallToolResult:

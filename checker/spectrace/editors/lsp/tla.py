@@ -1,0 +1,155 @@
+"""TLA+ and PlusCal in the language server: errors, an outline, and going to a definition."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from pathlib import Path
+
+from lsprotocol import types as lsp
+
+from spectrace.core.base.errors import Diagnostic, UsageError
+from spectrace.core.base.source import Source, Span
+from spectrace.core.models.loading.tla_options import list_library
+from spectrace.core.tla.algorithms import markers
+from spectrace.core.tla.algorithms.loading import describe_algorithm
+from spectrace.core.tla.algorithms.resolving import ResolvedModule, resolve_module, walk_syntax
+from spectrace.core.tla.language import syntax
+from spectrace.core.tla.language.text import make_source
+from spectrace.core.tla.semantics.terms import Location
+from spectrace.editors.lsp.conversions import to_diagnostic, to_place, to_range
+from spectrace.editors.lsp.positions import PositionConverter
+
+LANGUAGE_IDS = ("tla", "tlaplus")
+TOP = Span(1, 1, 1, 1)
+SYMBOL_KINDS = {
+    "variable": lsp.SymbolKind.Variable,
+    "constant": lsp.SymbolKind.Constant,
+    "instance": lsp.SymbolKind.Module,
+    "action": lsp.SymbolKind.Method,
+    "temporal formula": lsp.SymbolKind.Property,
+}  # the others are functions
+
+
+class TlaDocument:
+    """One text of a module.
+
+    texts: those of all open modules, by their paths.
+    previous: an earlier text, whose names still serve while this one has a syntax error.
+    """
+
+    def __init__(
+        self, path: str, texts: Mapping[str, str], encoding: str, previous: TlaDocument | None
+    ) -> None:
+        self.path = path
+        self.source = make_source(path, texts[path])
+        self.places = PositionConverter(texts[path], encoding, is_verbatim=True)
+        self.diagnostics: list[lsp.Diagnostic] = []
+        self._resolved: ResolvedModule | None = previous._resolved if previous else None
+        try:
+            resolved = self._resolve(texts)
+        except UsageError as error:
+            if self.source.text.strip():
+                self._report(Diagnostic("E801", error.text, TOP, self.source, hint=error.hint))
+        else:
+            self._resolved = resolved if resolved.root else self._resolved
+
+    def _resolve(self, texts: Mapping[str, str]) -> ResolvedModule:
+        """With a new translation if it can be made, so that names lead to the algorithm."""
+        folders = [Path(self.path).parent, *list_library(())]
+        resolved = written = resolve_module(self.source, folders, None, texts)
+        own = [x for x in written.algorithms if x.location.source.name == self.path]
+        if "--" in self.source.text and markers.BEGIN.search(self.source.text):
+            resolved = resolve_module(self.source, folders, ("matches", "stale", "missing"), texts)
+        for error in dict.fromkeys([*resolved.errors, *written.errors]):
+            self._report(error)
+        for algorithm in own:
+            if algorithm.translation == "stale" and not resolved.errors:
+                self._warn(describe_algorithm(algorithm))
+        for text in (*written.loader.warnings, *(x for each in own for x in each.warnings)):
+            self._warn(text)
+        return resolved if resolved.root else written
+
+    def _report(self, error: Diagnostic) -> None:
+        """An error in another module is shown at the first import."""
+        if error.source.name == self.path:
+            diagnostic = to_diagnostic(self, error, error.span)
+        else:
+            lines = enumerate(self.source.lines, 1)
+            name = re.compile(rf"(EXTENDS|INSTANCE).*\b{re.escape(Path(error.source.name).stem)}\b")
+            number = next((n for n, line in lines if name.search(line)), 1)
+            diagnostic = to_diagnostic(self, error, self._span_line(number))
+            diagnostic.message = f"{error.source.locate(error.span)}: {diagnostic.message}"
+        if diagnostic not in self.diagnostics:
+            self.diagnostics.append(diagnostic)
+
+    def _warn(self, text: str) -> None:
+        if match := re.match(rf"{re.escape(self.path)}:(\d+)(?::\d+)?: (.*)", text, re.S):
+            extent = to_range(self, self._span_line(int(match[1])))
+            severity = lsp.DiagnosticSeverity.Warning
+            self.diagnostics.append(lsp.Diagnostic(extent, match[2], severity, source="spectrace"))
+
+    def _span_line(self, number: int) -> Span:
+        return Span(number, 1, number, len(self.source.line(number)) + 1)
+
+    def list_symbols(self) -> list[lsp.DocumentSymbol]:
+        symbols = []
+        for symbol, kind in self._resolved.list_symbols() if self._resolved else ():
+            if symbol.location and symbol.location.source.name == self.path:
+                span = self._locate(symbol).span
+                body = symbol.body.location.span if isinstance(symbol, syntax.Definition) else span
+                is_below = (body.end_line, body.end_column) > (span.end_line, span.end_column)
+                extent = to_range(self, span.to(body) if is_below else span)
+                shown = SYMBOL_KINDS.get(kind, lsp.SymbolKind.Function)
+                name = to_range(self, span)
+                symbols.append(lsp.DocumentSymbol(symbol.name, shown, extent, name, detail=kind))
+        return sorted(symbols, key=lambda symbol: symbol.range.start.line)
+
+    def find_definition(self, position: lsp.Position) -> Location | None:
+        """None for what is built in."""
+        line, column = self.places.parsed(to_place(position))
+        words = re.finditer(r"\w+|[^\w\s(),\[\]{}!']+", self.source.line(line))
+        touching = [x for x in words if x.start() < column <= x.end() + 1]
+        for word in sorted(touching, key=lambda x: not x[0][-1].isalnum()):
+            for location in self._list_definitions(word[0], line, word.start() + 1):
+                if location and not location.source.name.startswith("<"):
+                    return location
+        return None
+
+    def _list_definitions(self, word: str, line: int, column: int) -> Iterator[Location | None]:
+        """By the reference at that place, or else by the name, as in a comment or a proof."""
+        resolved = self._resolved
+        if resolved is None or resolved.root is None:
+            return
+        for node in walk_syntax(resolved.root):
+            if isinstance(node, syntax.Reference) and not node.location.generated:
+                last = node.selectors[-1] if node.selectors else node
+                start = (last.location.span.line, last.location.span.column)
+                with suppress(AttributeError):  # an error has come before it
+                    if (last.name, start) == (word, (line, column)):
+                        is_known = node.symbol.location and type(node.symbol) is not syntax.Unknown
+                        yield self._locate(node.symbol) if is_known else None
+        own = {symbol.name: symbol for symbol, _ in resolved.list_symbols()}
+        found = resolved.root.symbols.get(word) or own.get(word)
+        if found and found.location:
+            yield self._locate(found)
+        yield getattr(resolved.loader.modules.get(word), "location", None)
+        yield _search(self.source, rf"\b(?:macro|procedure)\s+({re.escape(word)})\b", 1)
+
+    def _locate(self, symbol: syntax.Symbol) -> Location:
+        """A translation does not say where its variables are declared in the algorithm."""
+        location = symbol.location
+        assert location
+        if location.generated and isinstance(symbol, syntax.Declaration):
+            pattern = rf"^(?:(?!\\\*).)*?\b({re.escape(symbol.name)})\b"  # outside a comment
+            return _search(location.source, pattern, location.span.line) or location
+        return location
+
+
+def _search(source: Source, pattern: str, first_line: int) -> Location | None:
+    """Where the first group of the pattern matches first."""
+    for number, text in enumerate(source.lines[first_line - 1 :], first_line):
+        if match := re.search(pattern, text):
+            return Location(source, Span(number, match.start(1) + 1, number, match.end(1) + 1))
+    return None

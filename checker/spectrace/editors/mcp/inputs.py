@@ -1,0 +1,73 @@
+"""Turns the arguments of a tool, each a path or a text, into those of a command."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.files import spec_files
+
+
+@dataclass
+class Inputs:
+    """The model of one call. Raises UsageError."""
+
+    folder: Path
+    """For its texts. Answers leave this path out."""
+    spec: str = ""
+    stdin: bytes = b""
+    config: str = ""
+    library: list[str] = field(default_factory=list)
+    instance: str = ""
+    sizes: Mapping[str, int | bool | str] = field(default_factory=dict)
+    faults: str = ""
+
+    def add_spec(self, spec: str, config: str, modules: Sequence[str]) -> None:
+        self.spec = spec
+        if spec_files.find_module_name(spec):
+            self.spec = str(self._write_module(spec))
+        elif "\n" in spec:
+            self.spec, self.stdin = "-", spec.encode()
+        elif spec == "-":
+            raise UsageError("`spec` must be a path, a name or a text")
+        for module in modules:
+            beside = Path(self.spec).with_name(self._write_module(module).name)
+            if beside.parent != self.folder and beside.exists():
+                raise UsageError(f"{beside} would hide the module of that name in `modules`")
+        if modules:
+            self.library.insert(0, str(self.folder))
+        self.config = config
+        if config.strip() and len(config.split()) > 1 and not os.path.isfile(config):
+            self.config = self.write(f"{Path(self.spec).stem}.cfg", config)
+
+    def _write_module(self, text: str) -> Path:
+        name = spec_files.find_module_name(text)
+        if name is None:
+            hint = "it begins with `---- MODULE Name ----`; name folders with files in `library`"
+            raise UsageError("an entry of `modules` is not the text of a module", hint)
+        if (self.folder / f"{name}.tla").exists():
+            raise UsageError(f"two modules are called {name}")
+        return Path(self.write(f"{name}.tla", text))
+
+    def write(self, name: str, text: str) -> str:
+        (self.folder / name).write_bytes(text.encode(errors="replace"))
+        return str(self.folder / name)
+
+    def find_file(self, given: str, name: str) -> str:
+        """The path that was given, or that of a file with this text."""
+        is_text = "\n" in given or given.lstrip().startswith(("{", "["))
+        return self.write(name, given) if is_text and not os.path.isfile(given) else given
+
+    def list_flags(self) -> list[str]:
+        named = {"-i": self.instance, "--faults": self.faults, "--config": self.config}
+        flags = [word for pair in named.items() if pair[1] for word in pair]
+        for folder in self.library:
+            flags += ["--library", folder]
+        for name, value in self.sizes.items():
+            if isinstance(value, bool):
+                value = str(value).upper() if self.spec.endswith(".tla") else str(value).lower()
+            flags += ["-D", f"{name}={value}"]
+        return flags

@@ -1,0 +1,116 @@
+"""Runs each call of a tool in a process of its own, so that cancelling it stops its work."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+import subprocess
+from collections.abc import Sequence
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any, cast
+
+import anyio
+
+from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
+from spectrace.core.interface.runtime import ProcessTree, python_command
+from spectrace.editors.mcp.inputs import Inputs
+from spectrace.editors.mcp.strict import error_result
+
+RESULT_CODES = {*VERDICTS.values(), Exit.NEVER}  # any other exit code is an error
+GRACE_SECONDS = 30  # for a command to report that it has reached its time limit
+STATES_FILE = "states.pickle"
+STATES = "from spectrace.editors.mcp import states; "
+COMMAND = f"{STATES}states.keep(sys.argv.pop(1)); from spectrace.cli import main; main()"
+QUESTION = f"{STATES}states.answer()"
+
+
+class Runner:
+    """The calls of one client. folder: where their texts and counterexamples are kept."""
+
+    def __init__(self, folder: Path | None, seconds: float) -> None:
+        self._temporary = TemporaryDirectory(dir=folder, ignore_cleanup_errors=True)
+        self._folder = Path(self._temporary.name).resolve()
+        self._seconds = seconds
+        self._calls = 0
+        self._traces: dict[str, Inputs] = {}
+
+    def open(
+        self,
+        spec: str,
+        config: str,
+        modules: Sequence[str] | None,
+        library: Sequence[str] | None,
+        instance: str = "",
+        sizes: dict[str, int | bool | str] | None = None,
+        faults: str = "",
+    ) -> Inputs:
+        self._calls += 1
+        folder = self._folder / str(self._calls)
+        folder.mkdir()
+        inputs = Inputs(folder, instance=instance, sizes=sizes or {}, faults=faults)
+        inputs.library += library or ()
+        inputs.add_spec(spec, config, modules or ())
+        return inputs
+
+    async def run(
+        self, command: str, inputs: Inputs, flags: Sequence[str], arguments: Sequence[str] = ()
+    ) -> tuple[int, str, str]:
+        """The exit code, stdout and stderr of a command."""
+        words = [command, *inputs.list_flags(), *flags, "--", inputs.spec, *arguments]
+        program = python_command(COMMAND, str(inputs.folder / STATES_FILE), *words)
+        return await self._communicate(program, inputs.stdin, inputs)
+
+    async def run_for_json(
+        self, command: str, inputs: Inputs, flags: Sequence[str], arguments: Sequence[str] = ()
+    ) -> dict[str, Any]:
+        """The JSON of a command, with the `trace` by which to ask about a counterexample."""
+        code, output, errors = await self.run(command, inputs, [*flags, "--json"], arguments)
+        more = {}
+        if (inputs.folder / STATES_FILE).exists():
+            more["trace"] = name = f"trace{inputs.folder.name}"
+            self._traces[name] = inputs
+        return _read_answer(code, output, errors, more)
+
+    async def ask(self, trace: str, **question: Any) -> dict[str, Any]:
+        """Lets states.py answer a question about a counterexample."""
+        if trace not in self._traces:
+            hint = "`check`, `simulate`, `prove` and `scenario` return one, for a TLA+ module"
+            raise UsageError(f"there is no trace `{trace}`", hint)
+        inputs = self._traces[trace]
+        loading = {name: getattr(inputs, name) for name in ("config", "library", "instance")}
+        loading["sizes"] = inputs.sizes
+        file = str(inputs.folder / STATES_FILE)
+        request = json.dumps({"file": file, "spec": inputs.spec, "loading": loading, **question})
+        outcome = await self._communicate(python_command(QUESTION), request.encode(), inputs)
+        return _read_answer(*outcome, {})
+
+    async def _communicate(
+        self, program: list[str], stdin: bytes, inputs: Inputs
+    ) -> tuple[int, str, str]:
+        pipes = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE)
+        process = ProcessTree(program, is_guarded=True, **pipes)
+        try:
+            with anyio.fail_after(self._seconds + GRACE_SECONDS):
+                wait = partial(process.communicate, stdin)
+                streams = await anyio.to_thread.run_sync(wait, abandon_on_cancel=True)
+        except TimeoutError:
+            raise UsageError("no answer within the server's --time-limit") from None
+        finally:
+            code = process.stop()
+        paths = (inputs.folder, os.path.relpath(inputs.folder))
+        folder = re.compile("|".join(re.escape(f"{path}{os.sep}") for path in paths))
+        output, errors = (folder.sub("", data.decode(errors="replace")) for data in streams)
+        return code, output, errors
+
+
+def _read_answer(code: int, output: str, errors: str, more: dict[str, Any]) -> dict[str, Any]:
+    """Marked as an error if it is one."""
+    data: dict[str, Any] = json.loads(output) if output else {"exit": code, "error": errors}
+    data |= more
+    if code not in RESULT_CODES or ("error" in data and "verdict" not in data):
+        text = json.dumps(data, indent=2, ensure_ascii=False)
+        return cast(dict[str, Any], error_result(text, data))
+    return data
