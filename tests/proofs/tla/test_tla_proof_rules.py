@@ -129,10 +129,40 @@ def test_a_random_constant_is_not_one_draw(prove):
         prove(state("x # 77", "Drawn", "Drawn == RandomElement(1..100)"))
 
 
-def test_a_number_is_natural_only_if_the_module_says_so(prove):
+def test_a_number_that_is_configured_as_natural_is_stated_to_be(prove):
     result = prove(state("x <= N", constants="CONSTANT N"), "CONSTANT N = 3")
-    assert (result.verdict, result.missing_assumptions) == ("unknown", [r"N \in Nat"])
-    assert prove(state("x <= N", "N", "CONSTANT N"), "CONSTANT N = 3").verdict == "holds"
+    theorem = result.data()["theorem"]
+    assert (result.verdict, theorem["hypotheses"]) == ("holds", [r"N \in Nat"])
+    assert theorem["arbitrary"] == {"N": "any integer >= 0"}
+    assert r"  assuming N \in Nat, as in the configuration" in result.lines()
+
+
+@slow
+@pytest.mark.parametrize(
+    ("head", "value"), [(r"ASSUME N \in Int", "N = 3"), ("ASSUME N > -2", "N = 3"), ("", "N = -1")]
+)
+def test_a_number_may_be_negative_if_the_user_says_so(prove, head, value):
+    result = prove(state("x <= N", constants=f"CONSTANT N {head}"), f"CONSTANT {value}")
+    assert result.verdict != "holds"
+    assert result.theorem.hypotheses == []
+
+
+@slow
+@pytest.mark.parametrize(
+    ("claim", "values", "verdict", "orders"),
+    [
+        (r"x \in Low..High", "Low = 1 High = 3", "holds", ["Low <= High"]),
+        (r"x \in Low..High", "Low = 2 High = 2", "holds", ["Low <= High"]),
+        ("x <= High", "Low = 1 High = 3", "holds", ["Low <= High"]),
+        ("x < High", "Low = 1 High = 3", "violated", ["Low <= High"]),
+        ("x <= High", "Low = 3 High = 1", "violated", ["High <= Low"]),
+        (r"x >= Low \/ x > High", "Low = 1 High = 3", "holds", []),
+        ("Low <= High", "Low = 1 High = 3", "violated", []),
+    ],
+)
+def test_bounds_stay_in_their_order_if_the_proof_needs_it(prove, claim, values, verdict, orders):
+    result = prove(state(claim, "Low", "CONSTANTS Low, High"), f"CONSTANTS {values}")
+    assert (result.verdict, result.theorem.hypotheses[2:]) == (verdict, orders)
 
 
 def test_a_range_may_be_empty(prove):

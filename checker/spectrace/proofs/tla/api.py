@@ -29,7 +29,12 @@ from spectrace.proofs.proof import Proof, Settings
 from spectrace.proofs.result import Bounded, Inductive
 from spectrace.proofs.smt.plan import FAULT, START
 from spectrace.proofs.tla import account, lemma_module
-from spectrace.proofs.tla.assumptions import list_guesses, read_intersection, with_intersections
+from spectrace.proofs.tla.assumptions import (
+    Guess,
+    list_guesses,
+    read_intersection,
+    with_intersections,
+)
 from spectrace.proofs.tla.audit import RealFailure, TranslationAudit, audit_translation
 from spectrace.proofs.tla.constants import Constants, list_atoms, list_claims, list_left_out
 from spectrace.proofs.tla.instances import SEARCH_UNITS, Bridge, TlaInstance, confirm, search_sizes
@@ -86,15 +91,23 @@ class Attempt:
     """One translation of a request, and its proof. Creating it raises Untranslatable.
 
     guess_ranges: let a type invariant suggest the ranges of numbers.
+    abstract_bags: in a proof for any size, take bags as sets where that is sound.
     """
 
-    def __init__(self, request: Request, constants: Constants, guess_ranges: bool = True) -> None:
+    def __init__(
+        self,
+        request: Request,
+        constants: Constants,
+        guess_ranges: bool = True,
+        abstract_bags: bool = True,
+    ) -> None:
         self.request = request
         self.constants = constants
         problem = constants.make_problem(request.lemmas)
         pairs = {x: read_intersection(x.term, problem.families) for x in problem.assumptions}
         others = [clause for clause, pair in pairs.items() if not pair]
         guesses = problem.type_invariants if guess_ranges else ()
+        problem = replace(problem, abstracts_bags=abstract_bags and problem.unbounded)
         self.translation = Translation(
             replace(problem, assumptions=others, type_invariants=guesses)
         )
@@ -114,8 +127,11 @@ class Attempt:
         )
         used = [*self.translation.assumed, *(clause for clause, pair in pairs.items() if pair)]
         used += [clause for clause in others if clause.term in problem.frozen.values()]
-        self.theorem = state_theorem(self.bridge, used, problem.assumptions)
+        orders = [guess.text for guess in self.guesses if guess.condition]
+        self.theorem = state_theorem(self.bridge, used, problem.assumptions, orders)
         self.witnesses = Witnesses(request.opened.module, self.theorem, constants)
+        self.weakest: Proof | None = None
+        """The proof that did without some guesses, if one did."""
 
     def run(self, prover: Prover) -> TlaProof:
         """Raises Untranslatable if the prover refuses the translation."""
@@ -191,6 +207,8 @@ class Attempt:
                 "and a CHOOSE in a property must be unique"
             )
         text = NOT_CONFIRMED if is_from_start else f"{NOT_CONFIRMED} to induction"
+        if translation.bags:
+            return f"{text}, in which an element of {translation.bags[0]} may have further copies"
         for choose in (*translation.loosened, *translation.frozen):
             if choose.location:
                 return (
@@ -207,7 +225,10 @@ class Attempt:
         """Checks what a verdict `holds` of the prover leaves open. Raises AuditError."""
         translated = result.translated
         if isinstance(translated, Inductive) and result.verdict is Verdict.HOLDS:
-            result.missing_assumptions = self._find_needed_guesses(translated.proof)
+            needed = self._find_needed_guesses(translated.proof)
+            result.missing_assumptions = [guess.text for guess in needed if not guess.condition]
+            spare = [guess.text for guess in self.guesses if guess not in needed]
+            self.theorem.hypotheses = [x for x in self.theorem.hypotheses if x not in spare]
             if result.missing_assumptions:
                 result.doubt = "the proof needs an assumption that the module does not make"
             elif unencoded := ", ".join(translated.proof.unencoded):
@@ -260,7 +281,7 @@ class Attempt:
         gaps = account.list_audit_gaps(self.request.opened, self.bridge, compared, encoded)
         return [*gaps, *list_audit_gaps(audit)]
 
-    def _find_needed_guesses(self, proof: Proof) -> list[str]:
+    def _find_needed_guesses(self, proof: Proof) -> list[Guess]:
         """Repeats the proof, with its lemmas, without each guess."""
         needed = list(self.guesses)
         end = self.request.options.end
@@ -275,7 +296,8 @@ class Attempt:
             )
             if attempt.ask() and attempt.proof.verdict is Verdict.HOLDS:
                 needed = rest
-        return [guess.text for guess in needed]
+                self.weakest = attempt.proof
+        return needed
 
     def print_lemmas(self, result: TlaProof) -> None:
         search = (
@@ -327,8 +349,10 @@ def translate(request: Request) -> Attempt:
     claims = [*request.invariants, *request.lemmas]
     with encoding_in_time(Settings(end=request.options.end)):
         constants = Constants(request.module, unbounded, claims, ())
-        try:
+        with suppress(Untranslatable):
             return Attempt(request, constants)
+        try:
+            return Attempt(request, constants, abstract_bags=False)
         except Untranslatable:
             fixed = (
                 [*constants.frozen, *constants.intervals] if unbounded else list(constants.terms)
@@ -339,8 +363,18 @@ def translate(request: Request) -> Attempt:
 
 
 def _prove(request: Request, prover: Prover) -> tuple[Attempt, TlaProof]:
+    """If an abstracted bag may be what fails, tries again with its counts."""
+    attempt, result = _prove_with_guesses(translate(request), prover)
+    if attempt.translation.bags and result.doubt and result.exit != Exit.INTERRUPTED:
+        with suppress(Untranslatable, UnsupportedError):
+            with encoding_in_time(Settings(end=request.options.end)):
+                exact = Attempt(request, attempt.constants, abstract_bags=False)
+            return _prove_with_guesses(exact, prover)
+    return attempt, result
+
+
+def _prove_with_guesses(attempt: Attempt, prover: Prover) -> tuple[Attempt, TlaProof]:
     """If a guessed range may be what fails, tries again without."""
-    attempt = translate(request)
     if not attempt.translation.types.has_guessed:
         return attempt, attempt.run(prover)
     first = None
@@ -349,8 +383,11 @@ def _prove(request: Request, prover: Prover) -> tuple[Attempt, TlaProof]:
         if not _may_overflow(first):
             return attempt, first
     try:
-        with encoding_in_time(Settings(end=request.options.end)):
-            wider = Attempt(request, attempt.constants, guess_ranges=False)
+        with encoding_in_time(Settings(end=attempt.request.options.end)):
+            abstracts = bool(attempt.translation.bags)
+            wider = Attempt(
+                attempt.request, attempt.constants, guess_ranges=False, abstract_bags=abstracts
+            )
         return wider, wider.run(prover)
     except (Untranslatable, UnsupportedError):
         if first is None:

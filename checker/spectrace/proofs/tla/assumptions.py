@@ -1,19 +1,22 @@
 """Assumptions that the prover has special support for, and those that a module may lack.
 
-The configuration may look as if quorums intersect, or as if a number is never negative. A proof may
-try that, but then it is no proof of the module until the user has added the ASSUME.
+The configuration may look as if quorums intersect. A proof may try that, but then it is no proof of
+the module until the user has added the ASSUME. That two bounds are in order needs none: it becomes
+a hypothesis of the theorem.
 """
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from itertools import combinations_with_replacement
+from itertools import combinations_with_replacement, permutations
 from typing import NamedTuple
 
 from spectrace.core.interface.spec import Model
-from spectrace.core.interface.tla import Kind, Term, Value, make
+from spectrace.core.interface.tla import Kind, Term, Value, make, walk
 from spectrace.proofs.tla.translation import forms
+from spectrace.proofs.tla.translation.bounds import Linear
 from spectrace.proofs.tla.translation.forms import is_in, is_same, symbol, symbol_name
 from spectrace.proofs.tla.translation.spec import Problem, Translation
 
@@ -26,7 +29,8 @@ class Guess(NamedTuple):
     text: str
     pair: Pair = ()
     condition: str = ""
-    """In the typed language. Without this or a pair, the translation itself depends on it."""
+    """For a hypothesis, its text in the typed language. Without this or a pair, the translation
+    itself depends on the guess."""
 
 
 def read_intersection(clause: Term, families: Mapping[str, str]) -> Pair:
@@ -69,9 +73,43 @@ def list_guesses(
     for one, other in combinations_with_replacement(sorted(problem.families), 2):
         if (one, other) not in stated and all(x & y for x in values[one] for y in values[other]):
             yield Guess(f"\\A Q1 \\in {one}, Q2 \\in {other} : Q1 \\cap Q2 # {{}}", (one, other))
-    for name, size in problem.sizes.items():
-        if name not in translation.bounds.least and type(values[name]) is int and size >= 0:
-            yield Guess(f"{name} \\in Nat", (), f"{translation.declared.constant(name)} >= 0")
+    numbers = [name for name in problem.sizes if type(values.get(name)) is int]
+    for low, high in dict.fromkeys(_list_ordered_bounds(translation, numbers)):
+        if not translation.bounds.is_ordered(low, high):
+            condition = " <= ".join(map(translation.declared.bound, (low, high)))
+            yield Guess(f"{low.show()} <= {high.show()}", (), condition)
+
+
+def _list_ordered_bounds(
+    translation: Translation, numbers: list[str]
+) -> Iterator[tuple[Linear, Linear]]:
+    """The constant ends of a range, and two constants that one variable is compared with or set to,
+    in their configured order."""
+    sizes = translation.problem.sizes
+
+    def read(term: Term) -> list[Linear]:
+        if term.kind in (Kind.FUNCTION, Kind.EXCEPT):
+            return read(term.operands[-1])
+        if forms.operator(term) == "..":
+            return [bound for end in term.operands for bound in read(end)]
+        bound = translation.bounds.read(term)
+        names = dict(bound.factors) if bound else {}
+        return [bound] if bound and names and names.keys() <= set(numbers) else []
+
+    limits: dict[object, list[Linear]] = defaultdict(list)
+    for term in walk(translation.rewritten):
+        sign = forms.operator(term)
+        if sign == ".." and len(ends := read(term)) == 2:
+            if ends[0].evaluate(sizes) <= ends[1].evaluate(sizes):
+                yield ends[0], ends[1]
+        elif sign in forms.COMPARISONS or term.kind in (Kind.EQUAL, Kind.IN):
+            for one, other in permutations(term.operands):
+                for variable in (x for x in one.free if x.kind is not Kind.BOUND):
+                    limits[variable.data] += read(other)
+    for bounds in limits.values():
+        for low, high in permutations(dict.fromkeys(bounds), 2):
+            if low.factors != high.factors and low.evaluate(sizes) < high.evaluate(sizes):
+                yield low, high
 
 
 def with_intersections(model: Model, translation: Translation, pairs: Iterable[Pair]) -> Model:

@@ -42,6 +42,7 @@ from spectrace.core.interface.tla import (
     Term,
     TlaDisplay,
     Value,
+    as_mapping,
 )
 from spectrace.proofs.sizes import LEVELS, small_instances, vary_sizes
 from spectrace.proofs.tla.instances import (
@@ -51,6 +52,7 @@ from spectrace.proofs.tla.instances import (
     Loader,
     TlaInstance,
 )
+from spectrace.proofs.tla.translation.bags import to_bag
 from spectrace.proofs.tla.translation.bounds import TOP
 from spectrace.proofs.tla.translation.forms import symbol
 from spectrace.proofs.tla.witnesses import Witnesses
@@ -238,7 +240,9 @@ class _Comparison:
         for term, variable in translation.frozen.items():
             frozen[variable] = evaluator.evaluate(self.tla.fill_in(term), bound=frozen)
         starts: dict[State, TypedState] = {}
-        for state in islice(evaluator.initial_states(), INITIAL_STATES):
+        for state in map(
+            self.tla.forget_counts, islice(evaluator.initial_states(), INITIAL_STATES)
+        ):
             same = self._find_initial(frozen | dict(zip(translation.variables, state, strict=True)))
             if same is None:
                 raise self._disagree("it lacks an initial state", state)
@@ -246,7 +250,7 @@ class _Comparison:
             starts |= {state: same, self.decoder.state(other): other}
             if self.meter.spent > INITIAL_UNITS:
                 break
-        for state in starts:
+        for state in () if translation.loosened_initially or translation.bags else starts:
             assert self.tla.model.init
             if not evaluator.holds(self.tla.model.init, state):
                 raise self._disagree("it has an initial state too many", state)
@@ -263,7 +267,7 @@ class _Comparison:
 
     def _compare(self, typed: TypedState) -> dict[State, TypedState]:
         """Returns the successors. Where the translation has an error, it claims nothing."""
-        state = self.decoder.state(typed)
+        state = self._draw_counts(self.decoder.state(typed))
         self._compare_properties(None, typed)
         steps = list(self.machine.steps(typed))
         if any(step.error for step in steps):
@@ -275,7 +279,7 @@ class _Comparison:
         expected = {}
         if not typed.get(cut_off) and inspector.allows_state(state, 1):
             real_steps = inspector.list_steps(state, 1)
-            expected = {step.state: step.action for step in real_steps}
+            expected = {self.tla.forget_counts(step.state): step.action for step in real_steps}
             self.actions.update(str(step.action) for step in real_steps)
         for successor, action in expected.items():
             if successor not in successors or (
@@ -283,9 +287,19 @@ class _Comparison:
             ):
                 raise self._disagree(f"it lacks a step of {action}", state)
             self._compare_properties(typed, successors[successor])
-        if len(successors) > len(expected) and not self.translation.loosened:
+        is_exact = not (self.translation.loosened or self.translation.bags)
+        if len(successors) > len(expected) and is_exact:
             raise self._disagree("it has a step too many", state)
         return {successor: successors[successor] for successor in expected}
+
+    def _draw_counts(self, state: State) -> State:
+        """A set stands for a bag with any numbers of copies."""
+        return tuple(
+            to_bag(as_mapping(value), self.random.randint(1, 2))
+            if variable in self.translation.bags
+            else value
+            for variable, value in zip(self.translation.variables, state, strict=True)
+        )
 
     def _compare_properties(self, before: TypedState | None, typed: TypedState) -> None:
         model = self.tla.model

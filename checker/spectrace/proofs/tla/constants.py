@@ -253,6 +253,7 @@ class Constants:
             [clause for clause in clauses if find_symbols([clause.term]) & used],
             [x for x in self._list_type_invariants() if find_symbols([x]) <= used],
             lemmas,
+            [name for name in sizes if type(self.values[name]) is int and sizes[name] >= 0],
         )
 
     def _choose_top(self) -> int:

@@ -45,6 +45,7 @@ from spectrace.proofs.reachability import search_counterexample
 from spectrace.proofs.sizes import vary_sizes
 from spectrace.proofs.tla.constants import Constants
 from spectrace.proofs.tla.translation import forms
+from spectrace.proofs.tla.translation.bags import to_bag
 from spectrace.proofs.tla.translation.bounds import TOP
 from spectrace.proofs.tla.translation.infinite import limit_numbers, list_quantifiers
 from spectrace.proofs.tla.translation.spec import Translation
@@ -92,7 +93,8 @@ class Decoder:
 
     def value(self, value: Any, term: Term) -> Value:
         translation = self.translation
-        return translation.declared.decode(value, translation.types.type_of(term), self.members)
+        decoded = translation.declared.decode(value, translation.types.type_of(term), self.members)
+        return to_bag(decoded) if term in translation.bags else decoded
 
     def variable(self, state: TypedState, variable: Term) -> Value:
         return self.value(state[self.translation.declared.name(variable, variable)], variable)
@@ -125,6 +127,7 @@ class TlaInstance:
     ) -> None:
         constants = bridge.constants
         self.symbols = symbols
+        self.forget_counts = bridge.translation.forget_counts
         quoting = Evaluator(constants.module.model)
         self._terms = {forms.symbol(x): quote_value(v, quoting, None) for x, v in symbols.items()}
         terms = {name: self.fill_in(term) for name, term in constants.terms.items()}
@@ -181,7 +184,8 @@ class TlaInstance:
             for state in states[1:]:
                 if failure := self._check(behaviour):
                     return failure
-                steps = [x for x in self.evaluator.successors(behaviour.last) if x.state == state]
+                steps = self.evaluator.successors(behaviour.last)
+                steps = [step for step in steps if self.forget_counts(step.state) == state]
                 if not steps:
                     return None
                 behaviour = behaviour.then(steps[0])

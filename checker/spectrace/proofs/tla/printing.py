@@ -106,6 +106,15 @@ class _Printer:
 
     def print(self, e: s.Expr, expected: Type = NOTHING) -> Printed:
         """expected: the type that gives `none` its meaning."""
+        printed = self._print(e, expected)
+        case = t.only_case(printed.type)
+        if not (isinstance(case, t.Function) and t.is_table(case)):
+            return printed
+        key = self._new_name("k")
+        pairs = f"{{<<{key}, {printed.within()}[{key}]>> : {key} \\in DOMAIN {printed.within()}}}"
+        return Printed(pairs, t.set_of(t.entry_of(case)))
+
+    def _print(self, e: s.Expr, expected: Type) -> Printed:
         match e:
             case s.Number(value=value):
                 return Printed(str(value), INT)
@@ -203,6 +212,8 @@ class _Printer:
                 return Printed(self._print_size(symbol_name(meaning)), INT)
             case Term() if not symbol_name(meaning) and meaning.data.index < 0:
                 return Printed(self._name_frozen(meaning), self.types.type_of(meaning))
+            case Term() if meaning in self.translation.bags:
+                return Printed(f"DOMAIN {meaning}", self.types.type_of(meaning), "DOMAIN")
             case Term() if (text := symbol_name(meaning) or str(meaning)) in self.taken:
                 return Printed(text, self.types.type_of(meaning))
         raise Unprintable

@@ -37,6 +37,10 @@ class Theorem:
     """The parts of the configuration that do not limit the claim."""
     left_out: list[str]
     """The properties of the configuration that are not proved."""
+    hypotheses: list[str]
+    """Formulas about numbers that are assumed because the configured ones satisfy them."""
+    abstracted_bags: list[str]
+    """The bags that are taken as sets, with any number of copies. That only adds behaviours."""
 
     def list_scope(self) -> Iterator[str]:
         for kind in dict.fromkeys(self.arbitrary.values()):
@@ -46,15 +50,21 @@ class Theorem:
         if fixed or self.overrides:
             yield f"fixed: {', '.join(fixed + self.overrides)}"
         yield from (f"assuming {text}" for text in (*self.assumptions, *self.conditions))
+        if self.hypotheses:
+            yield f"assuming {', '.join(self.hypotheses)}, as in the configuration"
         yield from (f"not used: ASSUME {text}" for text in self.unused_assumptions)
+        for name in self.abstracted_bags:
+            yield f"abstracted: the bag {name} to a set, with any number of copies of each element"
         if self.constraints:
             yield f"within the constraint {', '.join(self.constraints)}"
         if self.ignored:
             yield f"not limited by: {', '.join(self.ignored)}"
 
 
-def state_theorem(bridge: Bridge, used: Sequence[Formula], given: Sequence[Formula]) -> Theorem:
-    """used, given: clauses of assumptions."""
+def state_theorem(
+    bridge: Bridge, used: Sequence[Formula], given: Sequence[Formula], orders: Sequence[str]
+) -> Theorem:
+    """used, given: clauses of assumptions. orders: the hypotheses about bounds."""
     constants = bridge.constants
     translation = bridge.translation
     model = constants.module.model
@@ -85,6 +95,8 @@ def state_theorem(bridge: Bridge, used: Sequence[Formula], given: Sequence[Formu
         constraints=constraints,
         ignored=[*ignored, *dict.fromkeys(map(format_assignment, constants.dropped))],
         left_out=list_left_out(model),
+        hypotheses=[*(f"{name} \\in Nat" for name in translation.naturals), *orders],
+        abstracted_bags=list(map(str, translation.bags)),
     )
 
 

@@ -40,6 +40,8 @@ class Accessor(ABC):
         self._checked_by: dict[str, set[str]] = defaultdict(set)
         """For a condition, expressions that have an error unless it holds."""
         self._facts: frozenset[str] = frozenset([code.TRUE])
+        self.entries: dict[tuple[str, str], str] = {}
+        """For a table and a key that a loop over it has given, the name of that pair."""
 
     @abstractmethod
     def formula(self, term: Term) -> str: ...
@@ -234,11 +236,38 @@ class Accessor(ABC):
         key = self.resolve(term.operands[1])
         if key.kind is Kind.IF and self.resolve(key.operands[2]) is UNDEFINED:
             return conditional(key.operands[0], apply(whole, key.operands[1]))
+        if t.is_table(case):
+            is_key = forms.is_in(key, forms.domain(self.leaf(text, case.type)))
+            return self._access_table(text, self.value(key, case.key), case, self.formula(is_key))
         cell = f"{text}[{self.value(key, case.key)}]"
         item = self.leaf(cell, case.item)
         if t.ABSENT in case.item:
             item = self.split(item, lambda case: case != t.ABSENT)
         return self._guard(self.fits(key, case.key), cell, item)
+
+    def has_entry(self, table: str, key: str, test: str = "") -> str:
+        """The condition that a table has a key. test: a suffix that the pair must satisfy."""
+        if (table, key) in self.entries and not test:
+            return code.TRUE
+        name, matches = self._match_entry(table, key)
+        body = code.all_of([matches, name + test]) if test else matches
+        return f"(exists {name} in {code.enclose(table)}. {body})"
+
+    def _match_entry(self, table: str, key: str) -> tuple[str, str]:
+        name = self.declared.name((table, key), "e")  # so that a repeated test is recognised
+        return name, code.infix("==", f"{name}[0]", key)
+
+    def _access_table(self, table: str, key: str, case: t.Function, is_key: str) -> Term:
+        item = case.item - {t.ABSENT}
+        if entry := self.entries.get((table, key)):
+            cell = f"{entry}[1]"
+        elif item == BOOL:
+            cell = self.has_entry(table, key, "[1]")
+        else:  # a key has one value, but the solver need not know that to take a maximum
+            pick = "max" if isinstance(t.only_case(item), t.Range) else "only"
+            name, matches = self._match_entry(table, key)
+            cell = f"{pick}({{{name}[1] for {name} in {code.enclose(table)} if {matches}}})"
+        return self.resolve(conditional(self.leaf(is_key), self.leaf(cell, item)))
 
 
 def _access_update(term: Term, update: Term) -> Term:

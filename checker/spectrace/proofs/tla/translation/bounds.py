@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from spectrace.core.interface.tla import Kind, Term, number, walk
@@ -129,6 +129,19 @@ class Bounds:
         if bound not in self.below_top:
             self.below_top.append(bound)
         return True
+
+    def learn_all(self, assumptions: Sequence[Term], naturals: Iterable[str]) -> list[str]:
+        """Takes those of `naturals` whose range no assumption gives to be at least 0, and returns
+        them."""
+        for assumption in [*assumptions] * 2:  # one may refer to a later one
+            self.learn(assumption)
+        memberships = [x.operands for x in assumptions if x.kind is Kind.IN]
+        integers = [symbol_name(name) for name, whole in memberships if operator(whole) == "Int"]
+        assumed = [name for name in naturals if name not in (*self.least, *integers)]
+        self.least |= dict.fromkeys(assumed, 0)
+        for assumption in [*assumptions] * 2:
+            self.learn(assumption)
+        return assumed
 
     def learn(self, assumption: Term) -> None:
         """Takes a least value from an assumption such as `N > 1` or `N \\in Nat \\ {0}`."""

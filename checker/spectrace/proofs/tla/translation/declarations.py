@@ -5,6 +5,7 @@
 | only literals | an enum |
 | one literal, and others | an option, whose `none` is the literal |
 | several others | a union of records; a case that is no record is wrapped in one |
+| a function with unbounded keys | the set of its pairs of a key and a value |
 
 A field that is always the same literal, such as the type of a message, is not stored.
 """
@@ -20,7 +21,7 @@ from spectrace.core.interface.tla import Value, boolean, make_function
 from spectrace.proofs.tla.translation import code
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.bounds import Bounds, Linear
-from spectrace.proofs.tla.translation.forms import Untranslatable, symbol
+from spectrace.proofs.tla.translation.forms import symbol
 from spectrace.proofs.tla.translation.types import Case, Type
 
 
@@ -136,10 +137,9 @@ class Declarations:
                 return f"seq[{self.type(item)}]"
             case t.Product(_, items):
                 return f"({', '.join(map(self.type, items))})"
+            case t.Function() if t.is_table(case):
+                return f"set[{self.type(t.entry_of(case))}]"
             case t.Function(key, item):
-                if not t.is_finite(key):
-                    reason = f"a function or bag in {t.describe(case)} has unbounded keys"
-                    raise Untranslatable(reason)
                 return f"map {self.type(key)} -> {self.type(item)}"
         none, parts = layout_of(type)
         return f"{self.type(type - {none})}?" if none else " or ".join(map(self.record, parts))
@@ -193,6 +193,8 @@ class Declarations:
                     return tuple(decode(element, item) for element in value)
                 case t.Product(_, items):
                     return tuple(map(decode, value, items))
+                case t.Function() if t.is_table(case):
+                    return make_function(dict(decode(entry, t.entry_of(case)) for entry in value))
                 case t.Function(key, item):
                     pairs = [(decode(k, key), decode(v, item)) for k, v in value.items()]
                     return make_function({k: v for k, v in pairs if v is not t.ABSENT.value})

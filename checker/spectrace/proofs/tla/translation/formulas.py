@@ -248,6 +248,8 @@ class Writer(SetWriter):
         if t.ABSENT not in case.item:
             return self.fits(element, case.key)
         text = self.leaves[function]
+        if t.is_table(case):
+            return self._if_fits(element, case.key, partial(self.has_entry, text))
         absent = self.declared.inject("", t.ABSENT, case.item)
         return self._if_fits(
             element, case.key, lambda key: code.infix("!=", f"{text}[{key}]", absent)

@@ -1,7 +1,8 @@
 """Splits an action into paths, each with its choices, its tests and one value for each variable.
 
 `\\E n \\in Node : x' = n /\\ (y' = x' \\/ y' = 0)` has two paths. The first chooses n, and gives it
-to both variables. As in TLC, an action is read from left to right.
+to both variables. As in TLC, an action is read from left to right. But a conjunct waits until
+the variables that it reads have values.
 """
 
 from __future__ import annotations
@@ -45,6 +46,8 @@ class Path:
     """The CHOOSE expressions for which it allows every candidate."""
     assertions: tuple[Term, ...] = ()
     """Those in the values since the last step. They must hold even if a later test fails."""
+    waiting: tuple[Term, ...] = ()
+    """Conjuncts that read a variable which has no value yet."""
 
     def then(self, step: Choice | Term) -> Path:
         return replace(self, steps=(*self.steps, *self.assertions, step), assertions=())
@@ -89,7 +92,7 @@ class _Splitter:
     def split(self, pending: list[Term], path: Path) -> Iterator[Path]:
         """The ways to continue a path with some conjuncts."""
         if not pending:
-            yield path
+            yield self._end(path)
             return
         term = substitute(pending[0], dict(path.values))
         rest = pending[1:]
@@ -113,6 +116,13 @@ class _Splitter:
         elif _may_fail(x for x in (*path.steps, *path.assertions) if isinstance(x, Term)):
             yield path.then(FALSE).then(forms.UNDEFINED)  # an earlier Assert must still hold
 
+    def _end(self, path: Path) -> Path:
+        """If a conjunct still waits, the prover must show that no state leads along the path."""
+        for term in path.waiting:
+            if not self.loosen or term.kind in (Kind.FORALL, Kind.CALL):
+                raise Untranslatable("it reads a variable that has no value yet", term.location)
+        return replace(path.then(forms.UNDEFINED), waiting=()) if path.waiting else path
+
     def _is_known(self, term: Term) -> bool:
         return self.targets.isdisjoint(term.free)
 
@@ -129,10 +139,14 @@ class _Splitter:
                 return [([forms.body_at(term, name)], path.then(Choice(name, operands[0])))]
             case Kind.FORALL if operands[0].kind is Kind.SET:
                 return [([forms.body_at(term, value) for value in operands[0].operands], path)]
-            case Kind.COMPOSE if self.loosen and not path.values:
+            case Kind.COMPOSE if self.loosen and not (path.values or path.waiting):
                 return [self._continue(x, operands[1]) for x in self.split([operands[0]], path)]
         if not is_assignment(term, self.targets):
-            raise Untranslatable("it reads a variable that has no value yet", term.location)
+            waiting = replace(path, waiting=(*path.waiting, term))
+            is_composed = any(part.kind is Kind.COMPOSE for part in walk([term]))
+            if is_composed:  # later values would be put into both of its steps
+                raise Untranslatable("it reads a variable that has no value yet", term.location)
+            return [([], waiting)]
         target, value = operands
         if term.kind is Kind.EQUAL and _may_fail([value]):
             path = replace(path, assertions=(*path.assertions, _extract_assertions(value)))
@@ -140,7 +154,8 @@ class _Splitter:
             options = value if term.kind is Kind.IN else make(Kind.POWERSET, value)
             value = new_bound(target.data.name)
             path = path.then(Choice(value, options))
-        return [([], replace(path, values={**path.values, target: value}))]
+        values = {**path.values, target: value}
+        return [(list(path.waiting), replace(path, values=values, waiting=()))]
 
     def _continue(self, first: Path, second: Term) -> tuple[list[Term], Path]:
         """In `A \\cdot B`, B reads the values that a path of A gives to the variables."""

@@ -57,6 +57,24 @@ DEFINITIONS = {
     "SumSet": r"SumFunction([x \in a |-> x])",
     "SumFunctionOnSet": "SumFunction(Restrict(a, b))",
     "MapThenSumSet": "SumFunction(Restrict(a, b))",
+    "EmptyBag": "<<>>",
+    "IsABag": r"\A x \in DOMAIN a : a[x] \in Nat /\ a[x] > 0",
+    "BagToSet": "DOMAIN a",
+    "SetToBag": r"[x \in a |-> 1]",
+    "BagIn": r"a \in DOMAIN b /\ b[a] > 0",
+    "CopiesIn": r"IF a \in DOMAIN b THEN b[a] ELSE 0",
+    "BagCardinality": "SumFunction(a)",
+    "(+)": r"[x \in DOMAIN a \cup (DOMAIN b \ DOMAIN a) |-> CopiesIn(x, a) + CopiesIn(x, b)]",
+    "(-)": r"[x \in {y \in DOMAIN a : a[y] > CopiesIn(y, b)} |-> a[x] - CopiesIn(x, b)]",
+    "\\sqsubseteq": r"\A x \in DOMAIN a : a[x] <= CopiesIn(x, b)",
+    "BagUnion": r"[x \in UNION {DOMAIN y : y \in a} |-> SumFunction([y \in a |-> CopiesIn(x, y)])]",
+    "BagOfAll": r"""[x \in {a[y] : y \in DOMAIN b} |->
+        SumFunction([y \in DOMAIN b |-> IF a[y] = x THEN b[y] ELSE 0])]""",
+    "BagAdd": "a (+) SetToBag({b})",
+    "BagRemove": "IF CopiesIn(b, a) = 1 THEN BagRemoveAll(a, b) ELSE [a EXCEPT ![b] = @ - 1]",
+    "BagRemoveAll": r"Restrict(a, DOMAIN a \ {b})",
+    "SumBag": r"SumFunction([x \in DOMAIN a |-> CASE a[x] > 0 -> x * a[x]])",
+    "ToBag": r"[x \in Range(a) |-> Cardinality({y \in DOMAIN a : a[y] = x})]",
 }
 # They are only equal if the order does not matter, and only then is FoldSet translated.
 FOLDS = {
@@ -74,7 +92,7 @@ EXACT_OPERATORS = ("Max", "Min", "SumFunction", "Permutations", "BoundedSeq", *D
 
 @cache
 def _load_library() -> LoadedSpec:
-    text = "---- MODULE Library ----\nEXTENDS SequencesExt\n===="
+    text = "---- MODULE Library ----\nEXTENDS SequencesExt, Bags, BagsExt\n===="
     return load("<library>/Library.tla", text=text, config_text="")
 
 

@@ -117,6 +117,8 @@ class SetWriter(ValueWriter):
                 return _combine([self.generate(part, stem) for part in operands], term.data)
             case Kind.POWERSET if item == t.NO_ELEMENTS.type:
                 return [Generator((), operands[0])]
+            case Kind.DOMAIN if not t.is_finite(item):
+                return self._generate_keys(operands[0], stem)
         if not item:
             raise NoValue
         if sequences := self.name_sequences(term):
@@ -128,6 +130,19 @@ class SetWriter(ValueWriter):
         steps, element = self._loop(stem, item, self._write_domain(term, item), is_type=False)
         if operator(term) == "..":  # the test is redundant, but saves one at each index
             return [Generator(steps, element).where(is_in(element, term))]
+        return self._split_variants(steps, element)
+
+    def _generate_keys(self, table: Term, stem: str) -> list[Generator]:
+        (case,) = self.type_of(table)
+        assert isinstance(case, t.Function)
+        text = self.leaves[table]
+        steps, entry = self._loop(stem, t.entry_of(case), text, is_type=False)
+        name = self.leaves[entry]
+        self.entries[text, f"{name}[0]"] = name
+        return self._split_variants(steps, self.leaf(f"{name}[0]", case.key))
+
+    def _split_variants(self, steps: tuple[Loop | Term, ...], element: Term) -> list[Generator]:
+        item = self.type_of(element)
         if not all(map(t.is_record, item)):
             return [Generator(steps, element)]
         variants = {
@@ -302,6 +317,14 @@ class SetWriter(ValueWriter):
             items = map(forms.conditional, repeats, repeat(number(0)), map(item_at, listed))
             return code.infix("+", *(self.value(item, INT) for item in items))
         type = self.types.element_of(keys) or t.BOOL
+        if keys.kind is Kind.DOMAIN and not t.is_finite(type):
+            (case,) = self.type_of(keys.operands[0])
+            assert isinstance(case, t.Function)
+            table = self.leaves[keys.operands[0]]
+            name = self.new_name("e")
+            self.entries[table, f"{name}[0]"] = name
+            summand = item_at(self.leaf(f"{name}[0]", case.key))
+            return f"sum({self.value(summand, INT)} for {name} in {code.enclose(table)})"
         name = self.new_name("k")
         key = self.leaf(name, type)
         summand = item_at(key)

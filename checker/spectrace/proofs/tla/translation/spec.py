@@ -17,15 +17,19 @@ from spectrace.core.interface.tla import (
     Kind,
     Location,
     Model,
+    State,
     Term,
     Variable,
+    as_mapping,
     conjuncts,
     make,
     silence,
     substitute,
 )
 from spectrace.proofs.tla.translation import code, forms
+from spectrace.proofs.tla.translation.abstraction import abstract_bag
 from spectrace.proofs.tla.translation.access import NoValue
+from spectrace.proofs.tla.translation.bags import find_count_fact, list_table_facts, to_bag
 from spectrace.proofs.tla.translation.bounds import TOP, Bounds
 from spectrace.proofs.tla.translation.declarations import Declarations, Variant
 from spectrace.proofs.tla.translation.forms import Untranslatable, locating, symbol
@@ -38,6 +42,7 @@ from spectrace.proofs.tla.translation.statements import (
     INDENT,
     InitialValues,
     find_fixed_domain,
+    loosen_choices,
     read_init,
     write_path,
     write_variable,
@@ -74,6 +79,9 @@ class Problem:
     """They only suggest ranges."""
     lemmas: Collection[str]
     """The names of the invariants that only help the proof."""
+    naturals: Collection[str] = ()
+    """The numbers that are configured as natural ones."""
+    abstracts_bags: bool = False
 
 
 @dataclass(eq=False)
@@ -88,15 +96,17 @@ class Translation:
 
     def __init__(self, problem: Problem) -> None:
         self.problem = problem
-        model = problem.model
-        assert model.init
-        assert model.next
         self.bounds = Bounds(problem.sizes, problem.sorts)
         self.types = Inference(self.bounds, problem.families)
         self.declared = Declarations(self.bounds)
         self.writer = Writer(self.types, self.declared)
-        evaluator = silence(Evaluator(model))
+        evaluator = silence(Evaluator(problem.model))
         self.variables = evaluator.unprimed
+        self.bags: list[Term] = []
+        """The variables of which only the domain is kept."""
+        model = self._abstract_bags(problem.model) if problem.abstracts_bags else problem.model
+        assert model.init
+        assert model.next
         self._rewriter = Rewriter(evaluator)
         self.frozen = self._rewriter.frozen
         for name in problem.frozen:
@@ -114,14 +124,20 @@ class Translation:
         formulas = (*model.invariants, *model.action_properties)
         claims = [replace(x, term=self._prepare(x.term, False)) for x in formulas]
         assumptions = self._rewrite_optional(problem.assumptions)
-        for assumption in [*assumptions.values()] * 2:  # one may refer to a later one
-            self.bounds.learn(assumption)
+        naturals = self.bounds.learn_all([*assumptions.values()], problem.naturals)
         self.nonempty = self.bounds.exclude_empty_ranges([init, action])
+        self.naturals = [name for name in naturals if name not in self.nonempty]
+        """The constants that are natural numbers only because the configured ones are."""
 
         paths = split_paths(action, evaluator.primed, loosen=True)
         self.loosened = [choose for path in paths for choose in path.loosened]
-        conditions = [*self._list_frozen_values(), *conjuncts(init)]
+        self.loosened_initially: list[Term] = []
+        conditions = self._list_frozen_values()
         variables = [*self.frozen.values(), *self.variables]
+        conditions += [
+            loosen_choices(x, variables, self.loosened_initially) for x in conjuncts(init)
+        ]
+        self.loosened += self.loosened_initially
         starts = [initial.as_path() for initial in read_init(conditions, variables)]
         self.types.infer_variables([*starts, *paths], problem.type_invariants)
 
@@ -130,6 +146,18 @@ class Translation:
         for index, claim in enumerate(claims):
             self._write_claim(claim, is_on_steps=index >= len(model.invariants))
         self._write_instance()
+
+    def _abstract_bags(self, model: Model) -> Model:
+        for variable in self.variables:
+            if abstract := abstract_bag(model, variable):
+                model = abstract
+                self.bags.append(variable)
+        return model
+
+    def forget_counts(self, state: State) -> State:
+        """The state that stands for all with the same elements in the bags."""
+        pairs = zip(self.variables, state, strict=True)
+        return tuple(to_bag(as_mapping(x)) if name in self.bags else x for name, x in pairs)
 
     def _prepare(self, formula: Term, truth: bool, target: Kind | None = None) -> Term:
         """truth: its value in a counterexample."""
@@ -227,17 +255,29 @@ class Translation:
                     self._add(write_variable(self.writer, initial), initial.location)
                 except NoValue:
                     raise Untranslatable(f"`{initial.variable}` has no initial value") from None
-            # The type of `pc` may have further keys, and no user would think of excluding them.
-            case = only_case(self.types.type_of(initial.variable))
-            is_partial = isinstance(case, Function) and ABSENT in case.item
-            if is_partial and (keys := find_fixed_domain(initial, paths)):
-                text = self._write_optional(forms.equals(forms.domain(initial.variable), keys))
-                self._add(f"lemma {self._name('DOMAIN')}: {text or code.TRUE}", initial.location)
+            self._write_facts(initial, paths)
         for path in paths:
             with locating(path.location):
                 for parameters, body in write_path(self.writer, path, len(self.variables)):
                     self._add(f"action {self._name(path.name)}{parameters}", path.location)
                     self._lines += [(INDENT + line, path.location) for line in body]
+
+    def _write_facts(self, initial: InitialValues, paths: list[Path]) -> None:
+        """Excludes values of a variable's type that no user would think of excluding."""
+        variable = initial.variable
+        if variable in self.bags:
+            return
+        type = self.types.type_of(variable)
+        for text in list_table_facts(self.writer, self.declared.name(variable, variable), type):
+            self._add(f"lemma {self._name('IsAFunction')}: {text}", initial.location)
+        facts = {"IsABag": find_count_fact(self.problem.model, variable)}
+        case = only_case(type)
+        is_partial = isinstance(case, Function) and ABSENT in case.item
+        if is_partial and (keys := find_fixed_domain(initial, paths)):
+            facts["DOMAIN"] = forms.equals(forms.domain(variable), keys)
+        for name, fact in facts.items():
+            if fact and (written := self._write_optional(fact)):
+                self._add(f"lemma {self._name(name)}: {written}", initial.location)
 
     def _write_claim(self, claim: Formula, is_on_steps: bool) -> None:
         keyword = "lemma" if claim.name in self.problem.lemmas else "invariant"

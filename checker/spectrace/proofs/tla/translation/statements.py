@@ -6,7 +6,16 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial, reduce
 
-from spectrace.core.interface.tla import FALSE, Kind, Location, Term, make, new_bound, substitute
+from spectrace.core.interface.tla import (
+    FALSE,
+    Kind,
+    Location,
+    Term,
+    make,
+    new_bound,
+    substitute,
+    walk,
+)
 from spectrace.proofs.tla.translation import code, forms
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.access import NoValue
@@ -59,6 +68,31 @@ def read_init(conditions: Iterable[Term], variables: Sequence[Term]) -> list[Ini
         *_, last = (variable for variable in known if variable in test.free or not test.free)
         known[last].tests.append(test)
     return list(known.values())
+
+
+def loosen_choices(condition: Term, variables: Sequence[Term], loosened: list[Term]) -> Term:
+    """Lets each CHOOSE in an initial value take any candidate, and appends it to `loosened`."""
+    if condition.kind not in (Kind.EQUAL, Kind.IN) or condition.operands[0] not in variables:
+        return condition
+
+    def loosen(values: Term) -> Term:
+        parts = (x for x in walk([values]) if x.kind is Kind.CHOOSE)
+        innermost = (x for x in parts if all(y.kind is not Kind.CHOOSE for y in walk(x.operands)))
+        choose = next((x for x in innermost if x.free.issubset(variables)), None)
+        if choose is None:
+            return values
+        loosened.append(choose)
+        candidates = make(Kind.FILTER, *choose.operands, data=choose.data)
+        replace = partial(forms.replace_part, values, choose)
+        each = make(Kind.UNION, forms.binder(Kind.MAP, candidates, replace))
+        has_one = make(Kind.EXISTS, *choose.operands, data=choose.data)
+        return forms.conditional(has_one, loosen(each), loosen(replace(forms.UNDEFINED)))
+
+    variable, given = condition.operands
+    values = given if condition.kind is Kind.IN else make(Kind.SET, given)
+    if (wider := loosen(values)) is values:
+        return condition
+    return make(Kind.IN, variable, wider, location=condition.location)
 
 
 def find_fixed_domain(initial: InitialValues, paths: Iterable[Path]) -> Term | None:
@@ -209,7 +243,11 @@ def _assign(writer: Writer, old: Term, place: str, type: t.Type, new: Term) -> l
                     return _assign(
                         writer, forms.apply(old, operand), cell, stored.type, new.operands[2]
                     )
-        if isinstance(case, t.Function | t.Seq) and new.kind is Kind.EXCEPT:
+        if (
+            isinstance(case, t.Function | t.Seq)
+            and new.kind is Kind.EXCEPT
+            and not t.is_table(case)
+        ):
             is_key = writer.member(operand, forms.domain(old))
             if is_key == code.FALSE:
                 return ["pass"]

@@ -13,7 +13,6 @@ from typing import TypeAlias
 
 from spectrace.core.interface.tla import ModelValue, Value, show
 from spectrace.proofs.tla.translation.bounds import GREATEST, ONE, ZERO, Bounds, Linear
-from spectrace.proofs.tla.translation.forms import Untranslatable
 
 Type: TypeAlias = "frozenset[Case]"
 
@@ -146,6 +145,15 @@ def depth_of(type: Type) -> int:
     return max((1 + depth_of(part) for case in type for part in list_parts(case)), default=0)
 
 
+def is_table(case: Case | None) -> bool:
+    """A function with unbounded keys, such as a bag of messages. It is stored as a set of pairs."""
+    return isinstance(case, Function) and not is_finite(case.key)
+
+
+def entry_of(table: Function) -> Type:
+    return product_of({1: table.key, 2: table.item - {ABSENT}})
+
+
 def is_record(case: Case) -> bool:
     return isinstance(case, Product) and not case.is_tuple
 
@@ -180,7 +188,7 @@ def describe(case: Case) -> str:
 
 
 class Lattice:
-    """Joins types. Its methods raise Untranslatable."""
+    """Joins types."""
 
     def __init__(self, bounds: Bounds) -> None:
         self.bounds = bounds
@@ -263,11 +271,6 @@ class Lattice:
         are_disjoint = len(keys) == len(one.key) + len(self.keys_of(other))
         if are_disjoint and isinstance(other, Product):
             return None
-        if isinstance(other, Seq):
-            raise Untranslatable(
-                f"a value here may be a function in {describe(one)} "
-                f"or a sequence in {describe(other)}"
-            )
         return Function(keys, self.items_of([one, other]) | {ABSENT})
 
     def keys_of(self, case: Case) -> Type:

@@ -6,7 +6,7 @@ from abc import abstractmethod
 from collections.abc import Callable
 from functools import partial
 
-from spectrace.core.interface.tla import Kind, Term, number, substitute
+from spectrace.core.interface.tla import Kind, Term, make, number, substitute
 from spectrace.proofs.tla.translation import code, forms
 from spectrace.proofs.tla.translation import types as t
 from spectrace.proofs.tla.translation.access import Accessor, NoValue
@@ -183,11 +183,13 @@ class ValueWriter(Accessor):
         return f"[{kept} for {name} in {source} if {is_kept}]"
 
     def _build_map(self, term: Term, case: t.Function) -> str:
-        self.declared.type(case.type)  # refuses infinitely many keys
+        item_at = partial(forms.body_at if term.kind is Kind.FUNCTION else apply, term)
+        if t.is_table(case):
+            pairs = forms.binder(Kind.MAP, domain(term), lambda x: make(Kind.TUPLE, x, item_at(x)))
+            return self.set_value(pairs, t.entry_of(case))
         name = self.new_name("k")
         key = self.leaf(name, case.key)
-        item = forms.body_at(term, key) if term.kind is Kind.FUNCTION else apply(term, key)
-        item = forms.conditional(is_in(key, domain(term)), item, literal(t.ABSENT.value))
+        item = forms.conditional(is_in(key, domain(term)), item_at(key), literal(t.ABSENT.value))
         keys = self.declared.type(case.key)
         return f"{{{name}: {self.value(item, case.item)} for {name} in {keys}}}"
 
