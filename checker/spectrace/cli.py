@@ -23,7 +23,7 @@ from spectrace.core.report.output import (
     run_and_flush,
 )
 from spectrace.core.system import POSIX_COMMANDS
-from spectrace.core.system.shell import read_arguments
+from spectrace.core.system.shell import exit_at_once, read_arguments
 from spectrace.core.system.signals import release_interrupts
 
 if TYPE_CHECKING:
@@ -103,7 +103,10 @@ def load_parser() -> Parser:
 def main() -> NoReturn:
     """Runs the command line and exits."""
     prepare_streams()
-    code = run_and_flush(lambda: with_deep_stack(run)(read_arguments()))
+    arguments = read_arguments()
+    code = run_and_flush(lambda: with_deep_stack(run)(arguments))
+    if arguments[:1] in (["check"], ["tlc"]):  # no code of the user has run
+        exit_at_once(code)
     gc.freeze()  # skips the garbage collection of all objects at exit
     sys.exit(code)
 

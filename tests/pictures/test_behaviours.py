@@ -13,6 +13,7 @@ from hypothesis import strategies as st
 from pictured import HOSTILE_TEXTS, Page, behaviour
 
 import spectrace
+from spectrace.core.report.changes import StateChange
 from spectrace.core.report.diagrams import mermaid, plantuml
 from spectrace.core.report.diagrams.formats import FORMATS, render_diagram
 from spectrace.core.report.diagrams.layout import MAX_LINES, DiagramLayout
@@ -25,7 +26,6 @@ from spectrace.core.report.diagrams.text import (
     truncate_middle,
     wrap_pieces,
 )
-from spectrace.core.report.display import StateChange
 
 SVG = "{http://www.w3.org/2000/svg}"
 

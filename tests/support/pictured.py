@@ -5,8 +5,8 @@ from __future__ import annotations
 import random
 from html.parser import HTMLParser
 
+from spectrace.core.report.changes import StateChange
 from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep
-from spectrace.core.report.display import StateChange
 from spectrace.core.report.trace.events import TakenMessage, TraceEvent
 
 HOSTILE_TEXTS = (

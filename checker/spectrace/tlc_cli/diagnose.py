@@ -14,6 +14,7 @@ from pathlib import Path
 from tree_sitter import Node
 
 from spectrace.core.base.errors import Diagnostic, SpecErrors
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import Source, Span
 from spectrace.core.tla.language import errors, syntax, text
 from spectrace.core.tla.language.grammar import parse_tree
@@ -23,9 +24,9 @@ from spectrace.core.tla.language.resolve import Resolver
 from spectrace.core.tla.semantics.terms import Kind, Level, Location
 
 _SYNTAX_CODES = (errors.SYNTAX, errors.PRECEDENCE, errors.TOO_DEEP, errors.UNKNOWN_MODULE)
-_IMPORT = re.compile(rf"{text.STRING}|\b(INSTANCE|MODULE)\s+(\w+)")
+_IMPORT = compile_on_use(rf"{text.STRING}|\b(INSTANCE|MODULE)\s+(\w+)")
 # What the libraries of the proof system define or import, apart from theorems.
-_PROOF_OPERATORS = re.compile(
+_PROOF_OPERATORS = compile_on_use(
     r"""\w+InductiveDef(Hypothesis|Conclusion) | WF(DefOn|InductiveDefines|InductiveUnique)
     | Is(TransitivelyClosed|WellFounded)On | TransitiveClosureOn | SetLessThan | OpDefinesFcn
     | OpToRel | PreImage | (LexPair|LexProduct|StrictSubset)Ordering | FiniteSubsetsOf

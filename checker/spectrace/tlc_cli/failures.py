@@ -16,7 +16,6 @@ from spectrace.core.base.errors import (
     UndefinedAssumption,
 )
 from spectrace.core.base.exits import Exit
-from spectrace.core.report.failures import failure_from
 from spectrace.core.tla.language import errors
 from spectrace.core.tla.replay import Behaviour, Failure, Inspector
 from spectrace.core.tla.semantics.errors import AssertionFailed, EvaluationError, IncompleteState
@@ -301,6 +300,8 @@ def describe_configuration(diagnostic: Diagnostic) -> Outcome:
 
 
 def describe_exception(error: Exception) -> Outcome:
+    from spectrace.core.report.failures import failure_from
+
     failure = failure_from(error)
     text = _join_hint(failure.message, failure.hint)
     if isinstance(error, AuditError) or failure.exit == Exit.BUG:

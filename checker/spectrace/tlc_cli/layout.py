@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 from functools import cache, lru_cache
 
+from spectrace.core.base.lazy import compile_on_use
+
 CLOSING = {"{": "}", "<<": ">>", "[": "]", "(": ")"}
 ARROWS = {"[": "|->", "(": ":>"}
 OPEN = r"(?:<<|[{\[(])"
@@ -12,7 +14,7 @@ CLOSE = r"(?:>>|[}\])])"
 ATOM = r'"(?:[^"\\]|\\[^"])*"|[0-9]+\.\.[0-9]+|-?[A-Za-z0-9]++'
 SEPARATOR = r", | @@ | :> | \|-> "
 # a line without operators
-PLAIN = re.compile(rf"(?>{OPEN}*(?:{ATOM})?{CLOSE}*(?:{SEPARATOR}|  |$))*")
+PLAIN = compile_on_use(rf"(?>{OPEN}*(?:{ATOM})?{CLOSE}*(?:{SEPARATOR}|  |$))*")
 MAX_DEPTH = 40  # a value that is nested more deeply stays on one line
 VALUE_INDENT = 4  # of a value below its key
 

@@ -5,19 +5,18 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from pathlib import Path
 
 from spectrace.core.base.errors import Diagnostic, SpecErrors, UsageError
+from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Source, Span
 from spectrace.core.base.thread_stack import with_deep_stack
 from spectrace.core.base.version import __version__
 from spectrace.core.models.loading.tla_options import LIBRARY_VARIABLE
-from spectrace.core.tla.algorithms import markers
 from spectrace.core.tla.language import errors, text
 from spectrace.core.tla.language.modules import ModuleLoader
-from spectrace.core.tla.pluscal.tokens import find_algorithm
-from spectrace.tlc_cli.diagnose import diagnose, is_syntax_error
+from spectrace.tlc_cli.diagnose import is_syntax_error
 from spectrace.tlc_cli.traces import format_span, name_module
 
 FAILURE = 255
@@ -123,6 +122,8 @@ def _parse_file(name: str, options: _Options, emit: Callable[[str], None]) -> in
     path = next(filter(os.path.isfile, (folder / file for folder in folders)), None)
     if path is None:
         raise UsageError(f"Cannot find the specified file {name}.")
+    from spectrace.tlc_cli.diagnose import diagnose
+
     source = text.read_source(path)
     loader, found = diagnose(
         source,
@@ -146,6 +147,9 @@ def _parse_file(name: str, options: _Options, emit: Callable[[str], None]) -> in
 
 def _report_algorithm_errors(source: Source, emit: Callable[[str], None]) -> None:
     """As in SANY, they are printed if there is a translation, and do not change the exit code."""
+    from spectrace.core.tla.algorithms import markers
+    from spectrace.core.tla.pluscal.tokens import find_algorithm
+
     if not markers.BEGIN.search(source.text) or find_algorithm(source.text) is None:
         return
     from spectrace.core.tla.algorithms.comparison import translate_with_labels  # slow to import
@@ -172,6 +176,8 @@ def _list_warnings(loader: ModuleLoader) -> Iterator[Diagnostic]:
 
 def _check_translation(source: Source) -> Iterator[Diagnostic]:
     """The editor relies on these words to ask before it overwrites an edited translation."""
+    from spectrace.core.tla.algorithms import markers
+
     recorded = markers.TRANSLATION_SUM.search(source.text)
     if recorded is None:
         return

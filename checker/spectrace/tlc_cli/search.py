@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 import time
 from contextlib import suppress
 from dataclasses import replace
@@ -28,8 +27,6 @@ from spectrace.core.tla.effects import DRAWS
 from spectrace.core.tla.replay import Behaviour, Failure, FailureKind, Inspector
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.model import Formula
-from spectrace.tlc_cli.coverage import Coverage
-from spectrace.tlc_cli.dump import create_dump, write_dump
 from spectrace.tlc_cli.failures import Status, is_initial, make_error
 from spectrace.tlc_cli.messages import Code, format_duration, format_now
 from spectrace.tlc_cli.session import Session
@@ -51,8 +48,15 @@ class Search:
         self.session = session
         self.settings = settings = session.settings
         self.writer = session.writer
-        self._coverage = None if settings.coverage_minutes is None else Coverage(session)
-        self._dump = settings.dump and create_dump(settings.dump, settings.metadir)
+        self._coverage = self._dump = None
+        if settings.coverage_minutes is not None:
+            from spectrace.tlc_cli.coverage import Coverage
+
+            self._coverage = Coverage(session)
+        if settings.dump:
+            from spectrace.tlc_cli.dump import create_dump
+
+            self._dump = create_dump(settings.dump, settings.metadir)
         self.options = SearchOptions(
             session.limits,
             deadlock=settings.deadlock,
@@ -204,6 +208,8 @@ class Search:
         return parent / f"{time.strftime('%y-%m-%d-%H-%M-%S')}.{milliseconds:03}"
 
     def _remove_checkpoint(self, folder: Path) -> None:
+        import shutil
+
         shutil.rmtree(folder, ignore_errors=True)
         if self.settings.metadir is None:
             with suppress(OSError):  # it has other checkpoints
@@ -280,6 +286,8 @@ class Search:
             self.session.verdict = "holds"
             writer.write(Code.SUCCESS, SUCCESS)
         if self._dump:
+            from spectrace.tlc_cli.dump import write_dump
+
             write_dump(self._dump, report, self.settings, writer)
         if failure and is_initial(failure, report.model) and status != Status.EVALUATION:
             return status

@@ -32,7 +32,6 @@ from spectrace.tlc_cli.flags import Settings
 from spectrace.tlc_cli.layout import wrap_values
 from spectrace.tlc_cli.messages import Code, MessageWriter, format_now
 from spectrace.tlc_cli.sany import render_parsing
-from spectrace.tlc_cli.trace_files import Counterexample, write_trace_files
 from spectrace.tlc_cli.traces import TracePrinter
 
 INTERRUPTED = 130
@@ -222,6 +221,8 @@ class Session(TlaLoader):
             outcome = failures.describe_failure(failure, printer)
         status = self.write_outcome(outcome)
         if failure.behaviour and self.settings.trace_files:
+            from spectrace.tlc_cli.trace_files import write_trace_files
+
             with rehearse(self.evaluator):
                 write_trace_files(failure.behaviour, printer, self.writer)
         return status
@@ -263,6 +264,8 @@ class Session(TlaLoader):
         """Evaluates them where `check` does not: after a violation, a limit or a simulation."""
         self.set_quiet(False)
         if found and found.behaviour and self.evaluator.model.postconditions:
+            from spectrace.tlc_cli.trace_files import Counterexample
+
             with rehearse(self.evaluator):
                 printer = TracePrinter(self.evaluator, self.settings)
                 graph = Counterexample(found.behaviour, printer).graph

@@ -6,13 +6,13 @@ code never changes its meaning.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.escaping import printable, quote_line, shorten_lines
 from spectrace.core.base.exits import Error as Error
 from spectrace.core.base.exits import Exit
 from spectrace.core.base.exits import UsageError as UsageError
+from spectrace.core.base.fast_dataclass import strict_dataclass
 
 if TYPE_CHECKING:
     from spectrace.core.base.source import Source, Span
@@ -121,7 +121,7 @@ CODES: dict[str, str] = {
 }
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class Diagnostic:
     """One error or warning."""
 

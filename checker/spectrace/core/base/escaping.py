@@ -5,8 +5,10 @@ from __future__ import annotations
 import re
 import sys
 
+from spectrace.core.base.lazy import compile_on_use
+
 # U+202A to U+202E and U+2066 to U+2069 change the order in which text is shown.
-UNPRINTABLE = re.compile(
+UNPRINTABLE = compile_on_use(
     "[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069\ud800-\udfff\ufffe\uffff]"
 )
 MAX_QUOTED_LINE = 240  # characters
@@ -15,6 +17,8 @@ MAX_MESSAGE_LINE = 2000
 
 def printable(text: str) -> str:
     """The text with control characters and lone surrogates escaped; newlines and tabs stay."""
+    if text.replace("\n", "").isprintable():
+        return str(text)
     return UNPRINTABLE.sub(lambda c: c[0].encode("unicode_escape").decode("ascii"), text)
 
 

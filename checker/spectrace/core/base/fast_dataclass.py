@@ -2,7 +2,7 @@
 
 The standard decorator compiles up to six methods per class at every start, and `frozen` slows down
 construction. Here only `__init__` is generated, the other methods are shared, and only the type
-checker enforces `frozen`. Public classes that must reject assignments use the standard one. The
+checker enforces `frozen`. Public classes that must reject assignments use `strict_dataclass`. The
 standard one makes a short check take noticeably longer.
 """
 
@@ -11,18 +11,20 @@ from __future__ import annotations
 import dataclasses
 from collections.abc import Callable
 from dataclasses import MISSING
-from functools import cache
+from functools import cache, partial
 from operator import attrgetter
 from types import CodeType, FunctionType
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 T = TypeVar("T")
 
+MAX_INTERPRETED_USES = 8
 INIT_FIELDS: dict[type, tuple[str, ...]] = {}
 FIELD_GETTERS: dict[type, Callable[[Any], Any]] = {}
 
 if TYPE_CHECKING:
     from dataclasses import dataclass, replace
+    from dataclasses import dataclass as strict_dataclass
 else:
 
     def dataclass(
@@ -47,6 +49,18 @@ else:
 
         return decorate if cls is None else decorate(cls)
 
+    def strict_dataclass(*, frozen: bool) -> Any:
+        """Like `dataclass`, but `frozen` is enforced."""
+
+        def decorate(cls: type) -> type:
+            result = dataclass(cls, frozen=frozen)
+            result.__dataclass_params__.frozen = frozen  # subclasses use the standard decorator
+            if frozen:
+                result.__setattr__ = result.__delattr__ = _refuse_change
+            return result
+
+        return decorate
+
     def replace(record: Any, /, **changes: Any) -> Any:
         """Like `dataclasses.replace`, but caches the field names of each class."""
         cls = type(record)
@@ -57,34 +71,59 @@ else:
 
 
 class _LazyInit:
-    """Replaces itself by `__init__` at its first use. A run never instantiates most classes."""
+    """Replaces itself by a compiled `__init__` after a few uses. Most classes have no more."""
 
     def __init__(self, cls: Any) -> None:
         self._class = cls
+        self._uses = 0
 
     def __get__(self, instance: object, owner: type | None = None) -> Any:
+        self._uses += 1
+        if instance is not None and self._uses <= MAX_INTERPRETED_USES:
+            return partial(self._interpret, instance)
         init = self._class.__init__ = _make_init(self._class)
         return init.__get__(instance, owner)
 
+    def _interpret(self, instance: Any, /, *args: Any, **keywords: Any) -> None:
+        fields = dataclasses.fields(self._class)
+        given = dict(zip((f.name for f in fields if f.init and not f.kw_only), args, strict=False))
+        given |= {f.name: keywords[f.name] for f in fields if f.init and f.name in keywords}
+        others = [f for f in fields if f.name not in given]
+        lacks_one = any(f.default is MISSING and f.default_factory is MISSING for f in others)
+        if lacks_one or len(given) != len(args) + len(keywords):
+            _make_init(self._class)(instance, *args, **keywords)  # for Python's own error
+            return
+        for f in fields:
+            value = given.get(f.name, f.default)
+            if value is MISSING and callable(f.default_factory):
+                value = f.default_factory()
+            object.__setattr__(instance, f.name, value)
+        if hasattr(self._class, "__post_init__"):
+            instance.__post_init__()
 
-def _make_init(cls: type) -> FunctionType:
+
+def _make_init(cls: Any) -> FunctionType:
     """Generates `__init__` with numbered names, so that similar classes share its compilation."""
     fields = {f"x{i}": f for i, f in enumerate(dataclasses.fields(cls))}
     scope: dict[str, Any] = {"__name__": cls.__module__, "MISSING": MISSING}
     defaults: dict[str, object] = {}
-    body = []
+    values: dict[str, str] = {}
     for x, field in fields.items():
         if field.default_factory is not MISSING:
             scope[f"make_{x}"] = field.default_factory
             defaults[x] = MISSING
-            body.append(f"self.{x} = make_{x}() if {x} is MISSING else {x}")
+            values[x] = f"make_{x}() if {x} is MISSING else {x}"
         elif field.default is not MISSING:
             defaults[x] = field.default
-            body.append(f"self.{x} = {x}")
+            values[x] = x
         elif field.init:
-            body.append(f"self.{x} = {x}")
+            values[x] = x
         if not field.init and x in defaults:  # a global stands in for the parameter
             scope[field.name] = defaults[x]
+    body = [f"self.{x} = {value}" for x, value in values.items()]
+    if cls.__setattr__ is _refuse_change:
+        scope["assign"] = object.__setattr__
+        body = [f"assign(self, {fields[x].name!r}, {value})" for x, value in values.items()]
     body.append("self.__post_init__()" if hasattr(cls, "__post_init__") else "pass")
     positional = [x for x, field in fields.items() if field.init and not field.kw_only]
     keywords = [x for x, field in fields.items() if field.init and field.kw_only]
@@ -97,6 +136,7 @@ def _make_init(cls: type) -> FunctionType:
     code = code.replace(co_varnames=rename(code.co_varnames), co_names=rename(code.co_names))
     init = FunctionType(code, scope, None, tuple(defaults[x] for x in positional if x in defaults))
     init.__kwdefaults__ = {fields[x].name: defaults[x] for x in keywords if x in defaults}
+    init.__annotations__ = {f.name: f.type for f in fields.values() if f.init} | {"return": None}
     init.__qualname__ = f"{cls.__qualname__}.__init__"
     return init
 
@@ -119,6 +159,13 @@ def content(cls: type) -> Callable[[Any], Any]:
         names = [f.name for f in dataclasses.fields(cls) if f.compare]
         getter = FIELD_GETTERS[cls] = attrgetter(*names) if names else lambda _: ()
     return getter
+
+
+def _refuse_change(self: Any, name: str, *value: object) -> None:
+    if _refuse_change is vars(type(self)).get("__setattr__") or name in self.__dataclass_fields__:
+        raise dataclasses.FrozenInstanceError(f"cannot change the field {name!r}")
+    # A subclass may have further attributes.
+    (object.__setattr__ if value else object.__delattr__)(self, name, *value)
 
 
 def _eq(self: Any, other: Any) -> Any:
@@ -154,4 +201,4 @@ class Same(Generic[T]):
         return id(self.value)
 
 
-__all__ = ["Same", "content", "dataclass", "replace"]
+__all__ = ["Same", "content", "dataclass", "replace", "strict_dataclass"]

@@ -1,14 +1,29 @@
-"""Imports a name of the interface when it is used, so that a command loads only what it needs."""
+"""Imports and patterns that wait for their first use: a command loads only what it needs."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable
 from importlib import import_module
-from typing import Any
+from typing import Any, AnyStr, cast
+
+
+class _LazyPattern:
+    def __init__(self, pattern: str | bytes, flags: int) -> None:
+        self._arguments: tuple[Any, int] = pattern, flags
+
+    def __getattr__(self, name: str) -> Any:
+        member = vars(self)[name] = getattr(re.compile(*self._arguments), name)
+        return member
+
+
+def compile_on_use(pattern: AnyStr, flags: int = 0) -> re.Pattern[AnyStr]:
+    """As `re.compile`, which takes up to a millisecond, for a pattern that few runs need."""
+    return cast("re.Pattern[AnyStr]", _LazyPattern(pattern, flags))
+
 
 # an import below `if TYPE_CHECKING:`, with its module and its names
-IMPORT = re.compile(r"^    from (\S+) import (?:\(([^)]*)\)|(.*))", re.MULTILINE)
+IMPORT = compile_on_use(r"^    from (\S+) import (?:\(([^)]*)\)|(.*))", re.MULTILINE)
 
 
 def import_on_use(module: str, file: str) -> Callable[[str], Any]:

@@ -5,14 +5,13 @@ They are not in engines/results.py because the native search must not import tha
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-
 from spectrace.core.base import arguments
+from spectrace.core.base.fast_dataclass import strict_dataclass
 
 PROGRAM_BYTES = 100 << 20
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class Limits:
     """Where a search stops early. None means no limit."""
 
@@ -40,7 +39,7 @@ class Limits:
         return None if self.max_memory is None else max(self.max_memory, PROGRAM_BYTES)
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class Progress:
     """A snapshot of a running search."""
 

@@ -10,7 +10,6 @@ folder only those that begin with `protocol` are specs.
 from __future__ import annotations
 
 import os
-import re
 import sys
 from collections.abc import Callable, Iterator
 from dataclasses import field
@@ -24,6 +23,7 @@ from spectrace.core.base.escaping import escape_controls
 from spectrace.core.base.exits import describe_error, not_a_file, system_error
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.files import exists, is_dir, is_file, replace
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import LEMMAS_ENDING, Source, decode_text
 from spectrace.core.system.shell import join_words
 
@@ -35,7 +35,7 @@ TLA_ENDINGS = (".tla", ".cfg")
 TLA_COMMANDS = "`spectrace docs tla` lists the commands that do"
 EXPORT_MARK = b": written by spectrace"  # near the beginning of an exported module
 # The word `protocol`, after white space, invisible characters and comments.
-SPEC_BEGINNING = re.compile(
+SPEC_BEGINNING = compile_on_use(
     r"(?:[\s\u200b-\u200f\u2060\ufeff]|#[^\r\n\x0b\x0c\x85\u2028\u2029]*+)*+protocol\b(?!\s*[=(.])"
 )
 MODULES = "modules"  # the folder of shipped specs that others import

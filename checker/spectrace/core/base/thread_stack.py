@@ -16,11 +16,10 @@ from __future__ import annotations
 import ctypes
 import sys
 import threading
-import traceback
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from functools import cache, wraps
-from types import FunctionType
+from types import FrameType, FunctionType
 from typing import ParamSpec, TypeVar
 
 P = ParamSpec("P")
@@ -76,7 +75,12 @@ def _need_limit(thread: int, limit: int | None) -> None:
 
 
 def _measure_depth() -> int:
-    return sum(1 for _ in traceback.walk_stack(sys._getframe()))
+    depth = 0
+    frame: FrameType | None = sys._getframe()
+    while frame:
+        depth += 1
+        frame = frame.f_back
+    return depth
 
 
 def with_deep_stack(function: Callable[P, R]) -> Callable[P, R]:

@@ -7,7 +7,6 @@ search, so they need their own capacities and code; and there they cannot distur
 from __future__ import annotations
 
 import os
-import pickle
 import struct
 import threading
 import time
@@ -215,10 +214,14 @@ class BackgroundWalks:
         if self._process is None:
             self._has_ended = True
             return
+        import pickle
+
         job = pickle.dumps((load, walks))
         self._listener = start_thread(self._listen, job)
 
     def _listen(self, job: bytes) -> None:
+        import pickle
+
         process = self._process
         assert process and process.stdin and process.stdout
         try:

@@ -9,16 +9,16 @@ from spectrace.core.models.loading.tla_options import LoadOptions as LoadOptions
 from spectrace.core.models.loading.tla_options import PlusCalChoice as PlusCalChoice
 from spectrace.core.models.loading.tla_options import TlaKeywords as TlaKeywords
 from spectrace.core.models.loading.tla_options import find_tla_options
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Model
 
 if TYPE_CHECKING:
     from spectrace.core.checking.interface import ModelLoader
+    from spectrace.core.spec.typed.instance import Instance
+    from spectrace.core.spec.typed.model import Model
 
-AnySpec = str | Path | Model | Instance
 
-
-def choose_loader(spec: AnySpec, options: LoadOptions, **not_for_tla: object) -> ModelLoader:
+def choose_loader(
+    spec: str | Path | Model | Instance, options: LoadOptions, **not_for_tla: object
+) -> ModelLoader:
     """The loader of the model that the arguments of a library function select.
 
     not_for_tla: further arguments, which are only rejected if they are given for TLA+.

@@ -5,7 +5,6 @@ Each records the spec and the settings, so that a different search cannot resume
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from pathlib import Path
@@ -22,6 +21,8 @@ SPEC_HASH = "the text of the spec"  # a stored key
 
 
 def hash_text(text: str) -> str:
+    import hashlib
+
     return hashlib.sha256(text.encode()).hexdigest()
 
 

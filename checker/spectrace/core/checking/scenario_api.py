@@ -20,7 +20,7 @@ from spectrace.core.models.outcomes import ScenarioOutcome
 from spectrace.core.models.presenter import Presenter
 from spectrace.core.report import text as report
 from spectrace.core.report.account import intend
-from spectrace.core.report.display import LOOP_HEADING, STUTTERING
+from spectrace.core.report.changes import LOOP_HEADING, STUTTERING
 from spectrace.core.system.clocks import perf_counter
 
 if TYPE_CHECKING:

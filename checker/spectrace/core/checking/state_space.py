@@ -12,7 +12,8 @@ from typing import Any, NamedTuple, Unpack, overload
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
 from spectrace.core.base.thread_stack import deepen_methods
-from spectrace.core.checking.loading import AnySpec, LoadOptions, TlaKeywords, choose_loader
+from spectrace.core.checking.any_spec import AnySpec
+from spectrace.core.checking.loading import LoadOptions, TlaKeywords, choose_loader
 from spectrace.core.engines.results import State, Step
 from spectrace.core.models.graph import StateGraph
 from spectrace.core.models.opening import make_table

@@ -4,21 +4,23 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from functools import cached_property
-from typing import Any, ClassVar, NamedTuple, overload
+from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, overload
 
-from spectrace.core.base import fast_dataclass
 from spectrace.core.base.arguments import InvalidArgumentError
 from spectrace.core.base.command_result import CommandResult, embed_page
 from spectrace.core.base.exits import VERDICTS, Exit
+from spectrace.core.base.fast_dataclass import dataclass, strict_dataclass
 from spectrace.core.base.limits import Limits as Limits
 from spectrace.core.base.limits import Progress as Progress
 from spectrace.core.base.not_checked import NotChecked
-from spectrace.core.engines.profiles import Profile
-from spectrace.core.spec.semantics.liveness import FairnessCondition
-from spectrace.core.spec.typed.ir import ErrorKind, base_name
-from spectrace.core.spec.typed.values import Rec, Value
+from spectrace.core.spec.typed.values import Rec, Value, base_name
+
+if TYPE_CHECKING:
+    from spectrace.core.engines.profiles import Profile
+    from spectrace.core.spec.semantics.liveness import FairnessCondition
+    from spectrace.core.spec.typed.ir import ErrorKind
 
 State = dict[str, Value]
 
@@ -34,7 +36,7 @@ class Verdict(enum.StrEnum):
     UNKNOWN = "unknown"
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class Step:
     """One step of a trace."""
 
@@ -67,7 +69,7 @@ class Step:
         return dict(self.choices)
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class Trace:
     """A sequence of steps from an initial state."""
 
@@ -160,7 +162,7 @@ class LazilyReported(CommandResult):
         return self._report.pictured()
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class AuditSummary:
     """What the reference interpreter checked without finding anything against the verdict."""
 
@@ -184,7 +186,7 @@ class AuditSummary:
     """The stored states in which machine code without memos has evaluated the properties again."""
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class SwarmSummary:
     """What swarm walks have done."""
 
@@ -363,7 +365,7 @@ class LocatedError(NamedTuple):
     kind: ErrorKind | None
 
 
-@fast_dataclass.dataclass(frozen=True)
+@dataclass(frozen=True)
 class Finding:
     """An error that a search found.
 

@@ -11,7 +11,8 @@ from spectrace.core.base.errors import UsageError
 from spectrace.core.base.hooks import load_hook
 from spectrace.core.base.spec_files import load_bytes
 from spectrace.core.base.toml_file import TomlFile
-from spectrace.core.checking.loading import AnySpec, choose_loader
+from spectrace.core.checking.any_spec import AnySpec
+from spectrace.core.checking.loading import choose_loader
 from spectrace.core.engines.results import Trace
 from spectrace.core.explorer.session import Explorer
 from spectrace.core.models.loading.instances import locating_errors

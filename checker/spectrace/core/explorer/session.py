@@ -27,8 +27,8 @@ from spectrace.core.engines.results import Limits, State, Trace
 from spectrace.core.models.machine import ModelError, Property, Step
 from spectrace.core.models.presenter import Presenter, ShownTrace
 from spectrace.core.models.spec.machine import SpecMachine
-from spectrace.core.report.display import StateChange
-from spectrace.core.report.explanations.stuck import BlockedAction
+from spectrace.core.report.changes import StateChange
+from spectrace.core.report.explanations.reasons import BlockedAction
 from spectrace.core.report.text import format_count, format_reason
 from spectrace.core.system.clocks import perf_counter
 

@@ -22,10 +22,11 @@ if TYPE_CHECKING:
     from spectrace.core.models.spec.machine import MESSAGE_FAULTS, SpecMachine
     from spectrace.core.models.spec.native_table import SpecFaultError
     from spectrace.core.models.spec.presenter import SpecPresenter, present_instance
+    from spectrace.core.report.changes import StateChange
 
     # Showing and explaining states
     from spectrace.core.report.coverage import SpecCoverage
-    from spectrace.core.report.display import Display, StateChange, natural_sort_key
+    from spectrace.core.report.display import Display, natural_sort_key
     from spectrace.core.report.explanations.explain import Explainer
     from spectrace.core.report.explanations.stuck import obstacle, run
     from spectrace.core.report.spec import SpecReport

@@ -18,11 +18,11 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
-from dataclasses import dataclass
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import dataclass
 
 if TYPE_CHECKING:
     from random import Random

@@ -17,9 +17,8 @@ from spectrace.core.engines.results import Trace
 from spectrace.core.models.machine import Action, Property, State, StateMachine, Step, Type, Value
 from spectrace.core.models.outcomes import ScenarioOutcome
 from spectrace.core.models.search import Path
-from spectrace.core.report.display import StateChange
-from spectrace.core.report.explanations.explain import Reason
-from spectrace.core.report.explanations.stuck import BlockedAction
+from spectrace.core.report.changes import StateChange
+from spectrace.core.report.explanations.reasons import BlockedAction, Reason
 from spectrace.core.report.text import Lines, make_title
 
 if TYPE_CHECKING:

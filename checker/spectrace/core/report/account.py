@@ -5,16 +5,16 @@ subtraction for an instance of a `.spec`. tla/account.py has that for TLA+.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base.not_checked import Account, NotChecked, Unchecked
 from spectrace.core.base.source import Span
 from spectrace.core.engines.results import Result
 from spectrace.core.report import text
-from spectrace.core.report.display import Display
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import InstanceDecl, Model
-from spectrace.core.spec.typed.view import ignored_variables
+
+if TYPE_CHECKING:
+    from spectrace.core.spec.typed.instance import Instance
+    from spectrace.core.spec.typed.model import Model
 
 ASKED_ELSEWHERE = "left to the instances that ask for it"
 USE_CHECK = "use `spectrace check`"
@@ -54,6 +54,8 @@ def list_spec_omissions(instance: Instance, result: Result, walked: bool) -> Ite
         reason = f"the bound cut {text.format_cut(result)} (TLC checks one step further)"
         yield intend(Unchecked.STATES, "states", reason, "raise the bound")
     if result.viewed:
+        from spectrace.core.spec.typed.view import ignored_variables
+
         reason = "all but one for each value of the view, so behaviours may be missing"
         if omitted := ignored_variables(instance):
             reason += f" (it omits {', '.join(omitted)})"
@@ -98,6 +100,8 @@ def _find_properties(owner: Model | Instance) -> dict[str, Span | None]:
 
 def _explain_omission(model: Model, name: str, instance: Instance) -> tuple[str, str, bool]:
     """Why an instance lacks a property, the remedy, and whether the spec says so."""
+    from spectrace.core.spec.typed.model import InstanceDecl
+
     declared = model.instances.get(instance.name, InstanceDecl(instance.name))
     others = [other for other in model.instances.values() if other is not declared]
     if any(name in other.asks for other in others):
@@ -115,6 +119,7 @@ def _list_untaken(instance: Instance, result: Result, walked: bool) -> Iterator[
     untaken = {each.name: each for each in instance.actions if not result.fired.get(each.name)}
     if not untaken:
         return
+    from spectrace.core.report.display import Display
     from spectrace.core.spec.instantiate.switches import find_disabled_actions  # slow to import
 
     disabled = result.switched_off or find_disabled_actions(instance, untaken)

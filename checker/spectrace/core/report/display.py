@@ -8,38 +8,24 @@ the budgets of faults) are not listed: messages appear where they are sent and r
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator
 from itertools import islice
 
-from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.results import State, Step
+from spectrace.core.report.changes import (
+    MAX_LINE_LENGTH,
+    StateChange,
+)
 from spectrace.core.spec.semantics.interpreter import EvaluationScope, messages_in_network
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.instance import Instance, Transition, Var
-from spectrace.core.spec.typed.ir import Choose, Send, base_name
+from spectrace.core.spec.typed.ir import Choose, Send
 from spectrace.core.spec.typed.traversal import statements
 from spectrace.core.spec.typed.types import Int, MapOf, Option, Record, Tuple, Type
-from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value
+from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse, Value, base_name
 
 MAX_PROCESSES = 1_000  # of one kind that are listed
 MAX_POSITIONAL_FIELDS = 2  # a message with more fields shows their names
-MAX_LINE_LENGTH = 100  # a longer change of a set or sequence is shown as a difference
-
-REMOVED = "(removed)"  # the new value of a location that no longer exists
-LOOP_HEADING = "repeat forever"  # before the cycle of a lasso
-STUTTERING = "then stutter forever"  # after a lasso whose cycle has no step
-
-
-@dataclass(frozen=True)
-class StateChange:
-    """A location of the state whose value changes."""
-
-    path: str
-    """The location, as a spec would write it: `log[N1].term`."""
-    old: str
-    new: str
-    short: str | None = None
-    """For a long set or sequence: only the difference."""
 
 
 class Display:
@@ -467,15 +453,6 @@ class Display:
         if is_sequence and new[: len(old)] == old:
             return "appends " + ", ".join(self.value(x, element_type) for x in new[len(old) :])
         return None
-
-
-def compare_texts(old: Mapping[str, str], new: Mapping[str, str]) -> list[StateChange]:
-    """The locations whose texts differ. The old text of a new location is empty."""
-    return [
-        StateChange(path, old.get(path, ""), new.get(path, REMOVED))
-        for path in dict.fromkeys([*old, *new])
-        if old.get(path) != new.get(path)
-    ]
 
 
 def natural_sort_key(text: str) -> tuple[tuple[int, int, str], ...]:

@@ -7,11 +7,12 @@ from dataclasses import replace
 from typing import Any
 
 from spectrace.core.report.expectations import expectation_data
-from spectrace.core.report.explanations.explain import snippet
-from spectrace.core.spec.typed.ir import Expr, Send, base_name
+from spectrace.core.report.explanations.reasons import snippet
+from spectrace.core.spec.typed.ir import Expr, Send
 from spectrace.core.spec.typed.model import Action, FaultDecl, InstanceDecl, Model, VarDecl
 from spectrace.core.spec.typed.traversal import statements
 from spectrace.core.spec.typed.types import Enum, Int, Record, Type, rebuild, show
+from spectrace.core.spec.typed.values import base_name
 
 Json = dict[str, Any]
 EMPTY_OUTLINE: Json = {

@@ -22,8 +22,7 @@ from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.report import text
 from spectrace.core.report.account import NO_DEADLOCK
 from spectrace.core.report.audit import format_audit
-from spectrace.core.report.explanations.explain import Reason
-from spectrace.core.report.explanations.stuck import BlockedAction
+from spectrace.core.report.explanations.reasons import BlockedAction, Reason
 from spectrace.core.report.forecast import forecast
 from spectrace.core.report.text import verdicts
 from spectrace.core.report.text.swarm import origin_data

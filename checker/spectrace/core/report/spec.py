@@ -21,22 +21,20 @@ from spectrace.core.report.advice import suggest_next_step
 from spectrace.core.report.crosscheck import CrossCheck
 from spectrace.core.report.display import Display
 from spectrace.core.report.expectations import expectation_data, find_mismatches
-from spectrace.core.report.explanations.explain import Explainer, Reason
-from spectrace.core.report.explanations.liveness import (
-    explain_fairness,
-    explain_lasso,
-    temporal_property_names,
-)
+from spectrace.core.report.explanations.explain import Explainer
+from spectrace.core.report.explanations.liveness import explain_fairness, explain_lasso
+from spectrace.core.report.explanations.reasons import BlockedAction, Reason
 from spectrace.core.report.explanations.refinement import (
     RefinementMismatch,
     explain_abstract_fairness,
     find_refinement_mismatch,
 )
-from spectrace.core.report.explanations.stuck import BlockedAction, FaultReport, StuckStateExplainer
+from spectrace.core.report.explanations.stuck import FaultReport, StuckStateExplainer
 from spectrace.core.report.named_values import strip_names
 from spectrace.core.report.needed_sizes import needed_sizes_data
 from spectrace.core.report.search import SearchReport, blocked_data, paragraph, reason_data
 from spectrace.core.report.text import verdicts
+from spectrace.core.report.text.verdicts import temporal_property_names
 from spectrace.core.report.watch import WatchedExpressions
 from spectrace.core.spec.typed.instance import Instance
 from spectrace.core.system.clocks import perf_counter

@@ -6,7 +6,8 @@ from collections.abc import Iterable
 
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.results import State
-from spectrace.core.report.display import Display, StateChange, compare_texts
+from spectrace.core.report.changes import StateChange, compare_texts
+from spectrace.core.report.display import Display
 from spectrace.core.sizing.widening import with_unlimited_capacities
 from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate
 from spectrace.core.spec.typed.instance import Instance

@@ -1,14 +1,19 @@
 """Command lines as the user's shell writes them."""
 
-import shlex
+import atexit
+import os
 import sys
+import threading
 from collections.abc import Iterable
+from contextlib import suppress
 
 
 def join_words(words: Iterable[str]) -> str:
     """A command line to show. The single quotes of POSIX mean nothing to cmd.exe."""
     if sys.platform == "win32":
         return " ".join(f'"{word}"' if set(word) & set(" <>|&^(),;") else word for word in words)
+    import shlex
+
     return shlex.join(words)
 
 
@@ -23,3 +28,14 @@ def read_arguments() -> list[str]:
             for match in ("*" in word and sorted(glob(word))) or [word]
         ]
     return sys.argv[1:]
+
+
+def exit_at_once(code: int) -> None:
+    """Exits without freeing each object. Returns if a thread, profiler or debugger is at work."""
+    if threading.active_count() > 1 or sys.getprofile() or sys.gettrace():
+        return
+    atexit._run_exitfuncs()
+    for stream in (sys.stdout, sys.stderr):
+        with suppress(OSError, ValueError):
+            stream.flush()
+    os._exit(code)

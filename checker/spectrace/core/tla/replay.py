@@ -16,7 +16,6 @@ from spectrace.core.tla.effects import LEVEL, list_effects, name_effect, writes_
 from spectrace.core.tla.semantics.errors import EvaluationError, SetTooLarge
 from spectrace.core.tla.semantics.evaluator import Evaluator, Step
 from spectrace.core.tla.semantics.model import Formula, Model
-from spectrace.core.tla.semantics.symmetry import Canonicalizer
 from spectrace.core.tla.semantics.terms import Kind, Term, walk
 from spectrace.core.tla.semantics.values import State
 
@@ -269,6 +268,8 @@ class Inspector:
         """The first error in the VIEW of a last state. Only a search evaluates the VIEW."""
         if self.model.view is None:
             return None
+        from spectrace.core.tla.semantics.symmetry import Canonicalizer
+
         canonicalizer = Canonicalizer(self.evaluator)
         for behaviour in behaviours:
             self.evaluator.level = behaviour.level

@@ -8,7 +8,7 @@ from itertools import count
 from typing import Any
 
 from spectrace.core.base.source import Source, Span
-from spectrace.core.report.explanations.explain import snippet
+from spectrace.core.report.explanations.reasons import snippet
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.operators.table import FALSE, TRUE, apply, number
 from spectrace.core.spec.typed.traversal import map_parts, parts, rewrite

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from random import Random
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 if TYPE_CHECKING:
+    from random import Random
+
     from spectrace.core.engines.native.searching.states import StateStore
     from spectrace.core.engines.native.searching.worker import Rows
     from spectrace.core.engines.results import Trace

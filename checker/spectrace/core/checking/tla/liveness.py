@@ -16,8 +16,6 @@ from spectrace.core.base.errors import Disagreement
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.base.stops import recording_bugs
 from spectrace.core.checking.auditing.budget import FINISHING_FACTOR, deadline
-from spectrace.core.checking.auditing.disagreement import report_bug
-from spectrace.core.checking.auditing.interface import Refuted
 from spectrace.core.checking.options import SearchOptions, shorten_limits
 from spectrace.core.checking.paging import may_page
 from spectrace.core.checking.tla.conclusion import TlaConclusion
@@ -96,6 +94,9 @@ def _audit_cycles(
     options: SearchOptions,
     end: float | None,
 ) -> None:
+    from spectrace.core.checking.auditing.disagreement import report_bug
+    from spectrace.core.checking.auditing.interface import Refuted
+
     assert options.audit
     units = FINISHING_FACTOR * options.audit.units()
     try:

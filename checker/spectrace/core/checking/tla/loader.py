@@ -12,25 +12,26 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.base import arguments
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import decode_text
 from spectrace.core.base.spec_files import find_configs, load_bytes
 from spectrace.core.checking.interface import ModelLoader, ModelTest
 from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.assumptions import check_assumptions
 from spectrace.core.checking.tla.model import TlaModel
-from spectrace.core.checking.walk_options import WalkOptions
 from spectrace.core.models.loading.tla import OpenModel, resolve_files
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.report.tla.display import TlaDisplay
-from spectrace.core.spec.typed.model import Expect
 from spectrace.core.tla.language.config import find_embedded_config
 from spectrace.core.tla.replay import silence
 
 if TYPE_CHECKING:
+    from spectrace.core.checking.walk_options import WalkOptions
     from spectrace.core.models.tla.presenter import TlaPresenter
+    from spectrace.core.spec.typed.model import Expect
 
-EXPECT_LINE = re.compile(r"^\s*\\\*\s*expect\s+(holds|deadlock|fault|violates\s+\S+)\s*$", re.M)
-SLOW_LINE = re.compile(r"^\s*\\\*\s*slow\s*$", re.M)
+EXPECT_LINE = compile_on_use(r"^\s*\\\*\s*expect\s+(holds|deadlock|fault|violates\s+\S+)\s*$", re.M)
+SLOW_LINE = compile_on_use(r"^\s*\\\*\s*slow\s*$", re.M)
 UNRECORDED_DATA = (
     "the saved search does not record the data files and environment variables that the spec has "
     "read: the verdict is valid only if they have not changed"
@@ -138,6 +139,8 @@ def _read_config(config: Path) -> str:
 
 def _parse_expectation(config: str) -> Expect:
     """What a comment such as `\\* expect violates Safe` says; by default `holds`."""
+    from spectrace.core.spec.typed.model import Expect
+
     comment = EXPECT_LINE.search(config)
     verdict, *names = comment[1].split() if comment else ["holds"]
     return Expect(verdict, names[0] if names else None)

@@ -13,12 +13,10 @@ from spectrace.core.checking.options import SearchOptions
 from spectrace.core.checking.tla.conclusion import TlaConclusion
 from spectrace.core.checking.tla.periodic import PeriodicCheck
 from spectrace.core.checking.tla.search import ModelSearch, complete_search
-from spectrace.core.checking.walk_options import WalkOptions
 from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.models.loading.tla import OpenModel, reject_unsupported
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.report.tla.check import TlaReport
-from spectrace.core.report.tla.traces import ShownBehaviour
 from spectrace.core.tla.effects import EffectRule
 from spectrace.core.tla.replay import Inspector, ReplayError, is_level, rehearse, silence
 from spectrace.core.tla.semantics.evaluator import Evaluator
@@ -27,6 +25,7 @@ from spectrace.core.tla.semantics.terms import Term, walk
 from spectrace.core.tla.semantics.values import State
 
 if TYPE_CHECKING:
+    from spectrace.core.checking.walk_options import WalkOptions
     from spectrace.core.engines.native.swarm.crew import Pace
 
 
@@ -125,6 +124,8 @@ class TlaModel(CheckedModel[TlaConclusion]):
         elif failure.formula:
             result.property = failure.formula.name
         if failure.behaviour:
+            from spectrace.core.report.tla.traces import ShownBehaviour
+
             shown = ShownBehaviour(model, evaluator, failure.behaviour)
             result.trace = shown.trace(failure.error.text if failure.error else None)
         return result

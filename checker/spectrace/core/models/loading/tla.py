@@ -9,8 +9,6 @@ from typing import TYPE_CHECKING
 
 from spectrace.core.base.errors import AssumptionFails, BindError, UndefinedAssumption
 from spectrace.core.models.loading.tla_options import TlaOptions
-from spectrace.core.report.explanations.explain import format_pairs
-from spectrace.core.report.tla.explain import Scope, TlaExplainer
 from spectrace.core.tla.algorithms.loading import load_with_algorithms
 from spectrace.core.tla.language.load import load
 from spectrace.core.tla.language.text import make_source, read_source
@@ -129,6 +127,9 @@ def _describe_undefined(name: str, formula: Formula, error: EvaluationError) -> 
 
 
 def _check_assumption(model: Model, evaluator: Evaluator, assumption: Formula) -> None:
+    from spectrace.core.report.explanations.reasons import format_pairs
+    from spectrace.core.report.tla.explain import Scope, TlaExplainer
+
     name = f"the assumption {assumption.name}" if assumption.name else "an assumption"
     try:
         if evaluator.holds(assumption.term):

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import field
 from pathlib import Path
 from typing import Literal, NamedTuple, TypedDict
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.fast_dataclass import strict_dataclass
 from spectrace.core.base.files import is_dir
 from spectrace.core.base.spec_files import (
     find_configured_module,
@@ -53,7 +54,7 @@ class LoadOptions(NamedTuple):
     pluscal: PlusCalChoice | None = None
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class TlaOptions:
     """A module, and how it is loaded and evaluated."""
 

@@ -18,14 +18,11 @@ from spectrace.core.models.outcomes import ScenarioOutcome
 from spectrace.core.models.presenter import Coverage, Presenter
 from spectrace.core.models.spec.machine import MESSAGE_FAULTS, SpecMachine
 from spectrace.core.report import text
-from spectrace.core.report.display import Display, StateChange
-from spectrace.core.report.explanations.explain import Explainer, Reason
-from spectrace.core.report.explanations.stuck import (
-    BlockedAction,
-    StuckStateExplainer,
-    obstacle,
-    run_action,
-)
+from spectrace.core.report.changes import StateChange
+from spectrace.core.report.display import Display
+from spectrace.core.report.explanations.explain import Explainer
+from spectrace.core.report.explanations.reasons import BlockedAction, Reason
+from spectrace.core.report.explanations.stuck import StuckStateExplainer, obstacle, run_action
 from spectrace.core.report.named_values import TraceCopier, strip_names
 from spectrace.core.report.names import TraceNamer
 from spectrace.core.report.trace import JsonEncoder, states_from_itf, to_itf
@@ -34,9 +31,10 @@ from spectrace.core.sizing.widening import with_unlimited_capacities
 from spectrace.core.spec.semantics.bounds import restore_oversized
 from spectrace.core.spec.typed import types
 from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Expr, Sent, base_name
+from spectrace.core.spec.typed.ir import Expr, Sent
 from spectrace.core.spec.typed.operators.table import TRUE
 from spectrace.core.spec.typed.traversal import parts, reads
+from spectrace.core.spec.typed.values import base_name
 
 if TYPE_CHECKING:
     from spectrace.core.report.diagrams.diagram import Diagram

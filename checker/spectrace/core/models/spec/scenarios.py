@@ -17,7 +17,7 @@ from spectrace.core.engines.python.explore import ReferenceSearch
 from spectrace.core.engines.results import Limits, Result, State, Step, Trace, Verdict
 from spectrace.core.models.outcomes import ScenarioOutcome, Violation, list_violations
 from spectrace.core.models.spec.machine import SpecMachine
-from spectrace.core.report.explanations.explain import snippet
+from spectrace.core.report.explanations.reasons import snippet
 from spectrace.core.report.explanations.scenario_diagnosis import ScenarioDiagnosis, StepObstacle
 from spectrace.core.report.units import format_count
 from spectrace.core.sizing.exploring import explore_with

@@ -29,9 +29,8 @@ from spectrace.core.models.presenter import Presenter
 from spectrace.core.models.tla.mismatches import MismatchWriter
 from spectrace.core.models.tla.named import NamedTlaMachine, make_pattern
 from spectrace.core.models.tla.plain import Pattern
-from spectrace.core.report.display import StateChange
-from spectrace.core.report.explanations.explain import Reason
-from spectrace.core.report.explanations.stuck import BlockedAction
+from spectrace.core.report.changes import StateChange
+from spectrace.core.report.explanations.reasons import BlockedAction, Reason
 from spectrace.core.report.text import format_reason
 from spectrace.core.report.tla.calls import Call, name_step
 from spectrace.core.report.tla.check import TlaReport

@@ -13,13 +13,8 @@ from typing import Any
 import msgspec
 
 from spectrace.core.engines.results import Trace
-from spectrace.core.report.display import (
-    STUTTERING,
-    Display,
-    StateChange,
-    compare_texts,
-    natural_sort_key,
-)
+from spectrace.core.report.changes import STUTTERING, StateChange, compare_texts
+from spectrace.core.report.display import Display, natural_sort_key
 from spectrace.core.report.named_values import strip_names
 from spectrace.core.report.trace.actors import Actors
 from spectrace.core.report.trace.events import (

@@ -6,6 +6,7 @@ import re
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator
 
+from spectrace.core.report.changes import LOOP_HEADING
 from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep
 from spectrace.core.report.diagrams.notation import (
     MAX_LINE_COLUMNS,
@@ -15,7 +16,6 @@ from spectrace.core.report.diagrams.notation import (
     initial_lines,
 )
 from spectrace.core.report.diagrams.text import escape_invisible, isolate_rtl, truncate_middle
-from spectrace.core.report.display import LOOP_HEADING
 
 MAX_DIAGRAM = 50_000  # the most characters that GitHub renders
 KEPT_FIRST_STEPS = 5  # when steps must be omitted

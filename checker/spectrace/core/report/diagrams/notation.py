@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from spectrace.core.report.changes import StateChange
 from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep
-from spectrace.core.report.display import StateChange
 from spectrace.core.report.trace.events import TakenMessage
 
 MAX_LINE_COLUMNS = 120

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
+from spectrace.core.report.changes import LOOP_HEADING, REMOVED
 from spectrace.core.report.diagrams import lanes
 from spectrace.core.report.diagrams.diagram import Diagram
 from spectrace.core.report.diagrams.document import (
@@ -17,7 +18,6 @@ from spectrace.core.report.diagrams.document import (
 )
 from spectrace.core.report.diagrams.layout import GUTTER, DiagramLayout
 from spectrace.core.report.diagrams.text import escape_invisible, render_line
-from spectrace.core.report.display import LOOP_HEADING, REMOVED
 from spectrace.core.report.units import truncate
 
 MAX_VALUE_LENGTH = 2_000  # characters of a value in the state panel

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
+from spectrace.core.report.changes import LOOP_HEADING
 from spectrace.core.report.diagrams.diagram import Diagram, DrawnStep
 from spectrace.core.report.diagrams.notation import (
     MAX_LINE_COLUMNS,
@@ -14,7 +15,6 @@ from spectrace.core.report.diagrams.notation import (
     initial_lines,
 )
 from spectrace.core.report.diagrams.text import escape_invisible, isolate_rtl, truncate_middle
-from spectrace.core.report.display import LOOP_HEADING
 
 UNSAFE = re.compile(
     r"[^\w\s.,(){}\[\]:=→…·—×+-]"  # anything that is not known to be harmless

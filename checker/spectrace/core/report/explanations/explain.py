@@ -9,14 +9,17 @@ from __future__ import annotations
 import re
 from collections import deque
 from collections.abc import Iterable, Iterator
-from dataclasses import field
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass, replace
-from spectrace.core.base.source import Source, Span
 from spectrace.core.engines.results import Trace
 from spectrace.core.report.display import Display
-from spectrace.core.report.units import truncate
+from spectrace.core.report.explanations.reasons import (
+    Pair,
+    Pairs,
+    Reason,
+    snippet,
+)
 from spectrace.core.spec.semantics.bounds import describes_cut
 from spectrace.core.spec.semantics.interpreter import (
     Env,
@@ -30,70 +33,7 @@ from spectrace.core.spec.typed.operators.table import FALSE, TRUE
 from spectrace.core.spec.typed.traversal import free_names, parts, reads
 from spectrace.core.spec.typed.values import Value
 
-MAX_SNIPPET_LENGTH = 100
 ARITHMETIC = ("add", "sub", "mul", "div", "mod", "neg", "union", "diff", "inter", "concat")
-
-Pair = tuple[str, str]  # the text of an expression, and that of its value
-Pairs = tuple[Pair, ...]
-
-
-@dataclass
-class Reason:
-    """Why a condition has its truth value. It has either `values` or `parts`."""
-
-    text: str
-    """The source text of the condition, or the name of the property."""
-    truth: bool
-    line: int | None = None
-    values: Pairs = ()
-    """The values of its operands."""
-    bindings: list[Pair] = field(default_factory=list)
-    """The values of the quantified variables for which the `parts` hold."""
-    parts: list[Reason] = field(default_factory=list)
-    """The subconditions that decide it."""
-    file: str | None = None
-    """The file of `line`, if that is a lemma file, or a TLA+ module other than the root."""
-
-    @property
-    def claim(self) -> str:
-        """`x > 0` is false"""
-        return f"`{self.text}` is {'true' if self.truth else 'false'}"
-
-    def leaves(self) -> Iterator[Reason]:
-        """Yields the innermost parts, or the reason itself if it has none."""
-        if not self.parts:
-            yield self
-        for part in self.parts:
-            yield from part.leaves()
-
-    def leaf_values(self) -> Pairs:
-        """The bindings and values of this reason and of its leaves, each text once."""
-        values: dict[str, str] = {}
-        for reason in (self, *self.leaves()):
-            values.update([*reason.bindings, *reason.values])
-        return tuple(values.items())
-
-
-def format_pairs(pairs: Iterable[Pair]) -> str:
-    """`x = 1, y = 2`"""
-    return ", ".join(f"{text} = {value}" for text, value in pairs)
-
-
-def cut_lines(source: Source, span: Span) -> list[str]:
-    """The part of each line that lies in a span."""
-    lines = [source.line(number) for number in range(span.line, span.end_line + 1)]
-    lines[-1] = lines[-1][: span.end_column - 1]
-    lines[0] = lines[0][span.column - 1 :]
-    return lines
-
-
-def snippet(source: Source, span: Span | None) -> str:
-    """The source text of a span, on one line and without comments."""
-    if span is None:
-        return ""
-    lines = cut_lines(source, span)
-    text = " ".join(word for line in lines for word in line.partition("#")[0].split())
-    return truncate(text, MAX_SNIPPET_LENGTH)
 
 
 @dataclass(frozen=True)

@@ -13,29 +13,11 @@ from spectrace.core.report.explanations.fairness_hint import (
     can_be_fairer,
     helpful_actions,
 )
-from spectrace.core.report.units import format_count
 from spectrace.core.spec.semantics.interpreter import successors
 from spectrace.core.spec.semantics.liveness import FairnessCondition, conditions_met
 from spectrace.core.spec.typed.instance import Instance, Transition
-from spectrace.core.spec.typed.ir import base_name
 from spectrace.core.spec.typed.model import Fairness
-from spectrace.core.spec.typed.values import Rec
-
-
-def temporal_property_names(instance: Instance) -> list[str]:
-    """The names of the temporal properties that the instance checks."""
-    return [temporal.name for temporal in instance.temporal]
-
-
-def describe_lasso(trace: Trace) -> str:
-    """The shape of a liveness counterexample: a cycle, stuttering, or a state without recovery."""
-    if trace.loop is None:
-        return f"no recovery after {format_count(len(trace), 'step')}"
-    stem = format_count(trace.loop, "step")
-    if trace.loop == len(trace):
-        return f"{stem}, then stuttering"
-    cycle = f"a cycle of {format_count(len(trace) - trace.loop, 'step')}"
-    return f"{stem}, then {cycle}" if trace.loop else cycle
+from spectrace.core.spec.typed.values import Rec, base_name
 
 
 def explain_lasso(instance: Instance, result: Result) -> Iterator[str]:

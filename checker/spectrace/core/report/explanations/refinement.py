@@ -9,9 +9,11 @@ from dataclasses import replace
 from spectrace.core.base.deadline import TimeLimitExceeded
 from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.engines.results import State, Step, Trace
-from spectrace.core.report.display import Display, StateChange
-from spectrace.core.report.explanations.explain import Explainer, format_pairs
+from spectrace.core.report.changes import StateChange
+from spectrace.core.report.display import Display
+from spectrace.core.report.explanations.explain import Explainer
 from spectrace.core.report.explanations.liveness import format_fairness
+from spectrace.core.report.explanations.reasons import format_pairs
 from spectrace.core.report.explanations.stuck import obstacle, run
 from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.semantics.interpreter import Env, EvaluationScope, successors

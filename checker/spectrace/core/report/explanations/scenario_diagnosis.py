@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from spectrace.core.engines.results import State
-from spectrace.core.report.explanations.explain import Explainer, format_pairs
+from spectrace.core.report.explanations.explain import Explainer
+from spectrace.core.report.explanations.reasons import format_pairs
 from spectrace.core.report.explanations.stuck import RunEnd, obstacle, run_action
 from spectrace.core.spec.instantiate.scenario import Candidate, ScenarioLine, find_candidates
 from spectrace.core.spec.semantics.interpreter import EvaluationError, EvaluationScope, evaluate

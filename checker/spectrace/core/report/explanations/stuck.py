@@ -14,14 +14,8 @@ from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span, line_name
 from spectrace.core.engines.results import State, Step
 from spectrace.core.report.display import Display
-from spectrace.core.report.explanations.explain import (
-    Explainer,
-    Pairs,
-    format_pairs,
-    leaf_operands,
-    operands,
-    snippet,
-)
+from spectrace.core.report.explanations.explain import Explainer, leaf_operands, operands
+from spectrace.core.report.explanations.reasons import BlockedAction, Pairs, format_pairs, snippet
 from spectrace.core.spec.semantics.interpreter import (
     Env,
     EvaluationError,
@@ -36,21 +30,6 @@ from spectrace.core.spec.typed.instance import Instance, Transition
 from spectrace.core.spec.typed.values import Rec, Value
 
 MAX_REASONS = 4  # for one action
-
-
-@dataclass(frozen=True)
-class BlockedAction:
-    """Why an action is disabled."""
-
-    who: list[str]
-    """The processes to which this applies; empty for a global action."""
-    action: str
-    why: str
-
-    @property
-    def label(self) -> str:
-        """`RM1, RM2: Prepare`"""
-        return f"{', '.join(self.who)}: {self.action}" if self.who else self.action
 
 
 @dataclass(frozen=True)

@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import TYPE_CHECKING
 
 from spectrace.core.base.escaping import quote_line
 from spectrace.core.base.source import Source, Span, line_name
 from spectrace.core.base.styled_text import Text
-from spectrace.core.report.display import Display
-from spectrace.core.report.explanations.explain import Reason, format_pairs
-from spectrace.core.report.explanations.refinement import RefinementMismatch
-from spectrace.core.report.explanations.stuck import BlockedAction, FaultReport
+from spectrace.core.report.explanations.reasons import BlockedAction, Reason, format_pairs
 from spectrace.core.report.text.styles import BAD, BOLD, DIM, GOOD, Lines
 from spectrace.core.report.text.traces import INDENT, format_changes, format_state
-from spectrace.core.spec.typed.instance import Instance
+
+if TYPE_CHECKING:
+    from spectrace.core.report.explanations.refinement import RefinementMismatch
+    from spectrace.core.report.explanations.stuck import FaultReport
+    from spectrace.core.spec.typed.instance import Instance
 
 
 def format_source_span(source: Source, span: Span) -> Lines:
@@ -68,6 +70,8 @@ def format_refinement_mismatch(
     instance: Instance, mismatch: RefinementMismatch, step_number: int
 ) -> Lines:
     """A step that the abstract spec does not allow, and why none of its actions matches."""
+    from spectrace.core.report.display import Display
+
     abstract = next(r.abstract for r in instance.refinements if r.name == mismatch.name)
     display = Display(abstract)
     file = abstract.model.source.name

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from spectrace.core.base.styled_text import Text
-from spectrace.core.report.display import Display
-from spectrace.core.report.explanations.explain import snippet
+from spectrace.core.report.explanations.reasons import snippet
 from spectrace.core.report.text.styles import BOLD
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.ir import Const
-from spectrace.core.spec.typed.model import FaultDecl, InstanceDecl
+
+if TYPE_CHECKING:
+    from spectrace.core.spec.typed.instance import Instance
+    from spectrace.core.spec.typed.model import FaultDecl, InstanceDecl
 
 
 def format_title(instance: Instance) -> Text:
@@ -22,6 +24,8 @@ def make_title(spec: str, instance: str, sizes: str) -> Text:
 
 def format_sizes(instance: Instance, defaults: bool = True) -> str:
     """`RM = 3, max_ballot = 2`. defaults: also the parameters that have their default."""
+    from spectrace.core.report.display import Display
+
     display = Display(instance)
     model = instance.model
     params = [name for name in model.params if defaults or not _has_default(instance, name)]
@@ -30,6 +34,8 @@ def format_sizes(instance: Instance, defaults: bool = True) -> str:
 
 
 def _has_default(instance: Instance, param: str) -> bool:
+    from spectrace.core.spec.typed.ir import Const
+
     default = instance.model.params[param].default
     return isinstance(default, Const) and default.value == instance.sizes[param]
 
@@ -42,6 +48,8 @@ def format_faults(instance: Instance) -> list[str]:
 def _format_fault(instance: Instance, fault: FaultDecl) -> str:
     if fault.span:
         return snippet(instance.model.source, fault.span).removeprefix("fault ")
+    from spectrace.core.spec.typed.ir import Const
+
     # It was given on the command line, so it has no source text.
     target = f"({fault.target})" if fault.target else ""
     budget = f" <= {fault.budget.value}" if isinstance(fault.budget, Const) else ""
@@ -79,4 +87,6 @@ def symmetric_sorts(instance: Instance) -> list[str]:
 
 
 def _declaration(instance: Instance) -> InstanceDecl:
+    from spectrace.core.spec.typed.model import InstanceDecl
+
     return instance.model.instances.get(instance.name) or InstanceDecl(instance.name)

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import os
-import re
 import sys
 from collections.abc import Iterable, Iterator
 from functools import cached_property
 from itertools import pairwise
 from typing import TYPE_CHECKING, TextIO
 
-from spectrace.core.base import cache
 from spectrace.core.base.escaping import one_line, write_stderr
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Progress
 from spectrace.core.report.forecast import forecast
@@ -32,8 +31,8 @@ TERMINAL_OVERRIDES = {"FORCE_COLOR", "TTY_COMPATIBLE"}
 WRAP_INDENT = 4  # the extra indentation of continuation lines
 MIN_COLUMNS = 24  # lines are not wrapped to fewer columns
 # Quoted source and locations, and the steps of a trace, which `spectrace scenario` reads back.
-UNBROKEN = re.compile(r" *\d* \|| *--> |\S+:\d+: | *\d+  \w")
-WORD = re.compile(r"\S+(?: = \S+)?")
+UNBROKEN = compile_on_use(r" *\d* \|| *--> |\S+:\d+: | *\d+  \w")
+WORD = compile_on_use(r"\S+(?: = \S+)?")
 CLEAR_LINE = "\r\x1b[2K"
 
 
@@ -121,7 +120,11 @@ class ProgressLine:
 
     def first_run(self) -> None:
         """Says why the first run takes some seconds."""
-        if self.active and cache.is_new():
+        if not self.active:
+            return
+        from spectrace.core.base import cache
+
+        if cache.is_new():
             write_stderr("first run: the search is compiled, once\n")
 
     def done(self) -> None:

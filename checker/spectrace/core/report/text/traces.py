@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING
 
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import State, Step, Trace
-from spectrace.core.report.display import LOOP_HEADING, REMOVED, STUTTERING, Display, StateChange
-from spectrace.core.report.named_values import strip_names
+from spectrace.core.report.changes import LOOP_HEADING, REMOVED, STUTTERING, StateChange
 from spectrace.core.report.text.styles import BOLD, DIM, NEW_VALUE, WATCHED, Lines
-from spectrace.core.spec.typed.instance import Instance
 
 if TYPE_CHECKING:
+    from spectrace.core.report.display import Display
     from spectrace.core.report.trace import Frame
     from spectrace.core.report.watch import WatchedExpressions
+    from spectrace.core.spec.typed.instance import Instance
 
 INDENT = "    "
 NO_CHANGE = "(changes no variable)"
@@ -41,6 +41,9 @@ def format_trace(
             `--brief` keeps the values of such a trace, as its steps alone do not determine them.
         watched: Expressions whose values are shown beside the variables.
     """
+    from spectrace.core.report.display import Display
+    from spectrace.core.report.named_values import strip_names
+
     display = Display(instance)
     trace = strip_names(trace)
     first = [Text.assemble((head or "initially", BOLD)), *format_state(display, trace.initial)]

@@ -7,14 +7,10 @@ symmetry, bound and limits that applied.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from typing import TYPE_CHECKING
 
 from spectrace.core.base.styled_text import Text
-from spectrace.core.engines.results import Result, Verdict
-from spectrace.core.report.explanations.liveness import (
-    describe_lasso,
-    temporal_property_names,
-)
-from spectrace.core.report.needed_sizes import describe_needed_sizes
+from spectrace.core.engines.results import Result, Trace, Verdict
 from spectrace.core.report.text.instances import (
     format_conditions,
     format_view,
@@ -28,8 +24,10 @@ from spectrace.core.report.units import (
     format_large_number,
     format_seconds,
 )
-from spectrace.core.spec.typed.instance import Instance
-from spectrace.core.spec.typed.model import Expect
+
+if TYPE_CHECKING:
+    from spectrace.core.spec.typed.instance import Instance
+    from spectrace.core.spec.typed.model import Expect
 
 SAMPLED_FROM = 1 << 22  # with more states, the engine measures sizes on a sample of them
 DEADLOCK = "no action is enabled"
@@ -196,6 +194,8 @@ def list_conditions(instance: Instance, result: Result) -> Iterator[str]:
 
 def describe_capacities(instance: Instance, result: Result) -> Iterator[str]:
     """How large the collections and numbers have grown whose sizes the spec leaves out."""
+    from spectrace.core.report.needed_sizes import describe_needed_sizes
+
     if sizes := describe_needed_sizes(instance, result.needed):
         heading = "sizes so far" if result.verdict is Verdict.UNKNOWN else "sizes that were needed"
         if result.distinct_states > SAMPLED_FROM:
@@ -280,3 +280,19 @@ def describe_walks(instance: Instance, result: Result) -> list[str]:
     for name, depth in result.witnesses.items():
         details.append(f"{name} reached after {format_count(depth, 'step')} at best")
     return details
+
+
+def temporal_property_names(instance: Instance) -> list[str]:
+    """The names of the temporal properties that the instance checks."""
+    return [temporal.name for temporal in instance.temporal]
+
+
+def describe_lasso(trace: Trace) -> str:
+    """The shape of a liveness counterexample: a cycle, stuttering, or a state without recovery."""
+    if trace.loop is None:
+        return f"no recovery after {format_count(len(trace), 'step')}"
+    stem = format_count(trace.loop, "step")
+    if trace.loop == len(trace):
+        return f"{stem}, then stuttering"
+    cycle = f"a cycle of {format_count(len(trace) - trace.loop, 'step')}"
+    return f"{stem}, then {cycle}" if trace.loop else cycle

@@ -17,21 +17,18 @@ from spectrace.core.base.stops import recording_bugs
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines.results import Limits, Result, Trace, Verdict
 from spectrace.core.report import text
-from spectrace.core.report.explanations.explain import Reason
-from spectrace.core.report.explanations.liveness import describe_lasso
-from spectrace.core.report.explanations.stuck import BlockedAction
+from spectrace.core.report.explanations.reasons import BlockedAction, Reason
 from spectrace.core.report.search import SearchReport, blocked_data, reason_data
 from spectrace.core.report.text.swarm import name_counterexample
 from spectrace.core.report.text.verdicts import (
+    describe_lasso,
     describe_stop,
     join_properties,
     name_failure,
 )
 from spectrace.core.report.tla import account
 from spectrace.core.report.tla.display import TlaDisplay
-from spectrace.core.report.tla.explain import Scope, TlaExplainer
 from spectrace.core.report.tla.trace_specs import DeadEnd, Deepest, find_entries, reads_file
-from spectrace.core.report.tla.traces import ShownBehaviour
 from spectrace.core.report.tla.values import to_json
 from spectrace.core.report.units import truncate
 from spectrace.core.system.clocks import perf_counter
@@ -44,6 +41,7 @@ from spectrace.core.tla.semantics.values import LazySet, Value
 
 if TYPE_CHECKING:
     from spectrace.core.report.diagrams.diagram import Diagram
+    from spectrace.core.report.tla.traces import ShownBehaviour
 
 EXPLAIN_SECONDS = 10.0
 CONSTANT_UNITS = 2_000  # of work, for the value of a constant
@@ -90,6 +88,8 @@ class TlaReport(SearchReport):
         """The counterexample."""
         if self.failure is None or self.failure.behaviour is None:
             return None
+        from spectrace.core.report.tla.traces import ShownBehaviour
+
         return ShownBehaviour(self.model, self.evaluator, self.failure.behaviour, self.watched)
 
     @cached_property
@@ -131,6 +131,8 @@ class TlaReport(SearchReport):
         return []
 
     def _explain(self, failure: Failure) -> Reason | list[BlockedAction] | None:
+        from spectrace.core.report.tla.explain import Scope, TlaExplainer
+
         explainer = TlaExplainer(self.model, self.evaluator)
         states = failure.behaviour.states if failure.behaviour else []
         self.evaluator.level = len(states)
@@ -337,6 +339,8 @@ class TlaReport(SearchReport):
         if self.failure and self.failure.formula:
             return self.failure.formula.name
         if self.failure and (behaviour := self.failure.behaviour):
+            from spectrace.core.report.tla.explain import TlaExplainer
+
             self.evaluator.level = behaviour.level
             explainer = TlaExplainer(self.model, self.evaluator)
             if action := explainer.find_failing_action(behaviour.last):
@@ -365,6 +369,8 @@ class TlaReport(SearchReport):
         return [*bound, *self.caveats]
 
     def itf(self, trace: Trace, description: str, why: Sequence[str] = ()) -> dict[str, Any]:
+        from spectrace.core.report.tla.traces import ShownBehaviour
+
         assert isinstance(trace.drawer, ShownBehaviour)
         return trace.drawer.itf(description, why)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import PurePath
 
-from spectrace.core.report.display import MAX_LINE_LENGTH, REMOVED, StateChange
+from spectrace.core.report.changes import MAX_LINE_LENGTH, REMOVED, StateChange
 from spectrace.core.tla.semantics.evaluator import Step
 from spectrace.core.tla.semantics.model import Model
 from spectrace.core.tla.semantics.order import Order

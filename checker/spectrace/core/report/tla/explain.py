@@ -10,14 +10,14 @@ from itertools import accumulate, islice
 from pathlib import PurePath
 
 from spectrace.core.base.fast_dataclass import dataclass
-from spectrace.core.report.explanations.explain import (
+from spectrace.core.report.explanations.reasons import (
     MAX_SNIPPET_LENGTH,
+    BlockedAction,
     Pair,
     Reason,
     cut_lines,
     format_pairs,
 )
-from spectrace.core.report.explanations.stuck import BlockedAction
 from spectrace.core.report.tla.display import TlaDisplay
 from spectrace.core.report.units import truncate
 from spectrace.core.tla.semantics import sets

@@ -9,17 +9,19 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from typing import TYPE_CHECKING
 
-from spectrace.core.report.tla.explain import TlaExplainer
 from spectrace.core.report.units import truncate
 from spectrace.core.tla.replay import Failure
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
-from spectrace.core.tla.semantics.misses import NearestMisses
 from spectrace.core.tla.semantics.model import Formula, Model
 from spectrace.core.tla.semantics.printing import show
 from spectrace.core.tla.semantics.terms import Kind, Term, make, walk
 from spectrace.core.tla.semantics.values import State, Value
+
+if TYPE_CHECKING:
+    from spectrace.core.tla.semantics.misses import NearestMisses
 
 MAX_DEEPEST = 64  # states that a search keeps for this report
 MAX_ENTRY_LENGTH = 500
@@ -69,6 +71,9 @@ class DeadEnd:
         furthest, log = max(positions, key=lambda position: position[0])
         if log is not None and furthest > len(log):
             return []
+        from spectrace.core.report.tla.explain import TlaExplainer
+        from spectrace.core.tla.semantics.misses import NearestMisses
+
         states = [x for x, position in zip(states, positions) if position[0] == furthest]
         nearest = NearestMisses(self._evaluator)
         for state, level in states:

@@ -12,7 +12,7 @@ from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import line_name
 from spectrace.core.base.styled_text import Text
 from spectrace.core.engines import results
-from spectrace.core.report.display import compare_texts
+from spectrace.core.report.changes import compare_texts
 from spectrace.core.report.text import traces as text
 from spectrace.core.report.text.styles import BOLD, DIM, Lines
 from spectrace.core.report.tla.calls import Call, name_step

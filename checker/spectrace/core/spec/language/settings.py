@@ -8,11 +8,10 @@ from typing import TYPE_CHECKING
 
 from spectrace.core.base.arguments import MAX_SECONDS, suggest_name
 from spectrace.core.base.errors import BindError, UsageError
-from spectrace.core.spec.typed.removed_params import removed_sizes
-from spectrace.core.spec.typed.types import Bool, Enum, Int, Type, show
 
 if TYPE_CHECKING:
     from spectrace.core.spec.typed.model import Model
+    from spectrace.core.spec.typed.types import Type
 
 
 Size = int | bool | str  # the size of a sort, or the value of a parameter
@@ -74,6 +73,8 @@ def validate_sizes(model: Model, given: Mapping[str, Size]) -> dict[str, Size]:
 
     Returns them without those that only an earlier version of the spec had.
     """
+    from spectrace.core.spec.typed.removed_params import removed_sizes
+
     settable = [*model.sorts, *model.params]
     given = {name: value for name, value in given.items() if name not in removed_sizes(model)}
     for name, value in given.items():
@@ -115,6 +116,8 @@ def validate_instance_name(model: Model, name: str | None) -> str | None:
 
 def _wrong_parameter(name: str, t: Type, value: Size) -> tuple[str | None, str | None]:
     """What is wrong with the value of a parameter, and a hint."""
+    from spectrace.core.spec.typed.types import Bool, Enum, Int, show
+
     match t:
         case Bool() if not isinstance(value, bool):
             return f"{name} is a bool", "write true or false"

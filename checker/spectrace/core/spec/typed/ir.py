@@ -26,6 +26,7 @@ from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.source import Span
 from spectrace.core.spec.typed.tree import Tree
 from spectrace.core.spec.typed.types import Type
+from spectrace.core.spec.typed.values import base_name as base_name
 
 NETWORK_CAPACITY = "the capacity of the network"  # the target of a `Fit` that limits the network
 
@@ -336,8 +337,3 @@ class Send(Stmt):
     """The receiver; None broadcasts to all processes that handle the message."""
     sender: Expr | None = None
     """None outside of processes."""
-
-
-def base_name(name: str) -> str:
-    """The user's name for a unique binder name."""
-    return name.split("#", 1)[0]

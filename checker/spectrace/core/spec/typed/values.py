@@ -305,3 +305,8 @@ class Bag(Mapping[Value, int]):
     def add(self, item: Value, n: int = 1) -> Bag:
         """A copy with n more occurrences of `item` (fewer if n is negative)."""
         return Bag({**self._data, item: self[item] + n})
+
+
+def base_name(name: str) -> str:
+    """The user's name for a unique binder name."""
+    return name.split("#", 1)[0]

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from spectrace.core.base.arguments import suggest_name
 from spectrace.core.base.errors import SpecErrors, UsageError
 from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.nesting import MAX_NESTING, TOO_DEEP
 from spectrace.core.base.not_checked import split_declarations
 from spectrace.core.base.source import Source
@@ -37,7 +38,7 @@ _PLURALS = {
 _UNSUPPORTED = ("_RL_REWARD",)
 _KEYWORDS = frozenset([*_SINGLE, *_PLURALS, *_PLURALS.values(), "_POSSIBLE", *_UNSUPPORTED])
 _TOKEN = re.compile(rf"\\\*.*|\(\*|{STRING}|<-|-?\w+|\\[a-zA-Z]+|[-+*/^%&|@<>:.#$?~]+|\S")
-_EMBEDDED = re.compile(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}\s*$(.*?)(?:^====|\Z)", re.M | re.S)
+_EMBEDDED = compile_on_use(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}\s*$(.*?)(?:^====|\Z)", re.M | re.S)
 _INTENDED = re.compile(r"\\\*\s*not_checked:(.*)")  # a comment, so that TLC can read the file
 _VALUE_HINT = (
     "a value is a number, a string, TRUE, FALSE, a model value or a set of values; for anything "

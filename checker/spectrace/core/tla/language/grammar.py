@@ -13,6 +13,7 @@ from tree_sitter import Node
 
 from spectrace.core.base.deadline import interruptible, is_stop_deferred, raise_deferred_stop
 from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import Span
 from spectrace.core.tla.language import errors
 from spectrace.core.tla.language.nesting import check_nesting
@@ -22,15 +23,15 @@ from spectrace.core.tla.semantics.terms import Location
 _CAPSULE_NAME = b"tree_sitter.Language"  # a capsule keeps only the address of its name
 _CHUNK_BYTES = 4096
 _BRACKETS = {"(": ")", "[": "]", "{": "}", "<<": ">>", "⟨": "⟩"}
-_BRACKET = re.compile(rf'{STRING}|!<<|!>>|<<|>>|[()\[\]{{}}⟨⟩"]')
+_BRACKET = compile_on_use(rf'{STRING}|!<<|!>>|<<|>>|[()\[\]{{}}⟨⟩"]')
 # The grammar lacks `I!+` as an operator argument.
-_SELECTED_SYMBOL = re.compile(
+_SELECTED_SYMBOL = compile_on_use(
     rb"(?<=[\w)@:]!)(?!<<|>>|[@:](?![@>]))(?:[-+*/^%&|@<>:.#$?=]+|\\[a-z]+)(?= *[,)\n])"
 )
 # The grammar reserves these words, but in TLA+ they can also be the names of fields.
-_PREDEFINED_NAME = re.compile(rb"(?<![\w\\])(?:Nat|Int|Real|BOOLEAN|STRING|TRUE|FALSE)\b")
-_UNUSUAL = re.compile(rf"{STRING}|[^ -~\t\n]")
-_MATHEMATICAL = re.compile("[¬×÷‥…‖‼⁇⁺ℕℤℝ〈〉\u2190-\u22ff\u25a0-\u25ff\u27c0-\u2aff]")
+_PREDEFINED_NAME = compile_on_use(rb"(?<![\w\\])(?:Nat|Int|Real|BOOLEAN|STRING|TRUE|FALSE)\b")
+_UNUSUAL = compile_on_use(rf"{STRING}|[^ -~\t\n]")
+_MATHEMATICAL = compile_on_use("[¬×÷‥…‖‼⁇⁺ℕℤℝ〈〉\u2190-\u22ff\u25a0-\u25ff\u27c0-\u2aff]")
 ARROW_HINT = "functions and records are written with `|->`; `[S -> T]` is a set of functions"
 _HINTS = {
     r"!=": "write `#` or `/=` for inequality",

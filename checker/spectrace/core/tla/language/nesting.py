@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 
 from spectrace.core.base.errors import SpecErrors
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.nesting import MAX_NESTING
 from spectrace.core.tla.language import errors
 from spectrace.core.tla.language.text import STRING, Code
@@ -16,14 +17,14 @@ from spectrace.core.tla.semantics.terms import Location
 
 MAX_LISTS = 200
 MAX_PROOFS = 50
-_TOKEN = re.compile(
+_TOKEN = compile_on_use(
     rf"""{STRING} | (?P<opening>[(\[{{⟨〈]|<<) | (?P<closing>[)\]}}⟩〉]|>>)
     | (?P<bullet>/\\|\\/|[∧∨])
     | (?P<keyword>PROOF) | <(?P<level>\d+|[+*])>[\w.]*\s*(?P<end>QED\b)?""",
     re.VERBOSE,
 )
 # The end of a text after which `/\` is no infix operator
-_BEFORE_BULLET = re.compile(
+_BEFORE_BULLET = compile_on_use(
     r"""( [^\w)\]}>⟩〉"'@′ℕℤℝ] | [^>]> | @@ | \\[a-zA-Z]+ | \[\] | \([-+./]\) | \(\\X\)
     | <[\d+*]+>\w*
     | \b(IF|THEN|ELSE|IN|CASE|ENABLED|UNCHANGED|SUBSET|UNION|DOMAIN|PROVE|SUFFICES|HAVE|TAKE|BY|USE

@@ -15,6 +15,7 @@ from itertools import pairwise
 from pathlib import Path
 
 from spectrace.core.base.errors import UsageError
+from spectrace.core.base.lazy import compile_on_use
 from spectrace.core.base.source import Source, Span, decode_text
 from spectrace.core.base.spec_files import load_bytes
 from spectrace.core.tla.language import errors
@@ -27,8 +28,8 @@ _HEADER = re.compile(r"-{4,}\s*MODULE\b\s*(\w*)")
 _LANDMARK = re.compile(rf"{STRING}|\\\*.*|\(\*|-{{4,}}\s*MODULE\b|={{4,}}")
 _COMMENT_MARK = re.compile(r"\(\*|\*\)")
 _NOT_LAYOUT = re.compile(r"[^\n\t]")
-_STRING = re.compile(STRING)
-_COMMA_OR_BULLET = re.compile(rf"{STRING}|(,)|(/\\|\\/|\\land|\\lor|[∧∨])")
+_STRING = compile_on_use(STRING)
+_COMMA_OR_BULLET = compile_on_use(rf"{STRING}|(,)|(/\\|\\/|\\land|\\lor|[∧∨])")
 _LONGEST_LINE = 400
 _LAST_NARROW = "\uffff"  # later characters have two units in Java, and so two columns in SANY
 _MOST_DIGITS = 1000  # Python refuses to convert many more

@@ -5,7 +5,6 @@ A process can be killed at a time limit, but a call into LLVM cannot.
 
 from __future__ import annotations
 
-import subprocess
 import sys
 from contextlib import ExitStack, suppress
 
@@ -26,6 +25,8 @@ def compile_in_subprocess(ir: str, effort: Effort) -> bytes:
     """Object code for a module. Short modules are compiled in place."""
     if ir.count("\n") < SUBPROCESS_LINES * (1 if effort.level else UNOPTIMISED_FACTOR):
         return compile_with(ir, effort)
+    import subprocess
+
     command = python_command(CHILD_SCRIPT, str(effort.value))
     try:
         done = subprocess.run(command, input=ir.encode(), capture_output=True, check=True)
@@ -45,6 +46,7 @@ class Compilation:
     """
 
     def __init__(self, ir: str, effort: Effort) -> None:
+        import subprocess
         from tempfile import TemporaryFile  # a run that finds everything cached does not need it
 
         self.effort = effort
@@ -66,6 +68,8 @@ class Compilation:
 
     def wait(self, seconds: float) -> None:
         """Returns when the process ends, or after this time."""
+        import subprocess
+
         with suppress(subprocess.TimeoutExpired):
             self._process.wait(max(seconds, 0.0))
 

@@ -13,7 +13,6 @@ import hashlib
 import importlib.util
 import os
 import re
-import subprocess
 import threading
 from collections.abc import Callable
 from pathlib import Path
@@ -198,6 +197,8 @@ def compile_with_numba(source: Path) -> str:
         raise Error(
             f"{source} was changed, and only Numba can compile it: {suggest_install('numba')}"
         )
+    import subprocess
+
     command = python_command(CHILD_SCRIPT, str(source))
     return subprocess.run(
         command, env={**os.environ, **SETTINGS}, stdout=subprocess.PIPE, check=True

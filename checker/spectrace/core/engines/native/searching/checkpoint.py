@@ -15,12 +15,11 @@ from __future__ import annotations
 import errno
 import json
 import os
-import shutil
 import zlib
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass, field
+from dataclasses import field
 from functools import partial
 from itertools import pairwise
 from pathlib import Path
@@ -30,6 +29,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.base.exits import system_error
+from spectrace.core.base.fast_dataclass import dataclass
 from spectrace.core.base.files import exists, replace
 from spectrace.core.base.threads import start_pool
 from spectrace.core.engines.native.searching.checksums import CheckpointError as CheckpointError
@@ -194,6 +194,8 @@ class SearchFolder:
 
     def remove(self) -> None:
         """Removes the files of the search, and the folder if `owns_folder` is set."""
+        import shutil
+
         shutil.rmtree(self.path / REPLACEMENT, ignore_errors=True)
         with suppress(OSError):
             for name in FILES:
@@ -301,6 +303,8 @@ def _remove_replaced(path: Path) -> None:
 
 def _settle_replacement(path: Path) -> None:
     """Moves the replacement up, or drops it if it has fewer levels. A crash here loses nothing."""
+    import shutil
+
     replacement = path / REPLACEMENT
     if _is_replaced(path):
         _remove_replaced(path)

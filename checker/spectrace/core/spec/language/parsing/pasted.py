@@ -12,7 +12,6 @@ import unicodedata
 
 from spectrace.core.base.errors import Diagnostic
 from spectrace.core.base.source import Source, Span
-from spectrace.core.spec.language.hints import write_instead
 
 BLANKS = "\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000"
 INVISIBLE = "\u00ad\u180e\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufe00-\ufe0f\ufeff"
@@ -75,6 +74,8 @@ def describe_character(char: str) -> tuple[str, str | None]:
     """Describes a character that the language does not use, and suggests a replacement."""
     if char.isascii() and char.isprintable():
         return f"`{char}`", None
+    from spectrace.core.spec.language.hints import write_instead
+
     name = unicodedata.name(char, f"U+{ord(char):04X}").lower()
     plain = unicodedata.normalize("NFKC", char)
     sign = SIGNS.get(char) or (plain if plain != char and plain.isascii() else None)
