@@ -217,10 +217,11 @@ def test_a_dump_ends_when_its_time_is_up(stop, form, monkeypatch):
     def write(target, report, settings, writer):
         report.result.stopped_by = stop
         settings.time_limit = 0 if stop == "time" else None
-        dump.write_dump(target, report, settings, writer)
+        write_dump(target, report, settings, writer)
 
+    write_dump = dump.write_dump
     monkeypatch.setattr(dump, "INTERRUPTED_SECONDS", 0)
-    monkeypatch.setattr("spectrace.tlc_cli.search.write_dump", write)
+    monkeypatch.setattr(dump, "write_dump", write)
     assert "has only the first states" in str(run(f"-dump {form} graph"))
     if form:
         nodes, edges = read_graph()

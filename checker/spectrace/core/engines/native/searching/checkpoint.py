@@ -29,7 +29,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from spectrace.core.base.exits import system_error
-from spectrace.core.base.fast_dataclass import dataclass
+from spectrace.core.base.fast_dataclass import dataclass, strict_dataclass
 from spectrace.core.base.files import exists, replace
 from spectrace.core.base.threads import start_pool
 from spectrace.core.engines.native.searching.checksums import CheckpointError as CheckpointError
@@ -107,7 +107,7 @@ class SavedLevels:
         return SavedLevels(**{**search, "witnesses": witnesses})
 
 
-@dataclass(frozen=True)
+@strict_dataclass(frozen=True)
 class SearchFolder:
     """The folder in which a search saves its levels."""
 
