@@ -10,6 +10,7 @@ folder only those that begin with `protocol` are specs.
 from __future__ import annotations
 
 import os
+import re
 import sys
 from collections.abc import Callable, Iterator
 from dataclasses import field
