@@ -9,6 +9,7 @@ from collections.abc import Callable
 
 from spectrace.core.base.fast_dataclass import replace
 from spectrace.core.spec.lower.check_elimination import KnownFacts
+from spectrace.core.spec.lower.layout import MASK_BITS, is_mask
 from spectrace.core.spec.typed import ir
 from spectrace.core.spec.typed.build import build, elem
 from spectrace.core.spec.typed.capacities import OVERFLOW_TEXT, has_capacities, with_capacities_of
@@ -24,7 +25,7 @@ from spectrace.core.spec.typed.operators.table import (
 )
 from spectrace.core.spec.typed.subtyping import is_subtype
 from spectrace.core.spec.typed.traversal import LEAVES, free_names, map_parts
-from spectrace.core.spec.typed.types import BOOL, MapOf, Record, Set, Type
+from spectrace.core.spec.typed.types import BOOL, MapOf, Record, Set, Type, card
 
 
 def _is_trivially_true(cond: ir.Expr) -> bool:
@@ -192,7 +193,7 @@ class TotalExpressions:
         m = self.instance.messages[e.message]
         net = replace(self.read(m.var), primed=e.primed)
         wanted = self._patterns(e)
-        if isinstance(net.type, Set) and isinstance(net.type.elem, Record) and net.type.cap is None:
+        if _is_indexed_by_content(net.type):
             return self._by_content(m, net, wanted)
         return self._by_search(m, net, wanted)
 
@@ -257,6 +258,13 @@ class TotalExpressions:
 
     def as_message(self, m: MessageType, x: ir.Expr) -> ir.Expr:
         return x if x.type == m.full else apply("project", x, attr=m.name)
+
+
+def _is_indexed_by_content(t: Type) -> bool:
+    """Has a network one bit for each message of a kind? It may, even if it has a capacity."""
+    if not (isinstance(t, Set) and isinstance(t.elem, Record)):
+        return False
+    return t.cap is None or (card(t.elem) <= MASK_BITS and is_mask(t))
 
 
 def _with_span_of(e: ir.Expr, original: ir.Expr) -> ir.Expr:
