@@ -9,6 +9,7 @@ the latest lines of the node's record, so that a node that crashed can complete 
 
 from __future__ import annotations
 
+import contextlib
 import os
 import sqlite3
 from collections.abc import Callable
@@ -90,8 +91,10 @@ class Disk:
     def __init__(self, path: Path, variables: dict[str, types.Type]) -> None:
         self.path = path
         self.types = variables
+        opened = contextlib.ExitStack()
         try:
             self.db = sqlite3.connect(path, isolation_level=None)
+            opened.callback(self.db.close)
             self.db.execute("pragma journal_mode = wal")
             self.db.execute(f"pragma journal_size_limit = {MAX_WAL_BYTES}")
             self.db.execute("pragma synchronous = full")
@@ -100,10 +103,13 @@ class Disk:
             self.tables = Tables(self.db)
             self.tables.open()
             self._check_types("; ".join(f"{n}: {describe_shape(t)}" for n, t in variables.items()))
-        except (sqlite3.Error, UnicodeDecodeError, MemoryError) as why:
+            opened.pop_all()
+        except (sqlite3.Error, UnicodeDecodeError) as why:
             if getattr(why, "sqlite_errorcode", 0) & 0xFF in DISK_ERRORS:
                 raise DiskError(f"{path} cannot be used: {why}", alone=True) from None
             raise DamageError(path, f"is damaged: {why}") from None
+        finally:
+            opened.close()
         self.counters: dict[str, int] = dict(self.db.execute("select name, value from counters"))
         self.changed_counters: set[str] = set()  # counters to write with the next batch
         self.sequences: dict[str, tuple[Value, ...]] = {}  # sequences as they are on disk

@@ -78,7 +78,6 @@ class Host:
             for name, endpoint in endpoints.items()
             if name != address.name
         }
-        self.status.links = self.links
         self.pulses = Pulses(self.core, self.links)
         self.timers = Timers(
             self.core, partial(self._guard, self._fire), self.status.is_anyone_busy
@@ -140,12 +139,16 @@ class Host:
             self.commits.fail(why)
 
     def _soon(self, act: Callable[..., None], *args: Any) -> None:
-        asyncio.get_running_loop().call_soon(self._guard, act, *args)
+        """Calls a function in the next turn of the event loop, unless the node restarts first."""
+        boots = self.core.boots
+        loop = asyncio.get_running_loop()
+        loop.call_soon(lambda: self._guard(act, *args) if boots == self.core.boots else None)
 
     # steps
 
     def _boot(self, anew: bool = False) -> None:
         boots, variables = self.recording.boot(self.disk, anew)
+        self.status.announce_work(self.disk.size)
         self._take(self.core.boot(variables, boots, {self.address.name: boots << 32}))
         for source, number, body in self.disk.inbox():
             self._deliver_stored(source, number, self.codec.decode(source, body))
@@ -249,7 +252,7 @@ class Host:
             self.pulses.receive(source, body)
             return
         if number in (GREETING, STATUS):
-            self._guard(self.status.receive, source, number, body)
+            self._guard(self.status.receive, source, connection, number, body)
             return
         self._guard(self.status.announce_work, len(body))
         # before it is stored: an invalid message on disk would break every restart

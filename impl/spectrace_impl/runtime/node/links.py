@@ -46,6 +46,7 @@ class PeerLink:
     def __init__(self, status: StatusExchange, target: str, endpoint: Endpoint) -> None:
         self.me = status.me
         self.status = status
+        status.senders.append(self.send_now)
         self.target = target
         self.endpoint = endpoint
         self.changed = asyncio.Event()  # there is something to send, or the connection is broken
@@ -91,7 +92,7 @@ class PeerLink:
             while not listener.done() and not writer.is_closing():
                 self.changed.clear()
                 frames = self.due()
-                if told is not self.status.frame:
+                if told != self.status.frame:
                     frames.insert(0, told := self.status.frame)
                 if frames:
                     # one write: asyncio logs a warning for repeated writes to a broken connection

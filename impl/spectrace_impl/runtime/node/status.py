@@ -11,8 +11,8 @@ from __future__ import annotations
 
 import asyncio
 import time
-from collections.abc import Callable, Mapping
-from typing import NamedTuple, Protocol
+from collections.abc import Callable
+from typing import NamedTuple
 
 import msgspec
 
@@ -40,13 +40,6 @@ GREETING_BODY = msgspec.msgpack.Decoder(tuple[History, Position | None])
 STATUS_BODY = msgspec.msgpack.Decoder(Status)
 
 
-class Link(Protocol):
-    changed: asyncio.Event
-    writer: asyncio.StreamWriter | None
-
-    def send_now(self, data: bytes) -> None: ...
-
-
 class StatusExchange:
     """The status of the node `me`, and those of its peers.
 
@@ -57,10 +50,11 @@ class StatusExchange:
         self.me = me
         self.disk = disk
         self.on_replacement = on_replacement
-        self.links: Mapping[str, Link] = {}
-        self.received: dict[str, tuple[float, Status]] = {}  # node → time of arrival, status
+        self.senders: list[Callable[[bytes], None]] = []  # each link adds its own
+        # node → its status, when it arrived, and on which connection
+        self.received: dict[str, tuple[Status, float, asyncio.StreamWriter]] = {}
         self.busy = 0  # intervals left
-        self.frame = b""  # a link sends it whenever it is another object
+        self.frame = b""  # the latest status
         self.timer: asyncio.TimerHandle | None = None
 
     def greet(self, peer: str) -> bytes:
@@ -79,9 +73,7 @@ class StatusExchange:
         """Sends the status now, and then in each interval."""
         self.timer = asyncio.get_running_loop().call_later(INTERVAL, guard, self.repeat, guard)
         self.busy = max(0, self.busy - 1)
-        self.publish()
-        for link in self.links.values():
-            link.changed.set()
+        self._send()
 
     def stop(self) -> None:
         if self.timer:
@@ -91,31 +83,38 @@ class StatusExchange:
         """Tells the peers at once if the node is about to move many bytes."""
         if size > BUSY_BYTES:
             self.busy = BUSY_INTERVALS
-            self.publish()
-            for link in self.links.values():
-                link.send_now(self.frame)
+            self._send()
+
+    def _send(self) -> None:
+        self.publish()
+        for send in self.senders:
+            send(self.frame)
 
     def is_anyone_busy(self) -> bool:
         now = time.monotonic()
         return self.busy > 0 or any(
-            status.busy and now - at < MAX_BUSY and self.links[name].writer
-            for name, (at, status) in self.received.items()
+            status.busy and now - at < MAX_BUSY and not connection.is_closing()
+            for status, at, connection in self.received.values()
         )
 
     def explain_fullness(self, limit: int, reads: bool) -> str | None:
         """Why a request is refused, if any node has too much data. Reads add to a log too."""
-        size = max([self.disk.size, *(status.size for _, status in self.received.values())])
+        size = max([self.disk.size, *(status.size for status, *_ in self.received.values())])
         if size < limit * (READ_ALLOWANCE if reads else 1):
             return None
         return f"a node has {size:,} bytes of data, and the limit is {limit:,}; see --max-data"
 
-    def receive(self, source: str, number: int, body: bytes) -> None:
+    def receive(
+        self, source: str, connection: asyncio.StreamWriter, number: int, body: bytes
+    ) -> None:
         """Handles a greeting or a status. Raises BadFrame, or DamageError about this node."""
         try:
             if number == GREETING:
                 self._compare(source, *GREETING_BODY.decode(body))
             else:
-                self._note(source, STATUS_BODY.decode(body))
+                status = STATUS_BODY.decode(body)
+                self._note(source, status.position)
+                self.received[source] = status, time.monotonic(), connection
         except (msgspec.DecodeError, UnicodeDecodeError) as why:
             raise BadFrame(str(why)) from None
 
@@ -129,12 +128,11 @@ class StatusExchange:
         if not history.has_reached(witness.positions.get(source)):
             raise BadFrame(f"{source} has lost data")
 
-    def _note(self, source: str, status: Status) -> None:
+    def _note(self, source: str, position: Position) -> None:
         before = self.disk.witness.positions.get(source)
         origin = before.origin if before else 0
-        if status.position.origin < origin:
+        if position.origin < origin:
             raise BadFrame(f"{source} has been replaced")
-        self.received[source] = time.monotonic(), status
-        self.disk.witness.note(source, status.position)
-        if status.position.origin > origin:
+        self.disk.witness.note(source, position)
+        if position.origin > origin:
             self.on_replacement(source)

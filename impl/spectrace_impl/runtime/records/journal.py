@@ -23,6 +23,7 @@ import msgspec
 from spectrace_impl.records.lines import last_object
 
 RECORD_BYTES = 100 << 20  # default limit of a node's record, both pieces together
+MAX_CHUNK_BYTES = 16 << 20
 MIN_STATES = 3  # a piece may grow to this multiple of the node's state
 
 
@@ -95,7 +96,12 @@ class Journal:
         return self.size > max(self.limit // 2, MIN_STATES * self.state_size)
 
     def make_chunk(self, text: bytes) -> JournalChunk:
-        """Lines that will be written next, for the transaction."""
+        """Lines that will be written next, for the transaction.
+
+        Of very long ones it gets only the end, so after a crash among them a new piece begins.
+        """
+        if len(text) > MAX_CHUNK_BYTES:
+            return JournalChunk(self.piece, self.size + len(text), b"")
         return JournalChunk(self.piece, self.size, text)
 
     def write(self, text: bytes) -> None:
