@@ -17,7 +17,7 @@ from spectrace.core.interface.errors import NoReplyError, UsageError
 from spectrace_impl.runtime.node.disk import DamageError, Disk, DiskError, WriteBatch
 from spectrace_impl.runtime.node.witness import read_witness
 from spectrace_impl.runtime.plan import ClusterPlan
-from spectrace_impl.runtime.records.journal import has_later_writes
+from spectrace_impl.runtime.records.journal import has_later_writes, list_pieces
 
 SUFFIXES = ("db", "db-wal", "db-shm", "witness", "ndjson", "ndjson.old")  # of a node's files
 REPLACE_TIMEOUT = 60.0  # seconds for the others to commit a request
@@ -55,8 +55,9 @@ def _open_checked(folder: Path, name: str, plan: ClusterPlan) -> Disk:
         raise DamageError(path, "is missing")
     disk = Disk(path, plan.process(plan.addresses[name]).vars)
     evidence = sorted(file for file, p in witnessed.items() if not disk.history.has_reached(p))
-    if has_record and (not disk.counter("boots") or has_later_writes(record, disk.last_lines())):
+    if has_record and not disk.counter("boots"):
         evidence.append(record.name)
+    evidence += [f.name for f in list_pieces(record) if has_later_writes(f, disk.last_lines())]
     if evidence:
         disk.close()
         raise DamageError(path, f"is rolled back: it lacks data that {evidence[0]} shows it had")

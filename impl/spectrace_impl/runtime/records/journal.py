@@ -118,7 +118,7 @@ class Journal:
 
 
 def has_later_writes(path: Path, last: JournalChunk | None) -> bool:
-    """Does a record have a step that persisted something after the transaction of `last`?"""
+    """Does a piece have a step that persisted something after the transaction of `last`?"""
     piece = read_piece_number(path)
     if last is None or piece is None or piece < last.piece:
         return False
