@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+import json
 import random
+import runpy
 import subprocess
 import sys
 from collections.abc import Coroutine
@@ -138,12 +140,106 @@ def test_all_state_machines_get_the_same_commands(spec: str, seed: int, tmp_path
     assert_valid(spec, tmp_path)
 
 
+COUNTER = """protocol counter
+single process Counter
+    durable n: 0..9 = 0
+    var seen: set[0..9] = {}
+    action Add(k: 1..3)
+        require n + k <= 5
+        n += k
+        seen += {n}
+    action Overflow
+        n += 10
+instance main:
+    slow
+"""
+
+
+def test_a_program_takes_actions_and_reads_variables(tmp_path: Path) -> None:
+    spec = tmp_path / "counter.spec"
+    spec.write_text(COUNTER)
+    spec.with_suffix(".run.toml").write_text('[timers]\nAdd = "never"\nOverflow = "never"\n')
+    prepare_cluster(spec, data=tmp_path)
+
+    async def count() -> None:
+        async with Node(tmp_path, "Counter") as node:
+            taken = [
+                await node.take("Add", 3),
+                await node.take("Add", 3),
+                await node.take("Add", k=2),
+            ]
+            assert taken == [True, False, True]
+            assert (node.read("n"), node.read("seen")) == (5, [3, 5])
+            for args in (("Add",), ("Add", 4), ("Add", 1, 1), ("Add", "x"), ("Ad", 1)):
+                with pytest.raises(UsageError):
+                    await node.take(*args)
+            with pytest.raises(UsageError, match="no variable `m`"):
+                node.read("m")
+
+    async def overflow() -> None:
+        async with Node(tmp_path, "Counter") as node:
+            assert (node.read("n"), node.read("seen")) == (5, [])
+            with pytest.raises(NoReplyError, match="Overflow"):
+                await node.take("Overflow")
+
+    run(count())
+    assert_valid(spec, tmp_path)
+    with pytest.raises(spectrace.Error, match="Overflow") as raised:
+        run(overflow())
+    assert raised.value.exit == 75
+
+
+@pytest.mark.slow
+def test_the_register_is_served_over_http(tmp_path: Path) -> None:
+    """Three web servers extend a list together."""
+    httpx = pytest.importorskip("httpx")
+    pytest.importorskip("fastapi")
+    example = runpy.run_path(str(EXAMPLES / "register.py"))
+    names = list(prepare_cluster(example["SPEC"], data=tmp_path, nodes=3))
+
+    async def serve(stack: AsyncExitStack, name: str) -> Any:
+        app = example["make_app"](tmp_path, name)
+        await stack.enter_async_context(app.router.lifespan_context(app))
+        client = httpx.AsyncClient(transport=httpx.ASGITransport(app), base_url="http://test")
+        return await stack.enter_async_context(client)
+
+    async def send(client: Any, method: str, body: Any = None) -> Any:
+        while (reply := await client.request(method, "/register", json=body)).status_code != 200:
+            assert reply.status_code in (503, 504), reply.text
+        return reply.json()
+
+    async def join(client: Any, name: str) -> None:
+        for i in range(3):
+            while [name, i] not in (old := (await send(client, "GET"))["value"]):
+                await send(client, "POST", {"old": old, "new": [*old, [name, i]]})
+
+    async def main() -> None:
+        async with AsyncExitStack() as stack:
+            clients = [await serve(stack, name) for name in names]
+            await send(clients[0], "PUT", {"value": []})
+            await asyncio.gather(*map(join, clients, names))
+        async with AsyncExitStack() as stack:  # a majority restarts
+            clients = [await serve(stack, name) for name in names[1:]]
+            value = (await send(clients[0], "GET"))["value"]
+            assert sorted(value) == [[name, i] for name in names for i in range(3)]
+
+    run(main())
+    assert_valid(example["SPEC"], tmp_path)
+    for name, hours in zip(names, (5, 0, -5), strict=True):
+        record = tmp_path / f"{name}.ndjson"
+        lines = [json.loads(line) for line in record.read_text().splitlines()]
+        shifted = [{**line, "at": line["at"] + 3600 * hours} for line in lines]
+        record.write_text("".join(json.dumps(line) + "\n" for line in shifted))
+    assert_valid(example["SPEC"], tmp_path)
+
+
 @pytest.mark.slow
 def test_the_guide(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     blocks = read_blocks(EXAMPLES.parents[1] / "docs" / "how-to" / "embed.md", "python")
-    assert blocks
-    for block in blocks:
+    programs = [block for block in blocks if "asyncio.run" in block.text]
+    assert len(programs) == 2
+    for block in programs:
         exec(block.text, {})
 
 

@@ -47,6 +47,7 @@ from spectrace.logs.files.lines import LogLine
 from spectrace.logs.files.records import is_header
 from spectrace_impl.records.checks import LineChecks, LineRejected, RecordedNode, same
 from spectrace_impl.records.clients import ClientMismatch
+from spectrace_impl.records.clocks import Clocks
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
 from spectrace_impl.records.header import clients_of, instance_of, nodes_of, requests_of
 from spectrace_impl.records.partial import EarlierMessages, without_history
@@ -109,6 +110,7 @@ class Replay(LineChecks):
         self.clients = clients_of(header, self.plain_reader)
         self.requests: str | None = data.get("clients")  # the action that takes requests of clients
         self.own_requests = requests_of(header, self.instance, self.nodes)
+        self.clocks = Clocks()
         self.chosen: list[tuple[str, Value]] = []  # in the last step
         # node → (start, number) of its last message
         self.last_sent: dict[str, tuple[int, int]] = {}
@@ -128,6 +130,7 @@ class Replay(LineChecks):
         other.counts = self.counts.copy()
         other.clients = self.clients.copy()
         other.own_requests = self.own_requests and self.own_requests.copy()
+        other.clocks = self.clocks.copy()
         other.last_sent = dict(self.last_sent)
         other.earlier = self.earlier.copy() if self.earlier else None
         other.channels = {k: list(v) for k, v in self.channels.items()}
@@ -293,7 +296,7 @@ class Replay(LineChecks):
     def _serve(self, requests: RecordedRequests, data: dict[str, Any], node: RecordedNode) -> None:
         """A node takes one of the spec's own requests, or replies to it."""
         self._check_lifecycle(node, "request")
-        at = data["n"] if self.simulated else data["at"]
+        at = data["n"] if self.simulated else self.clocks.read(data)
         if data["event"] == "invoke":
             requests.begin(node.name, data, self.follower.own(node.process, node.identity), at)
         else:
@@ -396,6 +399,8 @@ class Replay(LineChecks):
         bound = name_values(step.action, self._params(data["params"], step), message, self.chosen)
         after = self.follower.own(node.process, node.identity)
         requests.follow(node.name, data, bound, before, after)
+        if not self.simulated:
+            self.clocks.follow(data)
 
     def _unrecorded_state(
         self, data: dict[str, Any], node: RecordedNode

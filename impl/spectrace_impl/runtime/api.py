@@ -19,6 +19,7 @@ def prepare_cluster(
     data: str | Path,
     nodes: int | None = None,
     addresses: Mapping[str, str] | None = None,
+    detector: str | Path | None = None,
 ) -> dict[str, str]:
     """Writes the folder of a real cluster, for `Node`. Returns the address of each node.
 
@@ -28,8 +29,10 @@ def prepare_cluster(
     data: the folder. If it has this cluster already, the cluster keeps its data and addresses.
     nodes: the number of nodes of each kind of process.
     addresses: "HOST:PORT" by the name of each node; by default, free ports of 127.0.0.1.
+    detector: the Python file of a failure detector that the settings name.
     """
     from spectrace_impl.runtime.cluster import ClusterOptions
+    from spectrace_impl.runtime.detector import check_used, permitting
     from spectrace_impl.runtime.folder import prepare_folder
     from spectrace_impl.runtime.simulation.api import plan_cluster
 
@@ -42,6 +45,8 @@ def prepare_cluster(
         data=Path(data),
         addresses=addresses or {},
     ).inherit_sizes()
-    model = model_of(spec)
-    plan = plan_cluster(model, options.instance, options.nodes, parse_definitions(options.define))
-    return prepare_folder(plan, Path(data), options.to_config()).list_addresses()
+    definitions = parse_definitions(options.define)
+    with permitting(detector or ()):
+        plan = plan_cluster(model_of(spec), options.instance, options.nodes, definitions)
+        check_used(detector or (), [plan.protocol])
+        return prepare_folder(plan, Path(data), options.to_config()).list_addresses()

@@ -8,15 +8,22 @@ import inspect
 import json
 import logging
 import math
+import random
 import time
-from collections.abc import Callable
+import uuid
+from collections.abc import Callable, Collection
 from dataclasses import replace
 from pathlib import Path
 from typing import Any, Self
 
-from spectrace.core.interface.errors import Exit, NoReplyError, UsageError, arguments
+from spectrace.core.interface.errors import Exit, NoReplyError, UsageError, arguments, suggest_name
+from spectrace.core.interface.machine import UnreadableValue
+from spectrace_impl.requests.interface import Request, Status
+from spectrace_impl.requests.pending import Outcome
+from spectrace_impl.requests.values import ValueConverter
 from spectrace_impl.runtime.compiled import State
 from spectrace_impl.runtime.core import Ready
+from spectrace_impl.runtime.detector import check_used, permitting
 from spectrace_impl.runtime.folder import check_names, load_cluster_plan, require_config
 from spectrace_impl.runtime.membership import claim_home, read_credentials
 from spectrace_impl.runtime.node.application import Application
@@ -26,8 +33,10 @@ from spectrace_impl.runtime.node.server import LISTEN_TIMEOUT
 from spectrace_impl.runtime.protocol import MAX_DATA
 from spectrace_impl.runtime.records.journal import Journal
 from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.serving import Call
 
 RETRY_INTERVAL = 0.5  # seconds between two attempts to catch up
+MAX_PAUSE = 0.02  # seconds before a refused request is made again; random, so that nodes take turns
 
 
 def _log(event: dict[str, Any]) -> None:
@@ -46,6 +55,7 @@ class Node:
     name: which of its nodes this is.
     apply: your state machine. It gets each decided command, in order, and returns its result.
     applied: the number of commands that `apply` has got before, if it keeps its own state on disk.
+    detector: the Python file of a failure detector that the settings name.
     report: gets a dict for each event that `spectrace run` would print.
     """
 
@@ -56,16 +66,23 @@ class Node:
         *,
         apply: Callable[[Any], Any] | None = None,
         applied: int = 0,
+        detector: str | Path | None = None,
         report: Callable[[dict[str, Any]], None] = _log,
     ) -> None:
         self.name = arguments.convert_argument("name", name, str)
         self._folder = Path(arguments.convert_argument("data", data, str | Path))
         self._report = report
         self._config = require_config(self._folder)
-        self._plan = load_cluster_plan(self._config)
+        with permitting(detector or ()):
+            self._plan = load_cluster_plan(self._config)
+        check_used(detector or (), [self._plan.protocol])
         check_names([name], self._plan.addresses)
         check_names(self._plan.addresses, self._config.endpoints)
         self._process = self._plan.process(self._plan.addresses[name])
+        interface = self._plan.protocol.interface
+        self._values = (
+            interface.values if interface else ValueConverter(self._plan.nodes.instance, ())
+        )
         self._application = self._make_application(apply, applied)
         self._state: State | None = None  # after the last step that is on disk
         self._error: Exception | None = None  # of `apply`
@@ -219,6 +236,81 @@ class Node:
         return self._state
 
     # variables and actions
+
+    def read(self, variable: str) -> Any:
+        """A variable of this node after its last step that is on disk, as a plain value."""
+        state = self._require_running()
+        self._check_name(variable, self._process.vars, "variable")
+        return self._values.write(self._process.vars[variable], state[variable])
+
+    async def take(self, action: str, /, *args: Any, **named: Any) -> bool:
+        """Takes an action with these parameters, and returns True once its step is on disk.
+
+        Returns False if it is not enabled. Raises NoReplyError if the node fails meanwhile.
+        """
+        self._require_running()
+        self._check_name(action, self._process.spontaneous, "action")
+        if self._plan.protocol.needs_client(action):
+            raise UsageError(f"`{action}` is taken only for a client", "use `call` or `submit`")
+        if fullness := self._host.clients.explain_fullness(False):
+            raise UsageError(f"{self.name} takes no more requests: {fullness}")
+        types = dict(self._process.spontaneous[action].params)
+        plain = dict(zip(types, args)) | named
+        if plain.keys() != types.keys() or len(args) + len(named) != len(types):
+            raise UsageError(f"these are not the parameters of {action}({', '.join(types)})")
+        try:
+            params = {name: self._values.read_member(t, plain[name]) for name, t in types.items()}
+        except UnreadableValue as why:
+            raise UsageError(f"`{action}`: {why}", why.hint) from None
+        is_taken = self._host.take_now(action, params)
+        if not is_taken and self._stopping.is_set():
+            raise NoReplyError(f"{self.name} has stopped: {self._host.failure or self._host.fault}")
+        await asyncio.sleep(0)  # a loop of calls must not starve the node
+        return is_taken
+
+    async def call(self, request: str, /, *args: Any, timeout: float = 10.0, **named: Any) -> Any:
+        """Makes one of the spec's own requests at this node, and returns its result.
+
+        Raises UsageError if it has had no effect, and NoReplyError if that is unknown.
+        """
+        self._require_running()
+        interface = self._plan.protocol.interface
+        if interface is None or not self._host.clients.own:
+            raise UsageError("the settings of the spec have no requests", "use `take` or `submit`")
+        kind, values = interface.read_call(request, args, named)
+        if kind.process != self._process.name:
+            raise UsageError(f"`{request}` is a request to a {kind.process}, not to {self.name}")
+        end = time.monotonic() + (arguments.validate_seconds(timeout=timeout) or math.inf)
+        may_have_effect = False
+        while (left := end - time.monotonic()) > 0 and not self._stopping.is_set():
+            outcome = await self._ask(kind, values, left)
+            if outcome.status is Status.OK:
+                return outcome.result
+            may_have_effect |= outcome.status is Status.UNKNOWN
+            if may_have_effect and not kind.idempotent:
+                break
+            await asyncio.sleep(random.uniform(0, MAX_PAUSE))
+        if may_have_effect:
+            raise NoReplyError(f"{self.name} has no reply; `{request}` may have been executed")
+        self._require_running()
+        raise UsageError(
+            f"{self.name} does not take `{request}` in {timeout:g} seconds",
+            "its action is not enabled, or the protocol has refused it",
+        )
+
+    async def _ask(self, request: Request, values: State, timeout: float) -> Outcome:
+        """One attempt, as a client of its own."""
+        reply = asyncio.get_running_loop().create_future()
+        self._host.submit(
+            Call((uuid.uuid4().hex[:12], 1), request, values, timeout, reply.set_result)
+        )
+        await asyncio.wait([reply, self._running], return_when=asyncio.FIRST_COMPLETED)
+        return reply.result() if reply.done() else Outcome(Status.UNKNOWN)
+
+    def _check_name(self, name: str, known: Collection[str], kind: str) -> None:
+        if name not in known:
+            hint = suggest_name(str(name), known) or f"it has {', '.join(known) or 'none'}"
+            raise UsageError(f"{self.name} has no {kind} `{name}`", hint)
 
     async def until(self, condition: Callable[[], object]) -> None:
         """Waits until the condition is true. It is evaluated now, and after the node's steps."""

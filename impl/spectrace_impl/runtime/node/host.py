@@ -15,7 +15,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
-from spectrace.core.interface.spec import EvaluationError
+from spectrace.core.interface.spec import EvaluationError, Value
 from spectrace_impl.runtime.core import Core, Ready, SpecFault
 from spectrace_impl.runtime.membership import Credentials, Endpoint
 from spectrace_impl.runtime.node.clients import ClientHandler
@@ -31,6 +31,7 @@ from spectrace_impl.runtime.plan import Address, ClusterPlan, Envelope
 from spectrace_impl.runtime.protocol import MAX_DATA
 from spectrace_impl.runtime.records.journal import Journal
 from spectrace_impl.runtime.records.record import Recorder
+from spectrace_impl.runtime.serving import Call
 from spectrace_impl.runtime.wire import encode_frame
 
 MAX_STEPS = 100  # steps in one turn of the event loop
@@ -189,6 +190,24 @@ class Host:
             if ready is not None:
                 self._take(ready)
         self._work()
+
+    def take_now(self, name: str, params: dict[str, Value]) -> bool:
+        """Tries an action, and commits its step. False if it is disabled or the node has failed."""
+        ready = None
+
+        def attempt() -> None:
+            nonlocal ready
+            if ready := self.core.attempt(name, params):
+                self._accept(ready)
+                self.commits.flush()
+
+        self._guard(attempt)
+        return ready is not None and self.failure is None
+
+    def submit(self, call: Call) -> None:
+        """Handles one of the spec's own requests that comes from this process."""
+        assert self.clients.own
+        self._guard(self.clients.own.submit, call)
 
     def _accept(self, ready: Ready) -> None:
         """Takes a step that accepts the command of a client, and the steps that it enables."""
