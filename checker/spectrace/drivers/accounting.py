@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
+from dataclasses import replace
 
 from spectrace.core.interface.machine import NEEDS_CHECK, Key, ModelError, Property, StepTable
 from spectrace.core.interface.reports import Account, NotChecked, Unchecked
@@ -14,7 +15,7 @@ from spectrace.core.interface.runtime import Meter, WorkLimitExceeded
 from spectrace.drivers.assertions import list_used_names
 from spectrace.drivers.driver import MARKS, Driver
 from spectrace.drivers.graph import InputGraph
-from spectrace.drivers.methods import FAULT_HOOKS, RESULT, DriverMethods
+from spectrace.drivers.methods import FAULT_HOOKS, REFUSED, RESULT, DriverMethods
 from spectrace.drivers.player import Player
 from spectrace.drivers.result import DriveResult
 
@@ -28,6 +29,7 @@ def list_unused(result: DriveResult, player: Player, has_threads: bool) -> list[
     account = Account()
     if result.reproduced is None:  # a replay is meant to take only its own steps
         _enter_steps(account, result, graph, "schedules" if has_threads else "steps")
+        _enter_refusals(account, result, player, has_threads)
         _enter_properties(account, graph)
         for entry in graph.spec.list_omissions():
             account.supply(entry)
@@ -55,6 +57,18 @@ def _enter_steps(account: Account, result: DriveResult, graph: InputGraph, budge
         reason = "in `skip`" if is_skipped else "never taken"
         remedy = f"choose an instance or more `{budget}` that reach it, or {DECLARE}"
         account.supply(NotChecked(Unchecked.ACTION, name, reason, remedy, place, is_skipped))
+
+
+def _enter_refusals(
+    account: Account, result: DriveResult, player: Player, has_threads: bool
+) -> None:
+    for name in sorted(signature.name for signature in player.graph.methods.unrefused):
+        entry = NotChecked(Unchecked.ACTION, f"{REFUSED} {name}", "in `skip`", "remove it there")
+        account.supply(replace(entry, intended=True))
+    if player.refusals and "refused" not in result.phases:
+        how = "drive it without `threads`, too" if has_threads else "allow more time"
+        reason = "no message was delivered that no handler accepts"
+        account.supply(NotChecked(Unchecked.ACTION, REFUSED, reason, f"{how}, or {DECLARE}"))
 
 
 def _enter_members(account: Account, methods: DriverMethods) -> None:

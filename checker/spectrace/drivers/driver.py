@@ -79,6 +79,8 @@ class Input:
     """The sender of the message, if the spec keeps it."""
     label: str
     """The step as a trace shows it."""
+    is_refused: bool = False
+    """Does it deliver a message that no handler of the spec accepts now?"""
 
 
 @dataclass(frozen=True)
@@ -145,7 +147,10 @@ class Driver(AsyncControls):
     outputs: Sequence[str] = ()
     """The actions that the code takes by itself, and reports with `did`."""
     skip: Sequence[str] = ()
-    """The actions, messages and kinds of faults that the test never takes."""
+    """The actions, messages and kinds of faults that the test never takes.
+
+    With "refused" or "refused Vote", it delivers a message only if a handler accepts it.
+    """
     ignored_messages: Sequence[str] = ()
     """The messages whose sending is not compared."""
     choices: Sequence[str] = ()

@@ -19,6 +19,8 @@ class Evidence:
     """For a method that gets its `result`: a different value that it returned, and the spec's."""
     compares_messages: bool = False
     messages: int = 0
+    refused: int = 0
+    """The deliveries of messages that no handler accepts."""
     outputs: int = 0
     initial_outputs: int = 0
     """Those before the first step of the test."""

@@ -8,18 +8,20 @@ which the code can be, which is a *situation*.
 from __future__ import annotations
 
 from collections.abc import Hashable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any
 
 from spectrace.core.interface.errors import UnsupportedError, UsageError
 from spectrace.core.interface.machine import Key, search_breadth_first
 from spectrace.drivers.methods import DriverMethods
-from spectrace.drivers.models.machine import Label, Signature
+from spectrace.drivers.models.machine import Label, Message, Signature
 
 MAX_INITIAL_STATES = 100_000
+REFUSED_SUFFIX = ", which the spec refuses"  # ends the text of such an input
 
 Edge = tuple[Label, Key]
+Receipt = tuple[Signature, Any, Message]  # the handlers, the process and the message
 
 
 @dataclass(eq=False, slots=True)
@@ -37,6 +39,14 @@ class AbstractInput:
     signature: Signature | None = None
     call: tuple[str, tuple[Any, ...]] | None = None
     """The driver's method and its arguments, if they are the same each time."""
+    is_refused: bool = False
+    """Does it deliver a message that no handler accepts? Then it is no step of the spec."""
+    receipt: Receipt | None = field(init=False, default=None)
+
+    def __post_init__(self) -> None:
+        label = self.label
+        if label and label.message and label.signature.kind == "handler" and not label.is_forged:
+            self.receipt = (label.signature, label.actor, label.message)
 
     @property
     def name(self) -> str:

@@ -26,6 +26,7 @@ def add_evidence(result: DriveResult, player: Player) -> None:
     result.unchanged = [name for name in result.compared if name not in observer.changed]
     result.compared_messages = evidence.compares_messages and bool(_list_messages(player))
     result.message_count = evidence.messages
+    result.refused_count = evidence.refused
     result.output_count = evidence.outputs + evidence.initial_outputs
     # Code that takes all its steps by itself reports them before any step of the test.
     result.compared_outputs = bool(evidence.outputs if player.steps else result.output_count)

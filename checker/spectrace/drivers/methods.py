@@ -24,6 +24,7 @@ FAULT_HOOKS = {"crash": "restart", "stop": "stop", "loss": "lose", "duplication"
 ACTOR = "#actor"  # sources of arguments that are no names in the spec
 MESSAGE = "#message"
 SENDER = "#sender"
+REFUSED = "refused"  # in `skip`, alone or before the name of a message
 RESULT = "result"  # the parameter of an action that stands for what its call returns
 
 
@@ -48,7 +49,11 @@ class DriverMethods:
         self.driver = driver
         self.spec = spec
         self.outputs = self.select("outputs", [s for s in spec.actions if s.kind in WRITTEN])
-        self.skipped = self.select("skip", spec.actions, also=FAULTS)
+        handlers = [s for s in spec.actions if s.kind == "handler"]
+        refused = {f"{REFUSED} {s.name}" for s in handlers}
+        self.skipped = self.select("skip", spec.actions, also={*FAULTS, REFUSED, *refused})
+        self.unrefused = {s for s in handlers if {REFUSED, f"{REFUSED} {s.name}"} & {*driver.skip}}
+        """The handlers that get only the messages that they accept."""
         self.ignored_messages = frozenset(self._list_names("ignored_messages"))
         self.intended = self._list_names("not_checked")
         self.returning = {s for s in spec.actions if is_concurrent and _has_result(s)}

@@ -25,9 +25,10 @@ from spectrace.drivers.errors import DriverError
 from spectrace.drivers.evidence import Evidence
 from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Node, Plan, Situation
 from spectrace.drivers.methods import RESULT, DriverMethods
-from spectrace.drivers.models.machine import Label
+from spectrace.drivers.models.machine import Label, Message
 from spectrace.drivers.network import Mailbox
 from spectrace.drivers.observing import Observer
+from spectrace.drivers.refusals import Refusals
 from spectrace.drivers.tracking import (
     Candidates,
     CannotFollow,
@@ -100,6 +101,7 @@ def make_input(
         message,
         label.sender,
         input.text,
+        input.is_refused,
     )
 
 
@@ -119,6 +121,9 @@ class Player:
         """Do the transitions count for the coverage?"""
         self.waits_for_background = False
         """Does each behaviour wait for its threads and finalizers?"""
+        self.refusals = Refusals.find(graph)
+        self.offers_refused = False
+        """Do the situations offer the messages that no handler accepts?"""
         self.has_time_passed = False
         self.with_timers: Plan | None = None
         """The longest behaviour that has ended with timers that steps may have set."""
@@ -131,6 +136,7 @@ class Player:
         """
         self.behaviours += 1
         run = _Run(self, plan, fires_timers)
+        was_uncertain = self.evidence.was_uncertain
         try:
             run.play(choose)
         except DriverError as error:
@@ -140,7 +146,9 @@ class Player:
         except SpecSideError as carrier:
             assert carrier.__cause__
             raise carrier.__cause__ from None
-        if self.is_covering and run.behaviour.error is None:
+        if self.offers_refused:  # the other behaviours take the steps that such doubts leave out
+            self.evidence.was_uncertain = was_uncertain
+        elif self.is_covering and run.behaviour.error is None:
             run.candidates.mark_transitions()
         return run.behaviour
 
@@ -188,6 +196,7 @@ class _Run:
             graph, player.observer, player.evidence, graph.node(self.start)
         )
         self.waiting: list[WaitingCall] = []
+        self.past: frozenset[Message] = frozenset()  # what was sent, if refusals are offered
         self.given_results: dict[asyncio.Future[Any], Label] = {}
         self.observes = graph.methods.driver.observe is not Driver.observe
         self.blind_steps: set[int] = set()  # by their numbers: `observe` has returned no value
@@ -332,7 +341,8 @@ class _Run:
             step = make_input(self.graph.methods, self.session, input, label)
             input.call = self.graph.methods.find_constant_call(step)
             task = self.runtime.step(self.driver.perform, step)
-        if task is None:
+        self.player.evidence.refused += input.is_refused
+        if task is None or input.is_refused:  # its handler may wait for ever for the right moment
             return
         if self.runtime.is_being_cancelled(task):
             self.player.calls.cancelled_at_once.add(input.name)
@@ -385,6 +395,11 @@ class _Run:
                 if runtime.idle:
                     raise self.candidates.describe_lost_wake_up("the code is idle")
                 self.behaviour.waits.append((len(self.inputs), situation))
+        if self.player.offers_refused and self.player.refusals:
+            links = self.candidates.links
+            if links[0].sent:
+                self.past = self.past.union(links[0].sent)
+            return self.player.refusals.extend(situation, links, self.past)
         return situation
 
     def _finish(self) -> None:

@@ -25,6 +25,7 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.core.interface.search import Trace
 from spectrace.drivers.errors import Mismatch, describe_exception
+from spectrace.drivers.graph import REFUSED_SUFFIX
 
 OWN_FOLDERS = tuple(
     os.path.join(os.path.dirname(os.path.dirname(__file__)), part, "")
@@ -37,6 +38,7 @@ PHASES = {
     "walks": "a random walk",
     "tour": "the tour",
     "guided": "a guided walk",
+    "refused": "the delivery of refused messages",
     "schedules": "a random schedule",
 }
 COLOURS = {"accept": text.GOOD, "inconclusive": text.DOUBT}  # the other verdicts are BAD
@@ -56,9 +58,12 @@ class Failure:
     error: BaseException = field(repr=False)
     place: str | None = None
     """`file:line` of that exception, or else of the driver's method for the last step."""
+    remark: str = ""
+    """About a message that was delivered although no handler accepts it."""
 
     def lines(self) -> list[str]:
-        lines = self.text.split("\n")  # it may end with a program's stderr
+        lines = [*self.remark.split("\n"), ""] if self.remark else []
+        lines += self.text.split("\n")  # it may end with a program's stderr
         if self.expected is not None:
             lines += [f"    expected: {self.expected}", f"    actual:   {self.actual}"]
         return lines
@@ -121,7 +126,7 @@ class DriveResult(CommandResult):
     """How many steps the test took, up to the first failure."""
     behaviours: int = 0
     phases: dict[str, int] = field(default_factory=dict)
-    """The steps of "saved", "walks", "tour", "guided" and "replay", as far as they ran."""
+    """The steps of "saved", "walks", "tour", "guided", "refused" and "replay", if they ran."""
     transitions_taken: int = 0
     """The number of different transitions that the code has taken."""
     transitions: int | None = None
@@ -142,6 +147,8 @@ class DriveResult(CommandResult):
     compared_outputs: bool = False
     message_count: int = 0
     """How many messages of the code were compared."""
+    refused_count: int = 0
+    """How often it got a message that no handler of the spec accepts."""
     output_count: int = 0
     """How many of its own steps the code has reported."""
     result_count: int = 0
@@ -226,6 +233,7 @@ class DriveResult(CommandResult):
 
     def _format_claim(self) -> str:
         length = len(self.report.labels) if self.report else 0
+        length += sum(step.endswith(REFUSED_SUFFIX) for step in self.inputs)
         if self.verdict == "reject":
             where = f"after {format_count(length, 'step')}" if length else "from the start"
             return f"REJECT: {self.driver} differs from the spec {where}"
@@ -295,6 +303,8 @@ class DriveResult(CommandResult):
         elif compared:
             text += f"; after {self.compared_steps:,} of {self.steps:,} steps"
         yield text
+        if self.refused_count:
+            yield f"refused messages that the code ignored or kept: {self.refused_count:,}"
         if self.unfinished_calls:
             calls = ", ".join(f"{name} {n:,}" for name, n in self.unfinished_calls.items())
             yield f"calls left waiting: {calls}"
@@ -348,7 +358,7 @@ class DriveResult(CommandResult):
     def data(self) -> dict[str, Any]:
         failure = None
         if self.failure:
-            names = ("text", "expected", "actual", "traceback")
+            names = ("text", "expected", "actual", "traceback", "remark")
             failure = {name: getattr(self.failure, name) for name in names}
         plain = (
             *("verdict", "exit", "title", "driver", "seed", "steps", "behaviours", "phases"),
@@ -356,7 +366,7 @@ class DriveResult(CommandResult):
             *("not_compared", "unchanged", "compared_steps", "compared_messages", "message_count"),
             *("compared_outputs", "output_count", "result_count", "unfinished_calls", "reason"),
             *("found_by", "found_with", "inputs", "scenario", "reproduced"),
-            *("violation", "never_taken", "warnings", "seconds"),
+            *("refused_count", "violation", "never_taken", "warnings", "seconds"),
         )
         return {
             **{name: getattr(self, name) for name in plain},

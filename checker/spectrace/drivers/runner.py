@@ -6,7 +6,7 @@ import math
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.runtime import perf_counter
@@ -28,6 +28,8 @@ NOT_REPEATED = (
     "the same steps did not fail again: the code depends on something that `setup` does not reset, "
     "such as a global variable, a file, a thread or the real time"
 )
+
+Phase = tuple[str, Iterator[Behaviour]]
 
 
 @dataclass(frozen=True)
@@ -110,7 +112,7 @@ class Runner:
         player = self.player
         background = player.runtime.background
         for name, behaviours in self._list_phases(store):
-            before = player.steps
+            before = player.steps - self.result.phases.get(name, 0)
             for behaviour in self._add_probes(behaviours):
                 self.result.phases[name] = player.steps - before
                 behaviour.phase = name
@@ -162,21 +164,42 @@ class Runner:
                     probed.add(place)
                     yield repeat(self.player, Plan(plan.start, plan.seed, plan.inputs[:length]))
 
-    def _list_phases(self, store: FailureStore | None) -> Iterator[tuple[str, Iterator[Behaviour]]]:
+    def _list_phases(self, store: FailureStore | None) -> Iterator[Phase]:
         options = self.options
         strategies = Strategies(self.player, options.seed, options.depth)
         if store:
             yield "saved", store.replay(self.player)
-        yield "walks", strategies.play_walks(options.steps)
+        yield from self._add_refusals("walks", strategies.play_walks(options.steps))
         if not options.tour:
             return
         self.result.transitions = self.graph.count_transitions(options.max_transitions)
         if self.result.transitions is None:
-            yield "guided", strategies.play_guided_walks(GUIDED_FACTOR * options.steps)
+            walks = strategies.play_guided_walks(GUIDED_FACTOR * options.steps)
+            yield from self._add_refusals("guided", walks)
         else:
-            yield "tour", strategies.play_tour()
+            yield from self._add_refusals("tour", strategies.play_tour())
             is_certain = not self.player.evidence.was_uncertain
             self.result.exhaustive = strategies.is_tour_complete and is_certain
+
+    def _add_refusals(self, name: str, behaviours: Iterator[Behaviour]) -> Iterator[Phase]:
+        """A phase, and then those of its behaviours that were new again, with refused messages."""
+        plans = []
+
+        def note_new() -> Iterator[Behaviour]:
+            taken = self.graph.taken
+            for behaviour in behaviours:
+                if self.graph.taken > taken:
+                    plans.append(behaviour.plan)
+                yield behaviour
+                taken = self.graph.taken
+
+        yield name, note_new()
+        if self.player.refusals:
+            options = self.options
+            strategies = Strategies(
+                self.player, options.seed + len(self.result.phases), options.depth
+            )
+            yield "refused", strategies.play_refusals(plans, options.steps)
 
     def _add_counts(self) -> None:
         result = self.result
@@ -197,6 +220,7 @@ class Runner:
         if not self.options.shrink:
             return failure
         player.is_covering = False
+        player.offers_refused = any(input.is_refused for input in failure.plan.inputs)
         player.waits_for_background = failure.failed_in_background
         seconds = min(SHRINK_SECONDS, self.options.time_limit or math.inf)
         shrinker = Shrinker(player, failure, seconds)
@@ -224,6 +248,9 @@ class Runner:
             steps = [input.signature for input in behaviour.plan.inputs if input.label]
             method = self.graph.methods.locate(steps[-1] if steps else None)
             result.failure = describe_failure(behaviour.error, method)
+            if self.player.refusals:
+                remark = self.player.refusals.explain(behaviour.plan.inputs, behaviour.situations)
+                result.failure = replace(result.failure, remark=remark)
 
     def replay(self, script: Script) -> DriveResult:
         result = self.result

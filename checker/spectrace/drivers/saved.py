@@ -18,7 +18,7 @@ import msgspec
 
 from spectrace.core.interface.files import limit_json, replace_file
 from spectrace.core.interface.runtime import locking_folder
-from spectrace.drivers.graph import TURN, AbstractInput, Plan, Situation
+from spectrace.drivers.graph import REFUSED_SUFFIX, TURN, AbstractInput, Plan, Situation
 from spectrace.drivers.models.machine import DrivenModel
 from spectrace.drivers.player import Behaviour, Player
 
@@ -79,7 +79,9 @@ class FailureStore:
         """Plays the saved failures, the latest first, without the steps that are not possible."""
         for failure in self.list_failures():
             start = failure.start % len(player.graph.starts)
+            player.offers_refused = any(step.endswith(REFUSED_SUFFIX) for step in failure.steps)
             yield player.play(Plan(start, failure.seed), partial(_choose, iter(failure.steps)))
+        player.offers_refused = False
 
     def list_failures(self) -> list[SavedFailure]:
         failures = [failure for file in self._list_files() for failure in self._read(file)[0]]

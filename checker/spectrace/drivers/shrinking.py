@@ -163,7 +163,7 @@ class Shrinker:
         """The next situation, if it is known without running the code."""
         if known := situation.results.get(input):
             return known
-        if self.graph.methods.outputs or len(situation.nodes) > 1:
+        if self.graph.methods.outputs or self.player.offers_refused or len(situation.nodes) > 1:
             return None
         edges = self.graph.expand(situation.nodes[0])[input]
         if len(edges) > 1:

@@ -28,6 +28,7 @@ MAX_NEARBY = 40  # situations in which the tour looks for a new step, before it 
 MAX_STORED_EDGES = 600_000  # in a graph that is too large for the tour
 RESUME_CHANCE = 0.8  # that a guided walk begins like one that has found something new
 NEW_LABEL = -1  # in place of the number of a variable with a new value
+REFUSAL_FACTOR = 4  # behaviours are repeated with at most this many times their steps
 RARE_CHANCE = 0.25  # that a guided walk takes the rarest step, if none is new
 
 
@@ -81,9 +82,10 @@ class Walker:
 
 @lru_cache(maxsize=4096)  # many states offer the same inputs
 def _group_by_signature(inputs: tuple[AbstractInput, ...]) -> list[list[AbstractInput]]:
+    """All refused messages are one group, so that they do not keep a walk from its progress."""
     groups: dict[Signature | None, list[AbstractInput]] = {}
     for input in inputs:
-        groups.setdefault(input.signature, []).append(input)
+        groups.setdefault(None if input.is_refused else input.signature, []).append(input)
     return list(groups.values())
 
 
@@ -124,6 +126,44 @@ class Strategies:
             steps -= max(MIN_COST, len(behaviour.plan.inputs))
             yield self._note_origins(behaviour)
             self._limit_memory()
+
+    # refused messages
+
+    def play_refusals(self, plans: Sequence[Plan], steps: int) -> Iterator[Behaviour]:
+        """Repeats behaviours, and delivers each refused message in each state of its receiver.
+
+        The walks that follow show what such a message does to variables that are not observed.
+        """
+        player = self.player
+        player.offers_refused = True
+        limit = player.steps + REFUSAL_FACTOR * steps
+        for plan in plans:
+            limit += REFUSAL_FACTOR * len(plan.inputs)
+            yield from self._repeat_with_refusals(plan, limit)
+        yield from self.play_walks(steps // REFUSAL_FACTOR)
+        player.offers_refused = False
+
+    def _repeat_with_refusals(self, plan: Plan, limit: int) -> Iterator[Behaviour]:
+        """limit: the player's number of steps from which on nothing is added."""
+        player = self.player
+        refusals = player.refusals
+        assert refusals
+
+        def choose(situation: Situation, is_busy: bool) -> AbstractInput | None:
+            if player.steps < limit and (new := refusals.pick_new(situation, self.rng)):
+                return new
+            return route.popleft() if route and situation.offers(route[0], is_busy) else None
+
+        while player.steps < limit:
+            route = deque(plan.inputs)
+            behaviour = player.play(plan, choose)
+            yield behaviour
+            self._limit_memory()
+            has_delivered = any(input.is_refused for input in behaviour.plan.inputs)
+            # Elsewhere, a copy that has come early is missing in the later states.
+            is_complete = not route and self.graph.spec.network == "set"
+            if is_complete or not has_delivered:
+                return
 
     # the tour
 

@@ -5,9 +5,10 @@ Each output, message and observed variable rules out the candidates that do not 
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections import Counter, defaultdict
+from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
 from operator import attrgetter
 from typing import Any, TypeVar
 
@@ -20,7 +21,7 @@ from spectrace.core.interface.machine import (
 from spectrace.drivers.driver import Session
 from spectrace.drivers.errors import Mismatch
 from spectrace.drivers.evidence import Evidence
-from spectrace.drivers.graph import AbstractInput, InputGraph, Node, Situation
+from spectrace.drivers.graph import AbstractInput, Edge, InputGraph, Node, Receipt, Situation
 from spectrace.drivers.methods import RESULT
 from spectrace.drivers.models.machine import KeyPath, Label, Message
 from spectrace.drivers.network import Mailbox
@@ -51,6 +52,8 @@ class Link:
     previous: Link | None = None
     sent: tuple[Message, ...] = ()
     """What the spec has sent in this step of the code: for an input and the outputs so far."""
+    held: tuple[Receipt, ...] = ()
+    """The refused messages that the code may have kept, and may yet handle by itself."""
 
     def path(self) -> KeyPath:
         edges = []
@@ -83,10 +86,13 @@ class Candidates:
         def merge(dropped: Link, kept: Link) -> None:
             merged[kept].append(dropped)
 
-        self._by_state = Tracker(attrgetter("node"), MAX_CANDIDATES, give_up, on_merge=merge)
-        self._by_output = Tracker(
-            attrgetter("node", "sent"), MAX_CANDIDATES, give_up, on_merge=merge
-        )
+        def make_tracker(key: Callable[[Link], Hashable]) -> Tracker[Link]:
+            return Tracker(key, MAX_CANDIDATES, give_up, on_merge=merge)
+
+        self._by_state = make_tracker(attrgetter("node", "held"))
+        self._by_output = make_tracker(attrgetter("node", "sent", "held"))
+        self._by_messages = make_tracker(partial(_identify_by_messages, graph.spec.network))
+        self._has_held = False
 
     def begin(self, starts: Sequence[Node]) -> None:
         self.links = [Link(node) for node in starts]
@@ -94,6 +100,10 @@ class Candidates:
 
     def take(self, input: AbstractInput) -> None:
         """Replaces each candidate by the outcomes of a step of the test."""
+        self._has_held |= input.is_refused
+        if self._has_held:
+            self._take_after_held(input)
+            return
         graph = self.graph
         links = []
         for link in self.links:
@@ -101,6 +111,46 @@ class Candidates:
                 node = graph.nodes.get(target) or graph.node(target)
                 links.append(Link(node, outcome, link, outcome.sent))
         self.links = links
+
+    # messages that the code may have kept
+
+    def _take_after_held(self, input: AbstractInput) -> None:
+        """The code may handle them first, and thereby change whether it accepts a message."""
+        self.forget_sent()
+        self._handle_held()
+        is_set = self.graph.spec.network == "set"
+        links = []
+        for link in filter(_is_within_bound, self.links):
+            inputs = _call_spec(self.graph.expand, link.node)
+            alike = (
+                [x for x in inputs if x.receipt == input.receipt] if input.is_refused else [input]
+            )
+            edges = [edge for x in alike for edge in inputs.get(x, ())]
+            links += [self._follow(link, edge, link.held) for edge in edges]
+            if input.receipt and not edges:
+                is_known = is_set and input.receipt in link.held
+                links.append(link if is_known else replace(link, held=(*link.held, input.receipt)))
+        self.links = links
+
+    def _handle_held(self) -> None:
+        """Adds the candidates in which the code has handled some of them."""
+        if self._has_held:
+            self.links = self._by_messages.close(self.links, self._list_late_receipts)
+
+    def _list_late_receipts(self, link: Link) -> Iterator[Link]:
+        inputs = _call_spec(self.graph.expand, link.node) if _is_within_bound(link) else {}
+        for input, edges in inputs.items():
+            if input.receipt in link.held:
+                held = list(link.held)
+                if (
+                    self.graph.spec.network != "set"
+                ):  # there, the code may have any number of copies
+                    held.remove(input.receipt)
+                yield from (self._follow(link, edge, tuple(held)) for edge in edges)
+
+    def _follow(self, link: Link, edge: Edge, held: tuple[Receipt, ...]) -> Link:
+        label, target = edge
+        return Link(self.graph.node(target), label, link, link.sent + label.sent, held)
 
     def select_by_result(self, returned: Any) -> None:
         """Keeps the candidates in which the last step has this `result`."""
@@ -113,7 +163,7 @@ class Candidates:
 
     def forget_sent(self) -> None:
         """Begins a step of the code that is no step of the spec."""
-        cleared = [Link(link.node, link.label, link.previous) for link in self.links]
+        cleared = [Link(link.node, link.label, link.previous, (), link.held) for link in self.links]
         self._merged.update((new, [old]) for old, new in zip(self.links, cleared))
         self.links = cleared
 
@@ -123,6 +173,7 @@ class Candidates:
         """Checks all that the code has done since the last input."""
         if session.mailbox.error is not None:
             raise session.mailbox.error
+        self._handle_held()
         if session.reports:
             self._follow_reports(session)
         if self.graph.has_bound:
@@ -144,19 +195,22 @@ class Candidates:
             node = self.links[0].node
             return node.situation or _call_spec(graph.situation, (node,))
         self.links = self._by_state.distinct(self.links)
-        situation = _call_spec(graph.situation, tuple(link.node for link in self.links))
+        situation = _call_spec(
+            graph.situation, tuple(dict.fromkeys(link.node for link in self.links))
+        )
         self.evidence.was_uncertain |= situation.is_restricted
         return situation
 
     def _stop_if_beyond(self, only_unknown: bool = False) -> None:
         for link in self.links:
-            is_beyond = link.label is not None and link.label.is_beyond
-            if is_beyond and not (only_unknown and self.graph.spec.is_known(link.node.key)):
-                raise CannotFollow
+            if _is_within_bound(link) or (only_unknown and self.graph.spec.is_known(link.node.key)):
+                continue
+            raise CannotFollow
 
     def _follow_reports(self, session: Session) -> None:
         while session.reports:
             self._follow_output(read_report(session.reports.pop(0), self.graph.methods.outputs))
+            self._handle_held()
 
     def _follow_output(self, reported: ReportedStep) -> None:
         self._stop_if_beyond()
@@ -164,9 +218,9 @@ class Candidates:
 
         def take(link: Link) -> Iterator[Link]:
             _call_spec(graph.expand, link.node)
-            for label, target in link.node.outputs:
-                if reported.allows(label):
-                    yield Link(graph.node(target), label, link, link.sent + label.sent)
+            for edge in link.node.outputs:
+                if reported.allows(edge[0]):
+                    yield self._follow(link, edge, link.held)
 
         followed = self._by_output.advance(self.links, take)
         if not followed:
@@ -258,6 +312,18 @@ class Candidates:
 
     def _list_earlier(self, link: Link) -> Iterator[Link]:
         return filter(None, (link.previous, *self._merged.get(link, ())))
+
+
+def _is_within_bound(link: Link) -> bool:
+    return link.label is None or not link.label.is_beyond
+
+
+def _identify_by_messages(network: str, link: Link) -> Hashable:
+    """Equal for two links that the same messages of the code fit."""
+    if network == "fifo":
+        return link.node, link.held, link.sent
+    sent = link.sent if network == "set" else Counter(link.sent).items()
+    return link.node, link.held, frozenset(sent)
 
 
 def has_result(label: Label, returned: Any) -> bool:

@@ -125,7 +125,7 @@ class DrivenModel(ABC):
         self.actions = list(dict.fromkeys(signatures))
         self.name, self.instance_name = presenter.names
         self.title = presenter.title_with_sizes  # which tell the tests of one driver apart
-        self._signatures = signatures
+        self.signatures = signatures
 
     @abstractmethod
     def make_label(self, number: int) -> Label: ...
@@ -175,7 +175,7 @@ class DrivenModel(ABC):
         """Why an action is disabled, if that can be said. `given`: plain arguments by name."""
         machine = self.machine
         state = self.table.state(key)
-        action = machine.actions[self._signatures.index(signature)]
+        action = machine.actions[self.signatures.index(signature)]
         arguments = {}
         for name in given.keys() & action.parameters:
             with suppress(UnreadableValue):

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from spectrace.core.interface.machine import Key, StepLabel, StepTable, make_table
 from spectrace.core.interface.reports import NotChecked, list_dropped_properties
-from spectrace.core.interface.search import Trace
+from spectrace.core.interface.search import Step, Trace
 from spectrace.core.interface.spec import (
     BEYOND,
     MESSAGE_FAULTS,
@@ -161,7 +161,7 @@ class DrivenSpec(DrivenModel):
     def make_label(self, number: int) -> Label:
         found = self.table.labels[number]
         action = self.instance.actions[found.action]
-        signature = self._signatures[found.action]
+        signature = self.signatures[found.action]
         label = Label(
             number=number,
             signature=signature,
@@ -180,6 +180,18 @@ class DrivenSpec(DrivenModel):
         if label.message:
             self._add_message(label, label.message)
         return label
+
+    def make_receipt(
+        self, action: Transition, signature: Signature, me: Value, message: Rec
+    ) -> tuple[Label, str]:
+        """A label that the table does not have, with its text. `me`: None for a single process."""
+        choices = () if me is None else (("self", me),)
+        values = {n: Argument(x, self._shape(dict(action.params)[n])) for n, x in choices}
+        actor = self._plain(action.process if me is None else me)
+        label = Label(-1, signature, values, signature, actor, message)
+        self._add_message(label, message)
+        step = Step(action.name, action.kind, action.process, choices, message, (), {})
+        return label, self._display.label(step)
 
     def _list_arguments(self, action: Transition, found: StepLabel) -> dict[str, Argument]:
         type_of = dict(action.params)

@@ -160,7 +160,12 @@ class Delivery:
             self.note("received", config, missing, state, call)
 
     def with_traffic(self, messages: MessagesInFlight, progress: EventProgress) -> MessagesInFlight:
-        """Remembers the messages that steps discarded, and those that may arrive again."""
+        """Remembers the messages that were discarded or kept, and those that may arrive again."""
+        for kept in progress.late:
+            messages = self.update(messages.with_kept(kept, is_kept=False), {}, kept.id)
+        for kept in progress.kept:
+            if not (self.set_network and kept in messages.list_kept(kept.node)):
+                messages = messages.with_kept(kept, is_kept=True)
         if progress.discarded:
             messages = messages.changed({DiscardedId(m): m for m in progress.discarded})
         if self.inferred and progress.received:
@@ -322,7 +327,7 @@ class Delivery:
         self, config: Config, decoded: DecodedEvent, progress: EventProgress
     ) -> Iterator[MessagesInFlight]:
         """The messages in flight after an event, for each assignment of ids to those sent."""
-        gone = self.gone(decoded, progress.taken)
+        gone = self.gone(decoded, progress.taken and not progress.kept)
         if decoded.sent is None:
             yield self.update(config.in_flight, {}, gone)
             return

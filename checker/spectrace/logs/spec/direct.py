@@ -67,7 +67,9 @@ class DirectSteps:
         messages = [x.message if (x := c.action.origin.receive) else None for c in item.calls]
         # The message tells handlers apart. Nothing tells another action from its alternatives.
         has_free_choice = None in messages and len(messages) > 1
-        if has_free_choice or not item.is_once:
+        # `receive?` differs from `receive` only where the handler has no step.
+        is_single = item.is_once or (item.kind == "?" and None not in messages)
+        if has_free_choice or not is_single:
             return {}
         calls = {}
         for message, call in zip(messages, item.calls, strict=True):

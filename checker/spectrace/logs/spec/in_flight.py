@@ -10,12 +10,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import count
 from math import isqrt
-from typing import Any
+from typing import Any, NamedTuple
 
 from spectrace.core.interface.runtime import dataclass
 from spectrace.core.interface.spec import Rec
 
 MessagesById = dict[Any, Rec]
+MAX_KEPT = 256  # refused messages of each node, since stale ones would pile up for ever
 MIN_OVERLAY = 32  # a smaller overlay is never merged
 
 
@@ -43,6 +44,24 @@ class Delivered:
 
     by: str
     key: Any
+
+
+@dataclass(frozen=True, slots=True)
+class KeptBy:
+    """Stands for the refused messages that a node may have kept. They are the values of a `Rec`."""
+
+    node: Any
+
+
+class KeptMessage(NamedTuple):
+    """What a line has said about a message that no handler accepted then."""
+
+    node: Any  # the `self` of the line
+    receiver: Any
+    name: str
+    known: tuple[tuple[int, Any], ...]
+    id: Any
+    open: bool
 
 
 class MessagesInFlight:
@@ -79,6 +98,19 @@ class MessagesInFlight:
     def items(self) -> Iterator[tuple[Any, Rec]]:
         yield from ((k, m) for k, m in self._base.items() if k not in self._over)
         yield from ((k, m) for k, m in self._over.items() if m is not None)
+
+    def list_kept(self, node: Any) -> tuple[KeptMessage, ...]:
+        kept = self.get(KeptBy(node))
+        return kept.values if kept else ()
+
+    def with_kept(self, kept: KeptMessage, is_kept: bool) -> MessagesInFlight:
+        """A copy in which a node has kept a message, or has handled it."""
+        own = list(self.list_kept(kept.node))
+        if is_kept:
+            own.append(kept)
+        else:
+            own.remove(kept)
+        return self.changed({KeptBy(kept.node): Rec("", tuple(own[-MAX_KEPT:]))})
 
     def unused_copy(self, key: Any) -> ExtraCopy:
         """The first unused copy of an id."""

@@ -50,6 +50,11 @@ from spectrace.logs.validation.reasons import EnabledStep, Reasons
 from spectrace.logs.validation.rules import StateComparison
 from spectrace.logs.validation.validate import StopPoint
 
+IGNORED_HINT = (
+    "if the code ignores such a message or keeps it for later, make the step optional, as in "
+    "`receive?`; or `discard` the message in the spec"
+)
+
 
 @lru_cache(maxsize=8)
 def _with_other_faults(of: Same[Instance]) -> Instance:
@@ -159,9 +164,21 @@ class SpecReasons(Reasons):
                 if stop.kind == "blocked":
                     seen = True
                     yield f"{label}: {obstacle(self.explainer, stop)}"
+        if message is not None and self._could_be_ignored(call, args, message, state):
+            yield IGNORED_HINT
         if not seen:
             outside = [f"{k} = {self.value(v)}" for k, v in args.items()]
             yield f"{label}: not possible with {', '.join(outside) or 'anything'}"
+
+    def _could_be_ignored(
+        self, call: ActionCall, args: dict[str, Value], message: Rec, state: State
+    ) -> bool:
+        """Does a rule demand a step for a message that no handler accepts?"""
+        items = (item for kind in self.search.rules.kinds for plan in kind.plans for item in plan)
+        is_demanded = any(item.is_once and call in item.calls for item in items)
+        return is_demanded and self.search.refused.is_refused(
+            message, args.get("self"), state, call.action.process
+        )
 
     def _describe_missing_message(self, n: RejectionNote) -> Iterator[str]:
         """Why a handler, or the event as a whole, has no message to receive."""

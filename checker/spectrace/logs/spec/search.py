@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterable, Iterator
+from contextlib import suppress
 
 from spectrace.core.interface.machine import Step
 from spectrace.core.interface.runtime import replace
@@ -11,11 +12,13 @@ from spectrace.core.interface.spec import Env, Rec, State, types
 from spectrace.logs.compiled.steps import CompiledMachine
 from spectrace.logs.events.expressions import MISSING
 from spectrace.logs.events.order import Ordering
+from spectrace.logs.events.values import ForeignValue
 from spectrace.logs.spec.delivery import Delivery
 from spectrace.logs.spec.direct import DirectSteps
 from spectrace.logs.spec.footprints import SpecFootprints
 from spectrace.logs.spec.in_flight import MessagesInFlight
 from spectrace.logs.spec.messages import WantedMessage, fits_any
+from spectrace.logs.spec.refused import RefusedMessages
 from spectrace.logs.spec.rules import SpecRules
 from spectrace.logs.spec.unlogged import after_unlogged_send, with_restart
 from spectrace.logs.validation.configs import (
@@ -27,9 +30,11 @@ from spectrace.logs.validation.configs import (
 )
 from spectrace.logs.validation.footprints import Footprints
 from spectrace.logs.validation.lookahead import Lookahead
-from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.plans import ActionCall, PlanItem
 from spectrace.logs.validation.rules import DecodedEvent
 from spectrace.logs.validation.search import LogSearch
+
+MAX_LATE_RUNS = 5_000  # for one event
 
 
 class SpecSearch(LogSearch):
@@ -41,6 +46,9 @@ class SpecSearch(LogSearch):
         self.instance = rules.instance
         self.delivery = Delivery(rules, self.statistics, self._note)
         self.direct = DirectSteps(self.delivery, self.machine.checker, self.statistics)
+        self.refused = RefusedMessages(self.delivery)
+        self._handles_kept = False
+        self._late_runs = 0
         # a receipt may need the last step of a killed process
         self.expects_unsent_ids = rules.messages.paired
         self.max_unsent = 1  # how many receipts may do so; the cheap search only guesses
@@ -56,6 +64,78 @@ class SpecSearch(LogSearch):
 
     def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
         return self.direct.take(config, decoded)
+
+    # ── messages that no handler accepts when they arrive ──
+
+    def _leave_out(
+        self, attempt: Attempt, progress: EventProgress, item: PlanItem
+    ) -> Iterable[EventProgress]:
+        if attempt.received is None or progress.taken:
+            # The rule that [receive] adds by itself explains no line without a message of the spec.
+            is_written = attempt.is_hidden or attempt.decoded.kind.rule in self.binding.event
+            return (progress,) if is_written or progress.taken else ()
+        runs = [progress]
+        for call in item.calls:
+            with suppress(ForeignValue):  # the attempt to take the step leaves the note
+                if call.action.origin.receive and self.rules.handles(call, attempt.decoded):
+                    args = self._read_arguments(attempt.decoded, call, 0)
+                    runs += self.refused.ignore(attempt, progress, call, args.get("self"))
+        return runs
+
+    def run_event(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
+        """Kept messages are tried only if nothing else fits, since most of them are stale."""
+        if not config.in_flight.list_kept(decoded.env.get("self")):
+            return super().run_event(config, decoded)
+        return iter(
+            list(super().run_event(config, decoded)) or self._run_with_kept(config, decoded)
+        )
+
+    def _run_with_kept(self, config: Config, decoded: DecodedEvent) -> list[Config]:
+        """The node handles kept messages during the event, or has done so without a trace."""
+        notes, self.notes = self.notes, None
+        self._handles_kept = True
+        self._late_runs = 0
+        hidden = Attempt(config, decoded, is_hidden=True)
+        successors: list[Config] = []
+        for run in self._handle_kept(hidden, EventProgress(config.state)):
+            successors += super().run_event(self._after_hidden_step(config, run), decoded)
+            if successors:
+                break
+        self._handles_kept = False
+        self.notes = notes
+        return successors
+
+    def _run_whole_plan(self, attempt: Attempt, plan: list[PlanItem]) -> Iterator[EventProgress]:
+        if not self._handles_kept:
+            return super()._run_whole_plan(attempt, plan)
+        starts = self._handle_kept(attempt, EventProgress(attempt.config.state))
+        runs = (run for start in starts for run in self.run_plan(attempt, start, plan))
+        return (end for run in runs for end in self._handle_kept(attempt, run))
+
+    def _handle_kept(self, attempt: Attempt, start: EventProgress) -> list[EventProgress]:
+        """The run itself, and its continuations by handlers of kept messages, shortest first."""
+        runs = [start]
+        seen = {self._identify(attempt, start)}
+        for run in runs:
+            longer = []
+            for kept, call, message, state in self.refused.list_kept(attempt, run):
+                args = {} if kept.receiver is None else {"self": kept.receiver}
+                args = self.delivery.with_receiver(args, message)
+                steps = self.machine.steps(state, call.action, args, message=message)
+                before = replace(run, state=state, late=(*run.late, kept))
+                afters = self._take(attempt.config, before, call, steps, TriedCall(args, message))
+                longer += [replace(after, taken=run.taken) for after in afters]
+            if attempt.is_hidden and self.rules.messages.sends:  # a line would have listed them
+                longer = [after for after in longer if not after.sent]
+            for after in self._without_unreported(attempt, longer):
+                if (key := self._identify(attempt, after)) not in seen:
+                    seen.add(key)
+                    runs.append(after)
+            self._late_runs += len(longer)
+            if self._late_runs > MAX_LATE_RUNS:
+                self.statistics.cut = "too many ways to handle the messages that a node has kept"
+                break
+        return runs
 
     # ── the steps of an event ──
 
@@ -75,7 +155,8 @@ class SpecSearch(LogSearch):
         if attempt.is_hidden:  # a further copy matters only if a receipt is left to give it an id
             sent = frozenset((m, min(n, self.max_unsent)) for m, n in run.sent.items())
         received = frozenset(Counter(run.received).items()) if run.received and has_copies else None
-        return tuple(run.state.values()), sent, run.taken, frozenset(run.discarded), received
+        traffic = frozenset(run.discarded), received, run.kept, frozenset(Counter(run.late).items())
+        return tuple(run.state.values()), sent, run.taken, traffic
 
     def _without_unreported(
         self, attempt: Attempt, runs: list[EventProgress]
@@ -140,7 +221,7 @@ class SpecSearch(LogSearch):
         received = run.received if step.received is None else (*run.received, step.received)
         taken = run.taken or step.received is not None
         covered = run.covered | step.covered
-        return EventProgress(after, sent, taken, discarded, received, covered)
+        return EventProgress(after, sent, taken, discarded, received, covered, run.kept, run.late)
 
     # ── steps that left no line ──
 

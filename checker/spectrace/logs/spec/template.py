@@ -432,7 +432,7 @@ def _events(stats: FieldStatistics, model: Model | None) -> list[str]:
     out: list[str] = []
     steps: dict[str, str] = {}
     arrivals = bool(stats.receiving)
-    received = "receive" if not model or model.messages else ""
+    received = "receive?" if not model or model.messages else ""
     for a in model.actions if model else []:
         steps[normalize(a.receive.message if a.receive else a.name)] = (
             "receive" if a.receive else a.name

@@ -103,6 +103,8 @@ class EventProgress:
     discarded: tuple[Value, ...] = ()
     received: tuple[Value, ...] = ()
     covered: int = 0  # as in `Config`
+    kept: tuple[Any, ...] = ()  # the message of the event, if it was refused: see spec/refused.py
+    late: tuple[Any, ...] = ()  # such messages of earlier events that the steps have handled
 
 
 class Difference(NamedTuple):

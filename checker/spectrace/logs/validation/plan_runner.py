@@ -67,7 +67,7 @@ class PlanRunner:
             return
         attempt = Attempt(config, decoded)
         for plan in decoded.kind.plans:
-            for progress in self.run_plan(attempt, EventProgress(config.state), plan):
+            for progress in self._run_whole_plan(attempt, plan):
                 if not self._agrees(config, decoded, progress.state, "after"):
                     continue
                 for in_flight in self._list_in_flight(config, decoded, progress):
@@ -136,6 +136,9 @@ class PlanRunner:
 
     # ── plans ──
 
+    def _run_whole_plan(self, attempt: Attempt, plan: list[PlanItem]) -> Iterator[EventProgress]:
+        return self.run_plan(attempt, EventProgress(attempt.config.state), plan)
+
     def run_plan(
         self, attempt: Attempt, progress: EventProgress, plan: list[PlanItem], at: int = 0
     ) -> Iterator[EventProgress]:
@@ -148,7 +151,8 @@ class PlanRunner:
             return
         item = plan[at]
         if item.kind in ("?", "*"):
-            yield from self.run_plan(attempt, progress, plan, at + 1)
+            for run in self._leave_out(attempt, progress, item):
+                yield from self.run_plan(attempt, run, plan, at + 1)
         run_item = self._repeat if item.kind == "*" else self._run_rounds
         for run in run_item(attempt, progress, item):
             yield from self.run_plan(attempt, run, plan, at + 1)
@@ -300,6 +304,12 @@ class PlanRunner:
             self.notes.append(RejectionNote(kind, config, *details))
 
     # ── messages, in a language that has them ──
+
+    def _leave_out(
+        self, attempt: Attempt, progress: EventProgress, item: PlanItem
+    ) -> Iterable[EventProgress]:
+        """The runs that take no step of an optional item."""
+        return (progress,)
 
     def _can_receive(self, config: Config, decoded: DecodedEvent) -> bool:
         return True

@@ -178,7 +178,7 @@ class BindingRules:
         self.general = self._comparisons(binding.before), self._comparisons(binding.after)
         self.kinds = [self._kind(r) for r in binding.event]
         if binding.receive.when != "false":
-            self.kinds.append(self._kind(EventSection("receive", binding.receive.when, "receive")))
+            self.kinds.append(self._kind(EventSection("receive", binding.receive.when, "receive?")))
         self._declared = tuple(self.kinds)
         self.silent_rules = [self._silent_rule(s) for s in binding.silent]
         self.unlogged = self._compile_unlogged(binding.unlogged) if binding.unlogged.do else None

@@ -1,0 +1,129 @@
+"""Which messages of a `.spec` instance can arrive at which process, whatever its handlers say."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Collection, Hashable, Iterator
+from itertools import takewhile
+
+from spectrace.core.interface.machine import Key
+from spectrace.core.interface.spec import (
+    Env,
+    EvaluationError,
+    EvaluationScope,
+    Explainer,
+    Rec,
+    Transition,
+    evaluate,
+    ir,
+    obstacle,
+    reads,
+    run,
+    statements,
+    types,
+)
+from spectrace.drivers.models.machine import Label, Signature
+from spectrace.drivers.models.spec import DrivenSpec
+
+
+class Receivers:
+    """excluded: the handlers that are of no interest."""
+
+    def __init__(self, spec: DrivenSpec, excluded: Collection[Signature] = ()) -> None:
+        self.spec = spec
+        self.instance = instance = spec.instance
+        self.handlers: dict[Signature, list[Transition]] = {}
+        """Those of each process that may refuse a message."""
+        for action, signature in zip(instance.actions, spec.signatures, strict=True):
+            if action.receive and not (signature in excluded or signature.is_switched_off):
+                self.handlers.setdefault(signature, []).append(action)
+        self.handlers = {s: own for s, own in self.handlers.items() if all(map(_is_guarded, own))}
+        self.discards = any(a.receive and a.receive.discard for a in instance.actions)
+        self._networks = {instance.messages[s.name].var for s in self.handlers}
+        self._results: dict[Hashable, bool] = {}
+        self._reads: dict[int, list[str]] = {}
+
+    def count_arriving(self, key: Key) -> Counter[Rec]:
+        """The copies of each message that can arrive next: of a fifo channel, only the first."""
+        copies = Counter[Rec]()
+        for name in self._networks:
+            content = self.spec.table.readers[name](key)
+            if self.instance.network == "fifo":
+                copies.update(q[0] for row in content.values() for q in row.values() if q)
+            elif self.instance.network == "bag":
+                copies.update({message: content[message] for message in content})
+            else:
+                copies.update(content)
+        return copies
+
+    def list_labels(self, message: Rec) -> Iterator[tuple[Label, str]]:
+        """The receipt of a message by each of its receivers, with its text."""
+        kind = self.instance.messages[message.name]
+        for signature, (action, *_) in self.handlers.items():
+            own = dict(action.params).get("self")
+            for me in (types.values(own) if own else [None]) if signature.name == kind.name else ():
+                if me is None or not kind.to or message.values[len(kind.payload.fields)] == me:
+                    yield self.spec.make_receipt(action, signature, me, message)
+
+    def can_arrive(self, label: Label, key: Key, is_gone: bool) -> bool:
+        """Is the receiver running? A message that `is_gone` from the network must be discarded."""
+        action = self.handlers[label.signature][0]
+        running = _list_implicit_guards(action)
+        if not all(self._holds(guard, action, label, key) for guard in running):
+            return False
+        if not is_gone:
+            return True
+        guards = (s for s in action.body[len(running) :] if isinstance(s, ir.Require))
+        discard = next(guards, None) if action.receive and action.receive.discard else None
+        return discard is not None and not self._holds(discard, action, label, key)
+
+    def _holds(self, guard: ir.Require, action: Transition, label: Label, key: Key) -> bool:
+        if id(guard) not in self._reads:
+            self._reads[id(guard)] = sorted(reads(guard.cond))
+        table = self.spec.table
+        case = (id(guard), label, *(table.readers[name](key) for name in self._reads[id(guard)]))
+        if case not in self._results:
+            scope = EvaluationScope(self.instance, table.state(key))
+            try:
+                self._results[case] = bool(evaluate(guard.cond, _bind(action, label), scope))
+            except EvaluationError:  # the spec does not say that it discards the message
+                self._results[case] = True
+        return self._results[case]
+
+    def read_variables(self, label: Label, key: Key) -> Hashable:
+        """The values of the receiver's variables, and of those that belong to no process."""
+        values = []
+        for name, var in self.instance.vars.items():
+            if var.process in (label.signature.process, None) and not (var.hidden or var.ghost):
+                value = self.spec.table.readers[name](key)
+                values.append(value[label.values["self"].value] if var.keyed else value)
+        return tuple(values)
+
+    def explain(self, label: Label, key: Key) -> Iterator[str]:
+        """The conditions by which the handlers refuse a message."""
+        scope = EvaluationScope(self.instance, self.spec.table.state(key))
+        for action in self.handlers[label.signature]:
+            for stop in run(action.body, _bind(action, label), scope):
+                if stop.kind == "blocked":
+                    yield obstacle(Explainer(self.instance), stop)
+
+
+def _list_implicit_guards(action: Transition) -> list[ir.Require]:
+    """They say that the process is neither stopped nor Byzantine."""
+    head = takewhile(lambda s: isinstance(s, ir.Require) and s.span is None, action.body)
+    return [s for s in head if isinstance(s, ir.Require)]
+
+
+def _is_guarded(action: Transition) -> bool:
+    own = action.body[len(_list_implicit_guards(action)) :]
+    return any(isinstance(s, ir.Require | ir.Choose) for s in statements(own))
+
+
+def _bind(action: Transition, label: Label) -> Env:
+    assert action.receive and label.message
+    env = dict(zip(action.receive.fields, label.message.values, strict=False))
+    if action.receive.sender:
+        env[action.receive.sender] = label.message.values[-1]
+    if "self" in label.values:
+        env["self"] = label.values["self"].value
+    return env

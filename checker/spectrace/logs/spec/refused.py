@@ -1,0 +1,121 @@
+"""Lines that receive a message which no handler accepts: the code has ignored it, or kept it.
+
+Such a line takes no step, and the message stays in flight. Its node may handle it later, with a
+line of its own or during another event.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator
+
+from spectrace.core.interface.runtime import replace
+from spectrace.core.interface.spec import Rec, State, Value, ir, types
+from spectrace.logs.events.expressions import MISSING
+from spectrace.logs.spec.delivery import Delivery
+from spectrace.logs.spec.in_flight import KeptMessage
+from spectrace.logs.spec.messages import MessagePattern, ReceivedLine, WantedMessage
+from spectrace.logs.validation.configs import Attempt, EventProgress
+from spectrace.logs.validation.plans import ActionCall
+
+
+class RefusedMessages:
+    def __init__(self, delivery: Delivery) -> None:
+        self.delivery = delivery
+        self.machine = delivery.machine
+        self.handlers: dict[str, list[ActionCall]] = defaultdict(list)
+        for action in self.machine.actions:
+            if action.origin.receive:
+                self.handlers[action.origin.receive.message].append(ActionCall(action, {}, ()))
+
+    def ignore(
+        self, attempt: Attempt, progress: EventProgress, call: ActionCall, receiver: Value
+    ) -> Iterator[EventProgress]:
+        """The run in which the message of the line has arrived and is refused, if there is one."""
+        delivery = self.delivery
+        line = attempt.received
+        wanted = delivery.wanted_by(call, receiver, line)
+        args = {} if receiver is None else {"self": receiver}
+        if not wanted or delivery.discarded_message(
+            attempt.config, progress.state, call, args, line
+        ):
+            return
+        arriving = list(delivery.receivable(attempt, progress, call, wanted))
+        process = call.action.process
+        states = [state for m, state in arriving if self.is_refused(m, receiver, state, process)]
+        if not arriving and self._is_queued(attempt, progress.state, wanted):
+            states = [progress.state]
+        known = tuple(wanted.patterns[0].known.items())
+        node = attempt.decoded.env.get("self")
+        kept = KeptMessage(node, receiver, wanted.kind.name, known, line.id, line.open)
+        # To remember a line that also fits an accepted message would double the configurations.
+        is_vague = len(states) < len(arriving) and line.id is MISSING
+        for state in {id(state): state for state in states}.values():
+            state = progress.state if line.open else state
+            yield replace(progress, state=state, taken=True, kept=() if is_vague else (kept,))
+
+    def is_refused(self, message: Rec, receiver: Value, state: State, process: str | None) -> bool:
+        """Has a running process only handlers that refuse a message? `receiver`: None for any."""
+        compiled = self.machine.compiled
+        actions = [
+            x.action.origin for x in self.handlers[message.name] if x.action.process == process
+        ]
+        args = self.delivery.with_receiver({} if receiver is None else {"self": receiver}, message)
+        own = dict(actions[0].params).get("self")
+        for me in types.values(own) if own and "self" not in args else [args.get("self")]:
+            given = {"self": me} if own else {}
+            results = [
+                result
+                for action in actions
+                for _, _, result in compiled.run_all(
+                    self.machine.code[id(action)], state, given, message
+                )
+            ]
+            if results and all(type(x) is int and _is_written(compiled.place(x)) for x in results):
+                return True
+        return False
+
+    def _is_queued(self, attempt: Attempt, state: State, wanted: WantedMessage) -> bool:
+        """Is the message in a fifo channel, next after those that its receiver has kept?"""
+        if self.machine.instance.network != "fifo":
+            return False
+        line = attempt.received
+        in_flight = attempt.config.in_flight
+        has_id = line.id is not MISSING and self.delivery.rules.messages.paired
+        kept = in_flight.list_kept(attempt.decoded.env.get("self"))
+        for queue in (q for row in state[wanted.kind.var].values() for q in row.values()):
+            patterns = [self._make_pattern(x) for x in kept]
+            for message in queue:
+                if wanted.matches(message) and (not has_id or in_flight.get(line.id) == message):
+                    return True
+                earlier = next((x for x in patterns if x.fits(message)), None)
+                if earlier is None:
+                    break
+                patterns.remove(earlier)
+        return False
+
+    def _make_pattern(self, kept: KeptMessage) -> MessagePattern:
+        return MessagePattern(self.machine.instance.messages[kept.name], dict(kept.known))
+
+    def list_kept(
+        self, attempt: Attempt, run: EventProgress
+    ) -> Iterator[tuple[KeptMessage, ActionCall, Rec, State]]:
+        """Each message that the event's node has kept, with a handler and the state for it."""
+        config = attempt.config
+        own = attempt.decoded.received
+        left = Counter(config.in_flight.list_kept(attempt.decoded.env.get("self")))
+        used = {x.id for x in run.late} | {own.id if own else MISSING}
+        for kept in left - Counter(run.late):
+            if kept.id is not MISSING and kept.id in used:
+                continue
+            line = ReceivedLine([self._make_pattern(kept)], kept.id, kept.open)
+            earlier = Attempt(config, replace(attempt.decoded, received=line))
+            wanted = WantedMessage(line.patterns[0].message, kept.receiver, line.patterns)
+            for call in self.handlers[kept.name]:
+                for message, state in self.delivery.receivable(earlier, run, call, wanted):
+                    yield kept, call, message, state
+
+
+def _is_written(guard: ir.Node) -> bool:
+    """The guards without a place say that the process is neither stopped nor Byzantine."""
+    return guard.span is not None or not isinstance(guard, ir.Require)
