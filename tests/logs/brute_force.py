@@ -90,6 +90,7 @@ class Point(NamedTuple):
     used: tuple[int, ...]
     killed: frozenset[str]  # nodes that have taken a last step
     has_extra_step: bool
+    kept: tuple[tuple[tuple[str, Any], Rec], ...] = ()  # refused messages, by node and id
 
 
 @dataclass
@@ -102,6 +103,7 @@ class BruteForce:
     instance: Instance
     checks_properties: bool = True
     extra_step_before: int | None = None
+    handles_kept: bool = False  # a node may handle a refused message during any later event
     attempts: dict[int, list[Point]] = field(default_factory=dict)  # where each line was tried
     steps: dict[Any, list[ActionOutcome]] = field(default_factory=dict)
 
@@ -247,11 +249,31 @@ class BruteForce:
 
     # ── lines ──
 
-    def after_line(self, point: Point, line: Line, compares: bool = True) -> Iterator[Point]:
+    def _after_kept(self, point: Point, node: str) -> list[tuple[Point, tuple[Rec, ...]]]:
+        results = [(point, ())]
+        for before, sent in results if self.handles_kept else ():
+            for i, ((owner, key), message) in enumerate(before.kept):
+                for name in HANDLERS if owner == node else ():
+                    for after, outcome in self._steps(before, name, node):
+                        after = after._replace(kept=before.kept[:i] + before.kept[i + 1 :])
+                        line = {} if key is None else {"id": key}
+                        if outcome.received == message:
+                            ends = self._with_received_id(after, line, message)
+                            results += [(end, sent + outcome.sent) for end in ends]
+        return results
+
+    def _own_steps(self, point: Point, line: Line) -> list[tuple[Point, tuple[Rec, ...]]]:
         if line["ev"] == "recv":
-            results = list(self._receipts(point, line))
-        else:
-            results = self._plan(point, self.setup.plans[line["ev"]], line["node"])
+            return [*self._receipts(point, line), *((p, ()) for p in self._refusals(point, line))]
+        return self._plan(point, self.setup.plans[line["ev"]], line["node"])
+
+    def after_line(self, point: Point, line: Line, compares: bool = True) -> Iterator[Point]:
+        results = [
+            (end, first + own + last)
+            for start, first in self._after_kept(point, line["node"])
+            for middle, own in self._own_steps(start, line)
+            for end, last in self._after_kept(middle, line["node"])
+        ]
         me = identity(line["node"])
         for after, sent in results:
             state = self.state(after)
@@ -303,6 +325,41 @@ class BruteForce:
         for message in point.ever_sent:
             if message.name == "M" and message.values[0] < durable and self.fits(message, line):
                 yield from ((p, ()) for p in self._with_received_id(point, line, message))
+
+    def _refusals(self, point: Point, line: Line) -> Iterator[Point]:
+        """The message has arrived, and no handler takes it."""
+        state = self.state(point)
+        node = line["node"]
+        steps = [x for name in HANDLERS for x in outcomes(self.instance, name, state)]
+        accepted = {x.received for x in steps if actor(x) == node}
+        for message in set(self._arriving(point, line)) - accepted:
+            for after in self._with_received_id(point, line, message):
+                entry = line.get("id"), message
+                ids = (
+                    after.ids
+                    if entry in after.ids or "id" not in line
+                    else _with(after.ids, [entry])
+                )
+                ids = point.ids if entry in point.ids else ids
+                kept = _with(point.kept, [((node, line.get("id")), message)])
+                yield after._replace(ids=ids, kept=kept)
+
+    def _arriving(self, point: Point, line: Line) -> Iterator[Rec]:
+        """From a fifo channel, the messages up to the first that its receiver has not kept."""
+        scope = EvaluationScope(self.instance, self.state(point))
+        if self.instance.network != "fifo":
+            yield from (
+                m for m in messages_in_network(scope, line["msg"]["type"]) if self.fits(m, line)
+            )
+            return
+        for queue in (q for row in scope.state["network"].values() for q in row.values()):
+            kept = [message for (node, _), message in point.kept if node == line["node"]]
+            for message in queue:
+                if self.fits(message, line):
+                    yield message
+                if message not in kept:
+                    break
+                kept.remove(message)
 
     def _with_received_id(self, point: Point, line: Line, message: Rec) -> Iterator[Point]:
         if "id" not in line:

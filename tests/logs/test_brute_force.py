@@ -62,7 +62,10 @@ class Case:
         )
 
     def check_verdict(self) -> None:
-        assert self.answer.verdict == ("accept" if self.strict.explains() else "reject")
+        verdicts = ["accept" if self.strict.explains() else "reject"]
+        if self.answer.verdict not in verdicts and self.brute_force(handles_kept=True).explains():
+            verdicts.append("accept")  # it tries kept messages only where nothing else fits
+        assert self.answer.verdict in verdicts
 
     def check_diagnosis(self, seen: Counter[str]) -> None:
         diagnosis = self.answer.diagnosis

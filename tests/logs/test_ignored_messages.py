@@ -148,10 +148,9 @@ def validate_queue(folder, network, steps, do="receive?"):
     (folder / "binding.toml").write_text(RULES.format(do=do))
     lines = []
     for step in steps.split(", "):
-        (ev, *n), _, after = step.partition(" -> ")[0].split(), *step.partition(" -> ")[1:]
-        lines.append(
-            {"ev": ev} | {"n": int(x) for x in n} | ({"next": int(after)} if after else {})
-        )
+        event, _, after = step.partition(" -> ")
+        ev, _, n = event.partition(" ")
+        lines.append({"ev": ev} | {key: int(x) for key, x in [("n", n), ("next", after)] if x})
     return validate(spec, lines)
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import random
 from collections import Counter
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Container, Hashable, Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from spectrace.drivers.graph import REFUSED_SUFFIX, AbstractInput, InputGraph, Node, Situation
@@ -71,7 +71,7 @@ class Refusals:
         return [x for x in inputs if not x.label or x.label.message not in given]
 
     def _list_refused(
-        self, node: Node, messages: Iterable[Message], accepted: set[Hashable], is_gone: bool
+        self, node: Node, messages: Iterable[Message], accepted: Container[object], is_gone: bool
     ) -> list[AbstractInput]:
         refused = [
             input
