@@ -17,6 +17,7 @@ from spectrace.experiments.sweeps.interactive import run_and_save
 from spectrace_impl.compare.api import SEEDS, compare, plan_comparison, run_comparison
 from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.figures import SPEC
+from spectrace_impl.runtime.detector import takes_detector
 
 
 def _parse_seeds(text: str) -> int | str:
@@ -35,12 +36,14 @@ FLAGS = [
         parse=split_commas,
         default="",
     ),
+    Flag("--detector FILE", "Allow the settings to run this Python file.", kind=list[Path]),
     TABLES,
     Flag("--store FILE", "Keep the runs in this file, and run only new ones.", kind=Path),
 ]
 
 
 @derive_flags(compare, FLAGS)
+@takes_detector
 def command(
     printer: Printer,
     protocols: list[str],
@@ -52,6 +55,7 @@ def command(
     jobs: int | None,
     store: Path | None,
     strict: bool,
+    detector: list[Path] | None = None,
     output: list[Path] | None = None,
 ) -> int:
     """Compare protocols under the same load, on the same simulated machines, network and disks.
@@ -60,7 +64,7 @@ def command(
 
     Exit codes: 0 every run has a row, whatever its verdict; 1 usage; 130 interrupted.
     """
-    plan = plan_comparison(protocols, instance, nodes, seed, condition, sizes or {})
+    plan = plan_comparison(protocols, instance, nodes, seed, condition, sizes or {}, detector or ())
     resume_hint = (
         "run the same command to resume" if store else "use --store FILE to make it resumable"
     )

@@ -22,6 +22,7 @@ from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.loading import model_of
 from spectrace.core.interface.reports import format_not_checked, mark_intended
 from spectrace_impl.records.account import list_unchecked_properties
+from spectrace_impl.runtime.detector import check_used, takes_detector
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 
 if TYPE_CHECKING:
@@ -73,13 +74,15 @@ FLAGS = [
         "Replace these damaged nodes by empty ones, if the others have their data.",
     ),
     Flag("--force", "With --replace: do so even if acknowledged writes may be lost."),
-    Flag("--clients N", "N clients use the key-value store (simulated).", least=0),
-    Flag("--workload NAME", "Client workload: store or lock."),
+    Flag("--clients N", "N clients make requests (simulated).", least=0),
+    Flag("--workload NAME", "Workload of the store: store or lock."),
+    Flag("--detector FILE", "Allow the settings to run this Python file.", kind=list[Path]),
     Flag("--bug NAME", "Inject a known bug into the runtime, to test its detection (simulated)."),
 ]
 
 
 @derive_flags(run, FLAGS)
+@takes_detector
 def command(
     printer: Printer,
     simulate: bool,
@@ -144,6 +147,7 @@ def command(
         options = options.inherit_sizes()
         definitions = parse_definitions(options.define)
     plan = plan_cluster(model_of(options.spec), options.instance, options.nodes, definitions)
+    check_used(keywords.get("detector") or (), [plan.protocol])
     if options.addresses:
         return _write_addresses(printer, plan, options)
     if printer.json:

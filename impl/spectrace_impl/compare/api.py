@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -20,6 +20,7 @@ from spectrace_impl.compare.cluster import CONDITIONS
 from spectrace_impl.compare.families import family_of
 from spectrace_impl.compare.figures import NOTE, SPEC
 from spectrace_impl.records.versions import is_shipped
+from spectrace_impl.runtime.detector import check_used, takes_detector
 from spectrace_impl.runtime.plan import MAX_NODES, size_name_of
 from spectrace_impl.runtime.run_file import protocol_for, read_run_file
 from spectrace_impl.runtime.simulation.api import plan_cluster
@@ -33,6 +34,7 @@ PLOTS = ({"y": "latency"}, {"y": "latency_99", "log": "y"}, {"y": "silence", "lo
 
 
 @arguments.validate_arguments
+@takes_detector
 def compare(
     *protocols: str | Path,
     instance: str | None = None,
@@ -44,6 +46,7 @@ def compare(
     store: str | Path | None = None,
     progress: Callable[[int, int, str], None] | None = None,
     strict: bool = False,
+    detector: Sequence[str | Path] | str | Path = (),
 ) -> Comparison:
     """Measures protocols under the same load, on the same simulated machines, network and disks.
 
@@ -66,7 +69,7 @@ def compare(
     arguments.check_numbers(1, arguments.MAX_THREADS, jobs=jobs)
     conditions = [condition] if isinstance(condition, str) else list(condition)
     plan = plan_comparison(
-        [str(p) for p in protocols], instance, nodes, seed, conditions, sizes or {}
+        [str(p) for p in protocols], instance, nodes, seed, conditions, sizes or {}, detector
     )
     return run_comparison(plan, jobs, None if store is None else Path(store), progress)
 
@@ -119,6 +122,7 @@ def plan_comparison(
     seeds: Any,
     conditions: list[str],
     sizes: Mapping[str, Size],
+    detector: Sequence[str | Path] | str | Path = (),
 ) -> SweepPlan:
     """The sweep behind a comparison. Raises UsageError."""
     if not protocols:
@@ -130,10 +134,13 @@ def plan_comparison(
     unknown_sizes = {name: value for name, value in sizes.items() if name not in used_sizes}
     validate_sizes(candidates[0].model, unknown_sizes)  # raises if there are any
     families = {}
+    settings = []
     for candidate in candidates:
         count = nodes or candidate.nodes
         cluster = plan_cluster(candidate.model, candidate.instance, count, candidate.sizes)
         families[candidate] = family_of(cluster)
+        settings.append(cluster.protocol)
+    check_used(detector, settings)
 
     runs = []
     for condition in (SPEC, *CONDITIONS):  # slowest first

@@ -8,6 +8,7 @@ from typing import Any
 from spectrace.core.interface.errors import UsageError
 from spectrace_impl.compare.cluster import MeasuredCluster
 from spectrace_impl.compare.operations import OperationCluster, measure_transactions
+from spectrace_impl.compare.own_requests import RequestCluster
 from spectrace_impl.compare.requests import StoreCluster
 from spectrace_impl.runtime.plan import ClusterPlan
 
@@ -37,12 +38,12 @@ FAMILIES = {  # names of operations → the family of the protocols that have th
 
 def family_of(plan: ClusterPlan) -> ProtocolFamily:
     """The family of a protocol. Raises UsageError if there is nothing to measure."""
-    if plan.protocol.service:
+    if plan.protocol.service or plan.protocol.interface:
         return REQUESTS
     for names, family in FAMILIES.items():
         if any(name in plan.protocol.operations for name in names):
             return family
-    hint = "add `def decided() = …` to a process: see `spectrace docs run`"
+    hint = "declare requests, or add `def decided() = …`: see `spectrace docs run`"
     text = f"{plan.nodes.instance.model.name}: it defines no operation to measure"
     raise UsageError(text, plan.protocol.instead or hint)
 
@@ -60,7 +61,8 @@ def measure_protocol(
     if family.name in ("transactions", "decisions"):
         figures, cluster = measure_transactions(plan, seed, condition)
     else:
-        make_cluster = StoreCluster if plan.protocol.service else OperationCluster
+        serving = RequestCluster if plan.protocol.interface else StoreCluster
+        make_cluster = serving if family is REQUESTS else OperationCluster
         cluster = make_cluster(plan, seed, condition)
         figures = cluster.measure()
     rounded = {name: round(value, DIGITS) for name, value in figures.items()}

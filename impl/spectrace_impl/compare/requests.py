@@ -9,7 +9,7 @@ refuses at once.
 
 from __future__ import annotations
 
-from collections import deque
+from collections import defaultdict, deque
 from collections.abc import Callable
 from functools import partial
 from statistics import median
@@ -32,7 +32,12 @@ from spectrace_impl.runtime.simulation.simulator import SimulatedNode
 from spectrace_impl.runtime.store.kv import Command
 
 KEYS = ("a", "b", "c")
-LATENCY_FIGURES = {"read_latency": "get", "write_latency": "put"}
+LATENCY_FIGURES = {
+    "get": "read_latency",
+    "put": "write_latency",
+    "read": "read_latency",
+    "write": "write_latency",
+}
 VALUE = "x" * 50  # the beginning of every value that is written
 ARRIVAL_TIMES = {"one_client": 300.0, "full_load": 100.0}  # how long requests arrive, in delays
 # delays between two stops of machines; without an answer in this time, the service has ended
@@ -117,12 +122,13 @@ class LoadClient:
 class StoreCluster(MeasuredCluster):
     """A cluster whose clients use the replicated store."""
 
+    make_load_client: Any = LoadClient
+
     def __init__(self, plan: ClusterPlan, seed: int, condition: str) -> None:
         super().__init__(plan, seed, condition)
         service = plan.protocol.service
-        assert service
-        accept = self._machines_with(service.accepts)
-        execute = self._machines_with(service.executes)
+        accept = self._machines_with(service.accepts) if service else []
+        execute = self._machines_with(service.executes) if service else []
         # For each role, its machines: those that accept commands, and those that execute them if
         # they are others.
         self.roles = [accept] if set(execute) <= set(accept) else [accept, execute]
@@ -137,12 +143,12 @@ class StoreCluster(MeasuredCluster):
         self.stopped = 0.0  # the time of the latest stop
         self.served_since = True  # whether a request that arrived after it was answered
         self.written = 0
-        self.latencies: dict[str, list[float]] = {"get": [], "put": []}
+        self.latencies: dict[str, list[float]] = defaultdict(list)
         self.answers = 0
         self.last_answer = 0.0
         self.silence = 0.0
         count = CLIENTS.get(condition, DEFAULT_CLIENTS)
-        self.clients = [LoadClient(f"client{i}", self) for i in range(count)]  # type: ignore[misc]
+        self.clients = [self.make_load_client(f"client{i}", self) for i in range(count)]
 
     def _machines_with(self, has_role: Callable[[Any], bool]) -> list[str]:
         """The machines that run a process with this role."""
@@ -163,7 +169,7 @@ class StoreCluster(MeasuredCluster):
             return {"survived": self.survived, "answers": self.answers}
         if self.condition == "full_load":
             return {"throughput": self.answers * DELAY / self.length, "answers": self.answers}
-        answered = self.latencies["get"] + self.latencies["put"]
+        answered = [seconds for each in self.latencies.values() for seconds in each]
         waiting = [self.now - arrived for arrived in self._waiting()]
         latencies = answered + waiting
         silence = max(self.silence, self._current_silence()) if waiting else self.silence
@@ -176,7 +182,7 @@ class StoreCluster(MeasuredCluster):
         }
         figures |= {
             name: median(self.latencies[op]) / DELAY
-            for name, op in LATENCY_FIGURES.items()
+            for op, name in LATENCY_FIGURES.items()
             if self.latencies[op]
         }
         if self.equal_delays:

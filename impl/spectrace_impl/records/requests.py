@@ -20,6 +20,8 @@ from spectrace_impl.requests.interface import Interface, Status
 from spectrace_impl.requests.pending import Key, Outcome, PendingRequests
 from spectrace_impl.requests.values import to_text
 
+MAX_SKEW = 1.0  # seconds by which the clocks of machines are assumed to differ at most
+
 
 class RecordedRequests:
     """The methods raise ClientMismatch and EvaluationError.
@@ -36,6 +38,7 @@ class RecordedRequests:
     ) -> None:
         self.interface = interface
         self.partial = partial
+        self.has_one_clock = True
         self.processes = {name: process for name, (process, _) in nodes.items()}
         self.pending = {name: PendingRequests(interface, me) for name, (_, me) in nodes.items()}
         # node → the requests that a step has ended, and whose reply is still to come
@@ -125,6 +128,10 @@ class RecordedRequests:
             self.omissions = [omit(why, "keep more of it with --record-size")]
             return None
         violation, self.omissions = self.history.check()
+        if violation and not self.has_one_clock:
+            why = f"it is violated if the clocks of the machines agree exactly ({violation})"
+            violation, _ = self.history.check(MAX_SKEW)
+            self.omissions = [omit(why, "repeat the run on one machine, or simulate it")]
         return violation
 
 

@@ -35,6 +35,19 @@ def load_object(named: SequentialObject, model: Model) -> Model:
     return load(str(path))
 
 
+def check_object(interface: Interface, model: Model) -> None:
+    """Raises UsageError before a run if the object is missing, or lacks one of the requests."""
+    if interface.object is None:
+        return
+    from spectrace.histories.objects.fields import action_key, possible_actions
+
+    operations = [action.name for action in load_object(interface.object, model).actions]
+    for name, request in interface.requests.items():
+        if request.in_history and not {*possible_actions(name)} & {*map(action_key, operations)}:
+            hint = f"name it like one of {', '.join(operations)}, or set in_history = false"
+            raise UsageError(f"`{interface.object.spec}` has no operation `{name}`", hint)
+
+
 class History:
     """The requests of a run. Times need only be in order."""
 
@@ -55,7 +68,7 @@ class History:
         elif outcome.status is Status.OK and (node, key) in self.calls:
             self.ends[node, key] = outcome, at
 
-    def check(self) -> tuple[str | None, list[NotChecked]]:
+    def check(self, skew: float = 0.0) -> tuple[str | None, list[NotChecked]]:
         """Why the history is not linearizable, or else what was left out. Raises UsageError."""
         from spectrace.histories.api import linearizable
         from spectrace.histories.result import HistoryResult
@@ -74,7 +87,7 @@ class History:
             whole = not any("key" in line for line in lines)
             try:
                 result = linearizable(
-                    file, spec, named.instance, whole=whole, initial=named.initial
+                    file, spec, named.instance, whole=whole, initial=named.initial, uncertainty=skew
                 )
             except UsageError as why:
                 text = re.sub(rf"{re.escape(str(file))}(:\d+)?: ", "", why.text)
@@ -85,8 +98,13 @@ class History:
         if result.verdict != "accept":
             reason = result.reason or "the search reached its limit"
             return None, [omit(reason, "use fewer clients or faults, or a shorter run")]
+        # A reply without a value says that the request has succeeded.
+        valued = {line["op"] for line in lines if "result" in line}
         dropped = [
-            x for x in result.not_checked if x.kind in (Unchecked.ARGUMENT, Unchecked.RESULT)
+            entry
+            for entry in result.not_checked
+            if entry.kind is Unchecked.ARGUMENT
+            or (entry.kind is Unchecked.RESULT and entry.subject in valued)
         ]
         return None, [replace(entry, place=None) for entry in dropped]
 
@@ -104,14 +122,16 @@ class History:
         if call not in self.ends:
             return line | {"status": Status.UNKNOWN}
         outcome, line["end"] = self.ends[call]
-        return line | ({"result": outcome.quoted} if outcome.has_result else {})
+        if outcome.typed:
+            line["result"] = self.interface.values.write(*outcome.typed, quotes=True)
+        return line
 
     def _explain(self, call: tuple[str, Key]) -> str:
         node, (client, number) = call
         request, values, _ = self.calls[call]
         arguments = ", ".join(map(to_text, self.interface.write_arguments(request, values)))
         outcome, _ = self.ends[call]
-        reply = f"the result {to_text(outcome.result)}" if outcome.has_result else "its reply"
+        reply = f"the result {to_text(outcome.result)}" if outcome.typed else "its reply"
         what = f"request {number} of {client} at {node}, {request.name}({arguments})"
         return f"{what}: no linearization allows {reply}"
 

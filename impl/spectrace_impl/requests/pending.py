@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-from spectrace.core.interface.spec import Transition, Value, ir
+from spectrace.core.interface.spec import Transition, Value, ir, types
 from spectrace_impl.expressions import State
 from spectrace_impl.requests.interface import Interface, Request, Status
 
@@ -13,12 +13,11 @@ Key = tuple[str, int]  # a client, and the number of its request
 
 
 class Outcome(NamedTuple):
-    """How a request has ended. `quoted`: the result as a history has it."""
+    """How a request has ended. `result` is plain; `typed` has its type and value, if any."""
 
     status: Status
     result: Any = None
-    quoted: Any = None
-    has_result: bool = False
+    typed: tuple[types.Type, Value] | None = None
 
 
 class Pending(NamedTuple):
@@ -86,8 +85,6 @@ class PendingRequests(dict[Key, Pending]):
             del self[key]
             if ending.value is None:
                 return Outcome(ending.status)
-            value = ending.value(state, self.me, given)
-            write = self.interface.values.write
-            t = ending.value.type
-            return Outcome(ending.status, write(t, value), write(t, value, quotes=True), True)
+            typed = ending.value.type, ending.value(state, self.me, given)
+            return Outcome(ending.status, self.interface.values.write(*typed), typed)
         return None

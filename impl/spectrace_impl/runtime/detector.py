@@ -14,14 +14,17 @@ import traceback
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
+from functools import partial, wraps
 from pathlib import Path
-from typing import Any
+from typing import Any, ParamSpec, TypeVar
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.spec import EvaluationError, Model
 from spectrace_impl.runtime.protocol import Protocol, Snapshot
 from spectrace_impl.settings import Table
 
+P = ParamSpec("P")
+R = TypeVar("R")
 VARIABLE = "SPECTRACE_DETECTORS"
 BUILT_IN = Path(__file__).parent.with_name("detectors")
 
@@ -65,6 +68,18 @@ def permitting(files: str | Path | Iterable[str | Path]) -> Iterator[None]:
             os.environ[VARIABLE] = before
 
 
+def takes_detector(function: Callable[P, R]) -> Callable[P, R]:
+    """Makes a function permit the files in its keyword `detector`."""
+
+    @wraps(function)
+    def permitted(*args: P.args, **keywords: P.kwargs) -> R:
+        files: Any = keywords.get("detector")
+        with permitting(files or ()):
+            return function(*args, **keywords)
+
+    return permitted
+
+
 def check_used(files: str | Path | Iterable[str | Path], protocols: Iterable[Protocol]) -> None:
     """Raises UsageError for a file that none of these protocols has loaded."""
     used = {protocol.detector for protocol in protocols}
@@ -97,10 +112,15 @@ def add_detector(protocol: Protocol, settings: Table, model: Model) -> Protocol:
         for action, function in getattr(detector, kind).items():
             if action not in timed and settings.is_strict:
                 raise settings.error("detector", f"it needs an action `{action}` with a timer")
-            changes: dict[str, Any] = {kind: guard(function)}
+            checked = partial(_list_choices, function) if kind == "choose" else function
+            changes: dict[str, Any] = {kind: guard(checked)}
             timers[action] = replace(timers.get(action, protocol.default), **changes)
     pulse = detector.pulse and guard(detector.pulse)
     return replace(protocol, timers=timers, pulse=pulse, detector=Path(name).name)
+
+
+def _list_choices(choose: Callable[..., Any], *args: Any) -> list[dict[str, Any]]:
+    return [dict(parameters) for parameters in choose(*args)]
 
 
 def _import(settings: Table, name: str) -> Detector:

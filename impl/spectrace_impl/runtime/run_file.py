@@ -20,6 +20,7 @@ from spectrace_impl.expressions import Expression, compile_definition, list_vari
 from spectrace_impl.records.clients import DECIDED, Entries, find_command, find_definition
 from spectrace_impl.records.clients import read_decided as read_decided_entries
 from spectrace_impl.requests import reading
+from spectrace_impl.requests.history import check_object
 from spectrace_impl.runtime.compiled import CompiledProcesses
 from spectrace_impl.runtime.detector import add_detector
 from spectrace_impl.runtime.protocol import (
@@ -75,8 +76,10 @@ class RunFile:
         self.actions = list(dict.fromkeys(a.name for a in model.actions if a.receive is None))
         self.base = installed_protocol(model.name)
         # `decided` counts only if nothing else says what clients do
-        declares = not {"requests", "store", "operations"}.isdisjoint(self.settings.data)
-        is_known = declares or self.base.service or self.base.operations
+        self.declares_clients = not {"requests", "store", "operations"}.isdisjoint(
+            self.settings.data
+        )
+        is_known = self.declares_clients or self.base.service or self.base.operations
         self.decided = None if is_known else find_definition(model, DECIDED)
         self.accepts = self._find_accepting_action()
 
@@ -113,6 +116,11 @@ class RunFile:
         if self.base.complete:
             protocol = self.base.complete(protocol, nodes)
         interface = reading.read_interface(settings, nodes.instance)
+        try:
+            if interface and settings.is_strict:
+                check_object(interface, self.model)
+        except UsageError as why:
+            raise settings.error("object", why.text, why.hint) from None
         timers = settings.table("timers", self.actions, "action")
         own_timers = {name: self._read_timer(timers, name, nodes) for name in timers.data}
         if "other_timers" in settings.data:
@@ -298,7 +306,7 @@ class RunFile:
         table = self.settings.table("leads", self.model.processes, "process")
         conditions = {name: table.condition(name, nodes.instance, name) for name in table.data}
         definition = find_definition(self.model, LEADS)
-        if definition and not conditions and (self.decided or "requests" in self.settings.data):
+        if definition and not conditions and (self.decided or self.declares_clients):
             conditions[str(definition.process)] = compile_definition(nodes.instance, definition)
         own = [(nodes.processes[name].vars.keys(), leads) for name, leads in conditions.items()]
         if not own:

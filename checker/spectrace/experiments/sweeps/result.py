@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import shutil
+import textwrap
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -66,7 +68,9 @@ class Sweep(CommandResult):
             rest = len(cells) - MAX_LINES - 1
             if lines:
                 lines.append("")
-            lines.append(title)
+            lines += textwrap.wrap(
+                title, shutil.get_terminal_size().columns, subsequent_indent="    "
+            )
             lines += table.fit_table(shown, keys=shown[0].index("verdict"))
             if rest > 0:
                 lines.append(f"  … and {rest:,} more lines; -o FILE.csv writes all")

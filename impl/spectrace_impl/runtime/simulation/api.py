@@ -15,6 +15,7 @@ from spectrace.core.interface.errors import BindError, UsageError, arguments
 from spectrace.core.interface.files import open_replacement
 from spectrace.core.interface.loading import locating_errors, model_of
 from spectrace.core.interface.spec import Model
+from spectrace_impl.runtime.detector import check_used, takes_detector
 from spectrace_impl.runtime.plan import MAX_NODES
 
 if TYPE_CHECKING:
@@ -53,6 +54,7 @@ def plan_cluster(
 
 
 @arguments.validate_arguments
+@takes_detector
 def run(
     spec: str | Path | Model,
     instance: str | None = None,
@@ -69,6 +71,7 @@ def run(
     clients: int = 0,
     workload: str = "store",
     bug: str | None = None,
+    detector: Sequence[str | Path] | str | Path = (),
     not_checked: Sequence[str] = (),
     strict: bool = False,
 ) -> Run:
@@ -108,6 +111,7 @@ def run(
     plan = with_timers(
         plan_cluster(model_of(spec), instance, nodes, sizes or {}, clients), timers or {}
     )
+    check_used(detector, [plan.protocol])
     if plan.protocol.lossy_alone and not clients:
         plan = replace(plan, protocol=replace(plan.protocol, reliable=False))
     if plan.clients:

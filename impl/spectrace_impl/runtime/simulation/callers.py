@@ -1,7 +1,8 @@
 """Simulated clients of a spec's own requests.
 
 A client works in rounds: it calls one request of each group of the workload, at the same node and
-with the same value for arguments of the same name. It retries as a real client does.
+with the same value for arguments of the same name. A result becomes the next argument that can take
+it, as the number of a new transaction does. The client retries as a real client does.
 """
 
 from __future__ import annotations
@@ -53,16 +54,20 @@ class Caller:
         self.latencies: list[float] = []
 
     def begin(self) -> None:
-        self._continue(self._work(), None)
+        self.resume(self._work(), None)
 
-    def _continue(self, script: Round, outcome: Outcome | None) -> None:
-        step = script.send(outcome)
+    def resume(self, script: Round, outcome: Outcome | None) -> None:
+        """Runs a script up to its next call or pause."""
+        try:
+            step = script.send(outcome)
+        except StopIteration:
+            return
         if isinstance(step, float):
-            self.simulation.after(step, self._continue, script, None)
+            self.simulation.after(step, self.resume, script, None)
             return
         node, request, arguments, timeout = step
         self.number += 1
-        answer = partial(self._continue, script)
+        answer = partial(self.resume, script)
         key = self.name, self.number
         self.simulation.call(node, Call(key, request, arguments, timeout, answer))
 
@@ -74,25 +79,30 @@ class Caller:
             yield self.rng.expovariate(1 / PAUSE)
 
     def play_round(self) -> Round:
-        """Returns whether every request was answered."""
+        """Returns the name of the last request if all were answered, or else None."""
         drawn: dict[tuple[str, types.Type], Value] = {}
         is_answered = True
+        result = None
         for n, group in enumerate(self.interface.workload):
             request = self.interface.requests[self.rng.choice(group)]
             for argument in request.arguments.items():
-                if argument not in drawn:
+                if argument not in drawn and result and _fits(*result, argument[1]):
+                    drawn[argument] = result[1]
+                    result = None
+                elif argument not in drawn:
                     drawn[argument] = self._draw(argument[1])
             arguments = {name: drawn[name, t] for name, t in request.arguments.items()}
-            status = yield from self._call(request, arguments, stays=n > 0)
+            status, _, typed = yield from self._call(request, arguments, stays=n > 0)
+            result = typed or result
             is_answered &= status is Status.OK
             if status is Status.REFUSED and n == 0:
                 break
         if not is_answered:
             self.node = None
-        return is_answered
+        return request.name if is_answered else None
 
     def _call(self, request: Request, arguments: dict[str, Value], stays: bool) -> Round:
-        """Returns the status. `stays`: the client does not change the node."""
+        """Returns the outcome. `stays`: the client does not change the node."""
         simulation = self.simulation
         addresses = simulation.plan.addresses.values()
         nodes = [address.name for address in addresses if address.process == request.process]
@@ -105,8 +115,10 @@ class Caller:
             outcome = yield str(self.node), request, arguments, left
             if outcome.status is Status.OK:
                 self.latencies.append(simulation.now - begun)
-                self._remember(request, outcome)
-                return Status.OK
+                # so that a later compare-and-set can succeed
+                if outcome.typed and isinstance(outcome.typed[1], Id):
+                    self.seen[outcome.typed[1].sort] = outcome.typed[1]
+                return outcome
             if outcome.status is Status.UNKNOWN:
                 status = Status.UNKNOWN
                 if not request.idempotent:
@@ -114,16 +126,7 @@ class Caller:
             if not stays:
                 self.node = self.rng.choice([n for n in nodes if n != self.node] or nodes)
             yield RETRY_DELAY
-        return status
-
-    def _remember(self, request: Request, outcome: Outcome) -> None:
-        """Keeps a result that is data, so that a later compare-and-set can succeed."""
-        for ending in request.endings:
-            t = ending.value.type if ending.value else None
-            t = t.elem if isinstance(t, types.Option) else t
-            values = self.interface.values
-            if isinstance(t, types.Sort) and t.name in values.data and outcome.result is not None:
-                self.seen[t.name] = values.read(t, outcome.result)
+        return Outcome(status)
 
     def _draw(self, t: types.Type) -> Value:
         """A random argument. Data is either new, or the last that the client has seen."""
@@ -157,3 +160,9 @@ class Caller:
             case types.MapOf(key, cell) if not types.is_sparse(t):
                 return Map((k, self._draw(cell)) for k in types.values(key))
         return rng.choice(list(islice(types.values(t), MAX_RANGE)))
+
+
+def _fits(t: types.Type, value: Value, wanted: types.Type) -> bool:
+    """Can a result of type `t` be passed on as an argument?"""
+    is_alike = t == wanted or (isinstance(t, types.Int) and isinstance(wanted, types.Int))
+    return is_alike and not isinstance(t, types.Bool) and types.is_member(value, wanted)
