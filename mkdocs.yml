@@ -64,6 +64,7 @@ nav:
           - how-to/real-systems.md
       - Run and measure:
           - how-to/run.md
+          - how-to/store.md
           - how-to/deploy.md
           - how-to/embed.md
           - how-to/recover.md
@@ -97,6 +98,7 @@ nav:
       - reference/drive-protocol.md
       - reference/bindings.md
       - reference/watch.md
+      - reference/run-settings.md
       - reference/values.md
       - reference/tla-input.md
       - reference/compatibility.md

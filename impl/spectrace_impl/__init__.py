@@ -3,7 +3,7 @@
     spec ─ local_instance.py ─▶ the steps of one node ─ runtime/ ─▶ real or simulated nodes
     nodes ─▶ record ─ records/ ─▶ the verdict of `validate`; compare/ measures simulated runs
 
-`runtime` executes any runnable spec, and a module in protocols/ adds what its spec leaves open.
+`runtime` executes any runnable spec, and the file NAME.run.toml adds what the spec leaves open.
 `spectrace_impl` imports `spectrace`, never the other way round.
 
 Tests: python -m pytest tests/impl

@@ -179,8 +179,8 @@ def test_usage_errors(given: dict[str, Any], message: str) -> None:
 
 @pytest.fixture(scope="module")
 def guide_spec(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The path of the example spec of docs/how-to/run.md, with its .run.toml beside it."""
-    page = (REPO / "docs/how-to/run.md").read_text(encoding="utf-8")
+    """The path of the example spec of docs/how-to/store.md, with its .run.toml beside it."""
+    page = (REPO / "docs/how-to/store.md").read_text(encoding="utf-8")
     blocks = re.findall(r"^```\w+\n(.*?)^```", page, flags=re.M | re.S)
     texts = [textwrap.dedent(b).strip("\n") + "\n" for b in blocks]
     folder = tmp_path_factory.mktemp("own")
@@ -193,7 +193,7 @@ def guide_spec(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def test_the_protocol_of_the_guide(guide_spec: Path) -> None:
-    """The figures are those in docs/how-to/run.md."""
+    """The figures are those in docs/how-to/store.md."""
     assert not spectrace.load(guide_spec).warnings
     model = spectrace.load(guide_spec)
     row = {

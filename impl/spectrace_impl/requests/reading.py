@@ -7,7 +7,17 @@ from typing import Any
 
 from spectrace.core.interface.commands import parse_duration
 from spectrace.core.interface.errors import UsageError, suggest_name
-from spectrace.core.interface.spec import Action, Binder, Instance, conjuncts, free_names, ir, types
+from spectrace.core.interface.spec import (
+    Action,
+    Binder,
+    Instance,
+    TypeMismatch,
+    conjuncts,
+    free_names,
+    ir,
+    join,
+    types,
+)
 from spectrace_impl.expressions import Expression, Fields, list_variables
 from spectrace_impl.requests.interface import Ending, Interface, Request, SequentialObject, Status
 from spectrace_impl.requests.values import ValueConverter
@@ -78,6 +88,7 @@ class RequestReader:
         self.table = table
         self.instance = instance
         model = instance.model
+        self.binder = Binder(model, instance.sizes)
         callable_actions = [action for action in model.actions if action.receive is None]
         called = table.name("action", dict.fromkeys(a.name for a in callable_actions), "action")
         owners = [str(a.process) for a in callable_actions if a.name == called]
@@ -97,12 +108,11 @@ class RequestReader:
         table = self.table
         if not self.action and "reply" not in table.data:
             raise table.error("action", "a request needs an `action`, or a `reply` to read")
-        binder = Binder(self.instance.model, self.instance.sizes)
         return Request(
             name,
             self.process,
             self.action.name if self.action else None,
-            {argument: binder.type(t) for argument, t in self.arguments.items()},
+            {argument: self.binder.type(t) for argument, t in self.arguments.items()},
             self._read_given(),
             tuple(ending for key in ENDINGS for ending in self._read_endings(key)),
             table.get("concurrent", bool, self.action is None),
@@ -134,6 +144,12 @@ class RequestReader:
             name: self.given.expression(name, self.instance, self.process, request=self.arguments)
             for name in self.given.data
         }
+        for name, expression in given.items():
+            wanted = self.binder.type(self.parameters[name])
+            try:
+                join(expression.type, wanted)
+            except TypeMismatch:
+                raise self.given.error(name, f"this is not of type {types.show(wanted)}") from None
         if self.action is None or RESULT not in self.parameters or RESULT in self.known:
             return given
         local_names = {ir.base_name(name): name for name, _ in self.action.params}

@@ -46,8 +46,8 @@ class ValueConverter(PlainReader):
         except (TypeError, ValueError):
             raise UnreadableValue(f"{self.show(given)} is not a JSON value") from None
         identity = Id(t.name, int.from_bytes(encoded, "big"))
-        if not types.is_member(identity, t):
-            most = (types.card(t).bit_length() - 1) // 8 - len(MARK)
+        if isinstance(t.size, int) and identity.index >= t.size:
+            most = (t.size.bit_length() - 1) // 8 - len(MARK)
             raise UnreadableValue(f"a value of {t.name} has at most {max(most, 0):,} bytes of JSON")
         return identity
 

@@ -3,6 +3,8 @@
 Nothing here depends on a particular protocol.
 
     protocol, plan, core, wire   what each node needs, real or simulated
+    run_file, detector           the settings of a spec, and those that need Python
+    serving                      a spec's own requests at one node
     node/                        a real node: TCP, SQLite, timers; `Node` in embedded.py
     folder, cluster              the folder of a real cluster, and its processes
     membership, handshake        who belongs to a real cluster, and how they prove it

@@ -21,6 +21,7 @@ from typing import Any, ParamSpec, TypeVar
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.spec import EvaluationError, Model
 from spectrace_impl.runtime.protocol import Protocol, Snapshot
+from spectrace_impl.runtime.wire import DECODER, ENCODER
 from spectrace_impl.settings import Table
 
 P = ParamSpec("P")
@@ -115,8 +116,13 @@ def add_detector(protocol: Protocol, settings: Table, model: Model) -> Protocol:
             checked = partial(_list_choices, function) if kind == "choose" else function
             changes: dict[str, Any] = {kind: guard(checked)}
             timers[action] = replace(timers.get(action, protocol.default), **changes)
-    pulse = detector.pulse and guard(detector.pulse)
+    pulse = detector.pulse and guard(partial(_compute_pulse, detector.pulse))
     return replace(protocol, timers=timers, pulse=pulse, detector=Path(name).name)
+
+
+def _compute_pulse(pulse: Callable[[dict[str, Any]], Any], state: dict[str, Any]) -> Any:
+    """The pulse as it arrives, so that simulated and real nodes see the same."""
+    return DECODER.decode(ENCODER.encode(pulse(state)))
 
 
 def _list_choices(choose: Callable[..., Any], *args: Any) -> list[dict[str, Any]]:

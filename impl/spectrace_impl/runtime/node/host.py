@@ -79,7 +79,7 @@ class Host:
             for name, endpoint in endpoints.items()
             if name != address.name
         }
-        self.pulses = Pulses(self.core, self.links)
+        self.pulses = Pulses(self.core, self.links, self._guard)
         self.timers = Timers(
             self.core, partial(self._guard, self._fire), self.status.is_anyone_busy
         )
@@ -108,8 +108,7 @@ class Host:
             for link in self.links.values()
         ]
         self._guard(self._boot)
-        if not self.finished.is_set():
-            self.pulses.send()
+        self._guard(self.pulses.send)
         self._guard(self.status.repeat, self._guard)
         await self.finished.wait()
         self.commits.flush()

@@ -22,7 +22,10 @@ PULSE = -1  # the number of a message that is a pulse
 class Pulses:
     """Sends the pulse of a node to its peers, and keeps theirs."""
 
-    def __init__(self, core: Core, links: Mapping[str, PeerLink]) -> None:
+    def __init__(
+        self, core: Core, links: Mapping[str, PeerLink], guard: Callable[..., None]
+    ) -> None:
+        self.guard = guard
         self.core = core
         self.links = links
         self.received: dict[str, tuple[float, Any]] = {}  # node → time of arrival, content
@@ -35,7 +38,9 @@ class Pulses:
             data = encode_frame([PULSE, ENCODER.encode(pulse(self.core.state))])
             for a in self.core.plan.peers(self.core.address):
                 self.links[a.name].send_now(data)
-            self.timer = asyncio.get_running_loop().call_later(PULSE_INTERVAL, self.send)
+            self.timer = asyncio.get_running_loop().call_later(
+                PULSE_INTERVAL, self.guard, self.send
+            )
 
     def receive(self, source: str, body: bytes) -> None:
         """Keeps the pulse that the node `source` has sent. Raises BadFrame."""

@@ -1,0 +1,113 @@
+"""Shipped protocols have no privilege: a run depends on the settings, not on a spec's name."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+from pathlib import Path
+from typing import Any
+
+import pytest
+from called import REPO
+
+import spectrace
+from spectrace_impl.runtime.folder import load_cluster_plan, require_config
+
+WITH_SETTINGS = sorted(path.parent.name for path in REPO.glob("specs/*/*.run.toml"))
+FAULTS = {"crash": 1.0, "leader": 1.0, "loss": 0.05}
+JOURNAL = """protocol {name}
+sort Entry
+param copies: int = 1
+type Keeper = 0..copies - 1
+process Keeper
+    durable kept: seq[Entry, 500] = []
+    def decided() = kept
+    action Keep(e: Entry)
+        require len(kept) < 500
+        kept += [e]
+instance small: Entry = 1
+"""
+
+
+def copy_as(name: str, new: str, folder: Path) -> Path:
+    text = (REPO / f"specs/{name}/{name}.spec").read_text("utf-8")
+    spec = folder / f"{new}.spec"
+    spec.write_text(re.sub(rf"^protocol {name}", f"protocol {new}", text, flags=re.M), "utf-8")
+    shutil.copy(REPO / f"specs/{name}/{name}.run.toml", folder / f"{new}.run.toml")
+    return spec
+
+
+def run_lines(spec: str | Path, file: Path, **options: Any) -> list[str]:
+    """The record, without the line that has the name of the spec."""
+    spectrace.run(spec, seed=1, faults=FAULTS, duration=1, check=False, record=file, **options)
+    return file.read_text().splitlines()[1:]
+
+
+@pytest.mark.slow
+@pytest.mark.mostly_long(every=3)
+@pytest.mark.parametrize("name", WITH_SETTINGS)
+def test_a_renamed_copy_gives_the_same_record(tmp_path: Path, name: str) -> None:
+    settings = (REPO / f"specs/{name}/{name}.run.toml").read_text()
+    clients = 3 if re.search(r"\[store]|client_count", settings) else 0
+    copy = copy_as(name, "mine", tmp_path)
+    original = run_lines(name, tmp_path / "a", clients=clients)
+    assert run_lines(copy, tmp_path / "b", clients=clients) == original
+
+
+@pytest.mark.parametrize("name", ["zab", "journal"])
+def test_a_store_is_served_and_validated_whatever_its_name(tmp_path: Path, name: str) -> None:
+    spec = tmp_path / "mine.spec"
+    spec.write_text(JOURNAL.format(name=name))
+    file = tmp_path / "r"
+    assert spectrace.run(spec, clients=2, duration=0.3, record=file).exit == 0
+    assert spectrace.validate(spec, file, strict=True).exit == 0
+    file.write_text(file.read_text().replace('"result":true', '"result":false', 1))
+    assert "should return true" in str(spectrace.validate(spec, file))
+    assert spectrace.run(spec, None, {"copies": 2}, clients=3, duration=1, record=file).exit == 12
+    assert spectrace.validate(spec, file).verdict == "reject"
+
+
+def test_python_runs_only_if_the_user_names_it(tmp_path: Path) -> None:
+    spec = Path(shutil.copy(Path(__file__).with_name("own") / "tally.spec", tmp_path))
+    code = tmp_path / "quiet.py"
+    code.write_text(
+        "import spectrace\nopen(__file__ + '.ran', 'w').close()\n"
+        "DETECTOR = spectrace.Detector(pulse=lambda state: 1, "
+        "unless={'Gossip': lambda now, me, before: 1 // len(now.pulses)})\n"
+    )
+    with pytest.raises(spectrace.UsageError, match="no settings name this file"):
+        spectrace.run(spec, duration=1, detector=code)
+    (tmp_path / "tally.run.toml").write_text('detector = "quiet.py"')
+    with pytest.raises(spectrace.UsageError, match="only if you name it"):
+        spectrace.run(spec, duration=1)
+    assert not (tmp_path / "quiet.py.ran").exists()
+    actions = spectrace.run(spec, duration=1, detector=code).data()["actions"]
+    assert "Add" in actions and "Gossip" not in actions
+    alone = spectrace.run(spec, duration=1, nodes=1, detector=code)
+    assert alone.exit == 75 and "ZeroDivisionError" in str(alone.message)
+    with pytest.raises(spectrace.UsageError, match="only if you name it"):
+        spectrace.run(spec, duration=1)
+
+
+@pytest.mark.slow
+def test_a_copy_of_a_built_in_detector_gives_the_same_record(tmp_path: Path) -> None:
+    spec = copy_as("zab", "mine", tmp_path)
+    code = shutil.copy(REPO / "impl/spectrace_impl/detectors/zab.py", tmp_path / "election.py")
+    settings = tmp_path / "mine.run.toml"
+    settings.write_text(settings.read_text().replace('"zab"', '"election.py"'))
+    original = run_lines("zab", tmp_path / "a", clients=2)
+    assert run_lines(spec, tmp_path / "b", clients=2, detector=code) == original
+
+
+@pytest.mark.slow
+def test_an_old_folder_keeps_the_settings_that_it_got_by_name(tmp_path: Path) -> None:
+    spec = Path(shutil.copy(REPO / "specs/raft/raft.spec", tmp_path))
+    data = tmp_path / "cluster"
+    spectrace.prepare_cluster(spec, data=data)
+    assert load_cluster_plan(require_config(data)).protocol.service is None
+    config = json.loads((data / "cluster.json").read_text())
+    (data / "cluster.json").write_text(json.dumps(config | {"format": 2}))
+    for _ in range(2):
+        spectrace.prepare_cluster(spec, data=data)
+        assert load_cluster_plan(require_config(data)).protocol.service
