@@ -90,6 +90,12 @@ def test_a_result_parameter_is_computed_whatever_its_range(tmp_path: Path) -> No
     assert level > 500
 
 
+def test_a_request_without_any_reply_is_listed(tmp_path: Path) -> None:
+    text = 'requests.add = { action = "Add", reply = { when = "total() < 0" } }'
+    result = spectrace.run(with_settings(OWN / "tally.spec", tmp_path, text), clients=1, duration=1)
+    assert [entry.title for entry in result.not_checked] == ["action add"]
+
+
 def test_a_result_becomes_the_argument_of_the_next_request(tmp_path: Path) -> None:
     _, lines = record(OWN / "bank.spec", tmp_path / "r", clients=1)
     answered = list(replies(lines))
@@ -107,6 +113,8 @@ def test_stale_reads_violate_the_object_in_the_run_and_in_its_record(tmp_path: P
     assert (result.exit, result.property) == (12, "Linearizable")
     rejected = validate(spec, tmp_path / "r", lines)
     assert rejected.data()["diagnosis"]["property"] == "Linearizable"
+    with pytest.raises(spectrace.UsageError, match="own requests"):
+        spectrace.linearizable(tmp_path / "r")
     assert record(spec, tmp_path / "r", nodes=1)[0].exit == 0
     unused = spectrace.run(spec, duration=0.1, strict=True)
     assert (unused.exit, [x.subject for x in unused.not_checked]) == (20, ["Linearizable"])

@@ -11,7 +11,7 @@ from copy import copy
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
-from spectrace.core.interface.reports import NotChecked
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.spec import Model, Value
 from spectrace_impl.expressions import State
 from spectrace_impl.records.clients import ClientMismatch
@@ -39,6 +39,7 @@ class RecordedRequests:
         self.interface = interface
         self.partial = partial
         self.has_one_clock = True
+        self.has_early_replies = False  # to requests from before the record
         self.processes = {name: process for name, (process, _) in nodes.items()}
         self.pending = {name: PendingRequests(interface, me) for name, (_, me) in nodes.items()}
         # node → the requests that a step has ended, and whose reply is still to come
@@ -84,6 +85,7 @@ class RecordedRequests:
         """A node replies."""
         key = _read_key(line.get("client"), line["number"])
         if self.partial and (node, key) not in self.begun:
+            self.has_early_replies = True
             return
         status = line.get("status", Status.OK)
         outcome = self.ended[node].pop(key, None)
@@ -123,9 +125,11 @@ class RecordedRequests:
 
     def check_history(self) -> str | None:
         """Why the history is not linearizable, if it is not. Raises UsageError."""
-        if self.partial and self.interface.object:
-            why = "the record does not begin with the run"
-            self.omissions = [omit(why, "keep more of it with --record-size")]
+        if self.partial:
+            why = "the record does not begin with the run", "keep more of it with --record-size"
+            self.omissions = [omit(*why)] if self.interface.object else []
+            if self.has_early_replies:
+                self.omissions.append(NotChecked(Unchecked.RESULT, "answers", *why))
             return None
         violation, self.omissions = self.history.check()
         if violation and not self.has_one_clock:

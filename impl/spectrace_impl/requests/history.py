@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import re
 import tempfile
+from collections.abc import Collection
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -57,6 +58,13 @@ class History:
         # by node, client and number: the request, its arguments and its begin; its outcome and end
         self.calls: dict[tuple[str, Key], tuple[Request, State, float]] = {}
         self.ends: dict[tuple[str, Key], tuple[Outcome, float]] = {}
+
+    def list_unanswered(self, answered: Collection[str]) -> list[NotChecked]:
+        """The kinds of request that have never had a reply."""
+        reason = "no client got a reply to this request"
+        remedy = "see that its action can be enabled, and that `reply` and `workload` are right"
+        names = [name for name in self.interface.requests if name not in answered]
+        return [NotChecked(Unchecked.ACTION, name, reason, remedy) for name in names]
 
     def begin(self, node: str, key: Key, request: Request, arguments: State, at: float) -> None:
         if self.interface.object and request.in_history:

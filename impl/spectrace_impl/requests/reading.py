@@ -155,7 +155,7 @@ class RequestReader:
         local_names = {ir.base_name(name): name for name, _ in self.action.params}
         if (value := _find_required_value(self.action, local_names[RESULT])) is not None:
             renamed = {local_names[n]: n for n in self.known if n in local_names}
-            if free_names(value) <= {"self", *renamed}:
+            if free_names(value) <= {"", "self", *renamed}:  # "" stands for the variables
                 for local, name in renamed.items():
                     value = ir.Let(value.type, local, ir.Local(self.known[name], name), value)
                 given[RESULT] = Expression(self.instance, self.process, value, RESULT, self.known)

@@ -340,6 +340,9 @@ def _check_not_an_operation(line: LogLine, process: Any, called: set[Any]) -> No
 
     `called`: the names of the history's operations.
     """
+    if line.data.get("event") == "run" and "settings" in line.data:
+        hint = "`spectrace validate` checks them against the `object` in the spec's settings"
+        raise UsageError(f"{line.place}: this is a record of a spec's own requests", hint)
     kind = _event_kind(line.data)
     name = first(line.data, NAMES)
     if type(process) is int and name is not None and kind is not None:

@@ -52,6 +52,7 @@ class Caller:
         self.seen: dict[str, Value] = {}  # data sort → the value that it last sent or got
         self.node: str | None = None  # the node that it asked last
         self.latencies: list[float] = []
+        self.answered: set[str] = set()  # the names of those requests
 
     def begin(self) -> None:
         self.resume(self._work(), None)
@@ -115,6 +116,7 @@ class Caller:
             outcome = yield str(self.node), request, arguments, left
             if outcome.status is Status.OK:
                 self.latencies.append(simulation.now - begun)
+                self.answered.add(request.name)
                 # so that a later compare-and-set can succeed
                 if outcome.typed and isinstance(outcome.typed[1], Id):
                     self.seen[outcome.typed[1].sort] = outcome.typed[1]

@@ -200,6 +200,9 @@ class Simulator:
             return
         if self.history:
             why, self.outcome.omissions = self.history.check()
+            if self.callers:
+                answered = {name for caller in self.callers for name in caller.answered}
+                self.outcome.omissions += self.history.list_unanswered(answered)
             if why:
                 self.report_violation(LINEARIZABLE, why)
             return
