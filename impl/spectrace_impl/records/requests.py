@@ -126,10 +126,10 @@ class RecordedRequests:
     def check_history(self) -> str | None:
         """Why the history is not linearizable, if it is not. Raises UsageError."""
         if self.partial:
-            why = "the record does not begin with the run", "keep more of it with --record-size"
-            self.omissions = [omit(*why)] if self.interface.object else []
+            gap = "the record does not begin with the run", "keep more of it with --record-size"
+            self.omissions = [omit(*gap)] if self.interface.object else []
             if self.has_early_replies:
-                self.omissions.append(NotChecked(Unchecked.RESULT, "answers", *why))
+                self.omissions.append(NotChecked(Unchecked.RESULT, "answers", *gap))
             return None
         violation, self.omissions = self.history.check()
         if violation and not self.has_one_clock:

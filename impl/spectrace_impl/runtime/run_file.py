@@ -274,7 +274,7 @@ class RunFile:
             return {DECIDED: self._read_decision(nodes, self.decided)}
         tables = self.settings.table("operations", OPERATIONS, "operation")
         operations = {}
-        for name in tables.data:
+        for name in tables.data if tables.is_strict else ():  # real nodes do not need them
             table = tables.table(name, ("begins", "done", "result"))
             begins = table.names("begins", self.steps, "action")
             if not begins:

@@ -87,7 +87,7 @@ class Caller:
         for n, group in enumerate(self.interface.workload):
             request = self.interface.requests[self.rng.choice(group)]
             for argument in request.arguments.items():
-                if argument not in drawn and result and _fits(*result, argument[1]):
+                if argument not in drawn and result and _fits(result, argument[1]):
                     drawn[argument] = result[1]
                     result = None
                 elif argument not in drawn:
@@ -164,7 +164,8 @@ class Caller:
         return rng.choice(list(islice(types.values(t), MAX_RANGE)))
 
 
-def _fits(t: types.Type, value: Value, wanted: types.Type) -> bool:
-    """Can a result of type `t` be passed on as an argument?"""
+def _fits(result: tuple[types.Type, Value], wanted: types.Type) -> bool:
+    """Can a result, with its type, be passed on as an argument?"""
+    t, value = result
     is_alike = t == wanted or (isinstance(t, types.Int) and isinstance(wanted, types.Int))
     return is_alike and not isinstance(t, types.Bool) and types.is_member(value, wanted)
