@@ -13,7 +13,7 @@ diagnosis   why a log is rejected
 guessing    a first binding for a log
 mutation    small changes of a log: how many are rejected
 spec        what only `.spec` offers: types, messages, footprints
-tla         what TLA+ needs: constants from the log, and lines without a binding
+tla         what TLA+ needs: constants from the log, lines without a binding, footprints
 api         the library functions and their results
 
 Tests: python -m pytest tests/logs

@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 
     # The values of logs and of code
     from spectrace.core.models.plain.floats import WrittenFloat, to_decimal
+    from spectrace.core.models.plain.notations import find_members, find_tla_value, read_tla_text
     from spectrace.core.models.plain.reader import (
         TYPE,
         Converter,

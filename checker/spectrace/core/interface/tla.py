@@ -9,7 +9,12 @@ from spectrace.core.base.lazy import import_on_use
 
 if TYPE_CHECKING:
     # A module as a `StateMachine`, and its plain values
-    from spectrace.core.models.tla.named import Expectations, Expected, NamedTlaMachine
+    from spectrace.core.models.tla.named import (
+        Expectations,
+        Expected,
+        NamedTlaMachine,
+        make_pattern,
+    )
     from spectrace.core.models.tla.plain import (
         JSON_SCALARS,
         NULL_NAMES,

@@ -55,6 +55,8 @@ Members = Mapping[str, set[str]]  # the values of each sort, as `identity_name` 
 class _HistoryDecoder(Decoder):
     """Reads the values of a history, and notes of which sorts they are."""
 
+    reads_logs = False  # a result of null is no empty collection
+
     def __init__(self, instance: Instance, split: Callable[[str], list[str]]) -> None:
         super().__init__(instance, {})
         self._ids = {

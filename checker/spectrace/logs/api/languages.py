@@ -107,7 +107,8 @@ def _find_order(binding: Binding, traces: list[str]) -> OrderSection:
 def _has_clocks(log: Log, get_clock: Getter) -> bool:
     with suppress(UsageError):  # the validation reports it in its turn
         # Tables and spans have no clocks, and would be read as a whole.
-        if log.start().lstrip().startswith(("{", "[")) and not log.is_otlp():
+        is_json = log.start().lstrip().startswith(("{", "[")) or log.has_prefixes()
+        if is_json and not log.is_otlp():
             return any(type(get_clock(line.data)) is dict for line in islice(log, FIRST_LINES))
     return False
 

@@ -50,6 +50,7 @@ class ValidateOptions:
     binding: str | Path | Binding | None  # None: a record, an ITF file, or the default binding
     follow: bool  # wait for more lines
     per: str | None  # the sort of the keys; None: as the binding says
+    progress: Callable[[str], object] | None = None
 
 
 @arguments.validate_arguments
@@ -65,6 +66,7 @@ def validate(
     max_memory: int | None = None,
     time_limit: float | None = None,
     strict: bool = False,
+    progress: Callable[[str], object] | None = None,
     **tla: Unpack[TlaKeywords],
 ) -> Validated:
     """Checks logs of an implementation against a spec: can the spec explain every line?
@@ -80,6 +82,7 @@ def validate(
             if each line names an action in `ev`.
         sizes: sizes or constants that replace those of the binding and the instance.
         follow: wait for more lines, until Ctrl-C, a rejection, or the end of a pipe.
+        progress: gets a line that names the cause whenever the candidate states have multiplied.
 
     The other keywords are like the flags of `spectrace validate --help`, with times in seconds and
     memory in bytes.
@@ -95,7 +98,7 @@ def validate(
     try:
         with enforce_limits(deadline, memory_limit(max_memory)), limit_search_time():
             chosen = choose_spec(spec, LoadOptions(instance, sizes, **tla))
-            result = _validate(ValidateOptions(chosen, names, binding, follow, per))
+            result = _validate(ValidateOptions(chosen, names, binding, follow, per, progress))
             result.total = perf_counter() - started
             return result
     except KeyboardInterrupt:
@@ -212,6 +215,7 @@ def _validate_whole(binding: Binding, logs: list[Log], options: ValidateOptions)
         return options.spec.make_validation(binding, logs)
 
     def run(validation: Validation) -> LogReport:
+        validation.progress = options.progress
         return _report(options.traces, logs, validation.run(_is_open(logs[0])))
 
     log = logs[0]

@@ -34,6 +34,10 @@ FLAGS = [
 ]
 
 
+def _show_progress(line: str) -> None:
+    write_stderr(f"{line}\n")
+
+
 @derive_flags(validate, FLAGS)
 def command(
     printer: Printer,
@@ -66,7 +70,7 @@ def command(
         return printer.print(load_hook("linearizable")(traces, spec, **keywords))
     if follow and not exists(traces[0]) and traces != ["-"]:
         write_stderr(f"waiting for {traces[0]}\n")
-    answer = validate(spec, traces, follow=follow, **keywords)
+    answer = validate(spec, traces, follow=follow, progress=_show_progress, **keywords)
     if coverage_html and answer.spec_coverage:
         write_output(coverage_html, answer.coverage_html())
     return printer.print(answer, lines=answer.lines(coverage, printer.verbose))

@@ -97,7 +97,7 @@ class OrderSection:
     uncertainty: float = 0.0  # in the unit of `time`
     until: str = "missing"  # by time: the end of an event that took effect after its `time`
     lateness: float = 10.0  # seconds that a span of a followed log waits for earlier ones
-    shuffled: bool = False  # with clocks: a file is ordered only within each node
+    shuffled: bool = False  # with clocks: the lines may be in any order
     lazy: bool = False  # try another order only where nothing else explains an event
     # merge several files by `time`; with clocks, `time` orders concurrent events
     merge: bool = False
@@ -181,6 +181,8 @@ def parse_binding(text: str, file: str = "<binding>") -> Binding:
     """Parses a binding. Raises UsageError."""
     binding = Binding(file, text)
     _fill(binding, binding, binding.data(), "the binding")
+    if binding.order.shuffled and "by" not in binding.data()["order"]:
+        binding.order.by = "clock"
     for rule in binding.agree:
         if "missing" in (rule.of, rule.field):
             raise binding.error("[[agree]] needs both `of` and `field`", rule.at)

@@ -16,6 +16,7 @@ from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, Fields, Getter
 
 Heap = list[tuple[Any, int, LogEvent]]
+SHUFFLED = "; if lines are written out of order, write `shuffled = true` in [order]"
 
 
 class CausalOrder:
@@ -161,6 +162,7 @@ class CausalOrder:
             event.clock_error = (
                 f"the vector clock of {node} does not advance: it is {count}, after {before}"
             )
+            event.clock_error += SHUFFLED if count < before else ""
         elif before is not None and count > before + 1:
             self.gaps.append(
                 f"{event.place}: the vector clock of {node} is {count}, "
@@ -226,7 +228,7 @@ class CausalOrder:
         elif first is not None and first.clock:
             first.clock_error = (
                 f"its vector clock says that it happened after {self._queued_cause(first)}, "
-                "which comes later in the log"
+                f"which comes later in the log{SHUFFLED}"
             )
         return candidate or first
 

@@ -101,6 +101,17 @@ def free_names(e: ast.AST, bound: frozenset[str] = frozenset()) -> Iterator[str]
             yield from free_names(part, bound)
 
 
+def with_raw_field(tree: ast.expr, name: str) -> ast.expr:
+    """In its own definition, as in `queue = "tla(queue)"`, a name is the field of the line."""
+    bound = (x.id for x in ast.walk(tree) if isinstance(x, ast.Name) and type(x.ctx) is ast.Store)
+
+    class Replacer(ast.NodeTransformer):
+        def visit_Name(self, node: ast.Name) -> ast.expr:
+            return parse_expression(f"_[{name!r}]") if node.id == name else node
+
+    return tree if name in bound else Replacer().visit(tree)
+
+
 class FieldDefinitions:
     """Names for other expressions (the binding's `[fields]`).
 

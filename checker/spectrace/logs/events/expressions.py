@@ -35,6 +35,7 @@ from spectrace.logs.events.compiler import (
     is_word,
     keys_of,
     parse_expression,
+    with_raw_field,
 )
 from spectrace.logs.events.expression_errors import ExpressionError, find_place
 from spectrace.logs.events.functions import MISSING as MISSING
@@ -176,7 +177,10 @@ class FieldCompiler:
         self.has_missed_part = False  # until then, no missing value needs an explanation
         self.file = file
         self.budget = ExpressionBudget()
-        trees = {name: self._parse(text, None) for name, text in self.defined.items()}
+        trees = {
+            name: with_raw_field(self._parse(text, None), name)
+            for name, text in self.defined.items()
+        }
         try:
             self.names = FieldDefinitions(trees)
         except UsageError as why:
@@ -313,6 +317,7 @@ class FieldCompiler:
         named = direct & self.defined.keys()
         named = named.union(*(self.names.uses[name] for name in named)) & self.defined.keys()
         every = direct.union(*(_list_names(self.defined[name]) for name in named))
+        named -= {name for name in named if name in _list_names(self.defined[name])}
         return every - named - {"_", "missing", *WORDS}
 
     def _get_and_note(self, base: Any, key: Any) -> Any:

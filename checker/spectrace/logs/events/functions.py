@@ -21,7 +21,7 @@ from typing import Any, NoReturn
 
 from spectrace.core.interface.errors import UsageError
 from spectrace.core.interface.files import limit_json
-from spectrace.core.interface.machine import DECIMAL, normalize
+from spectrace.core.interface.machine import DECIMAL, normalize, read_tla_text
 from spectrace.logs.events.regex import TooCostly, compile_pattern, search
 from spectrace.logs.numbers import parse_float
 
@@ -112,6 +112,7 @@ class ExpressionBudget:
             "matches": _matches,
             "split": self.with_charge(_split),
             "json": self.with_charge(_json),
+            "tla": self.with_charge(lambda text: read_tla_text(_text(text))),
             "keys": self.with_charge(list),
             "enumerate": self.with_charge(lambda x: list(enumerate(x))),
             "zip": self.zip,

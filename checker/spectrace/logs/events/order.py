@@ -9,8 +9,10 @@ from __future__ import annotations
 
 import heapq
 import re
+from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property, partial
+from itertools import chain, zip_longest
 from math import inf, ulp
 from operator import attrgetter
 from typing import Any
@@ -82,6 +84,10 @@ class Ordering:
         timed = self.kind == "time" or (merge and self.kind == "file")
         self.by_time = merge and self.kind == "clock" and not self.binding.order.shuffled
         streams = [self._events_of(log, n, timed, len(logs) > 1) for n, log in enumerate(logs)]
+        if self.kind == "clock" and self.binding.order.shuffled:
+            streams = [
+                self._sort_by_clocks(filter(None, chain.from_iterable(zip_longest(*streams))))
+            ]
         if timed or self.kind != "file":
             ordered = self._merge(streams, timed)
         else:
@@ -100,6 +106,37 @@ class Ordering:
             if self.only_ties:
                 e.deadline = e.time
             yield e
+
+    def _sort_by_clocks(self, events: Iterable[LogEvent]) -> Iterator[LogEvent]:
+        """Each node keeps its places, but fills them in the order of its own count.
+
+        A line without a clock stays after the previous line of its node.
+        """
+        places = deque[Any]()
+        held: dict[Any, list[tuple[int, int, LogEvent]]] = defaultdict(list)
+        read: dict[Any, int] = {}  # node → its count in the line that was read last
+        done: dict[Any, int] = {}  # and in the one that was yielded last
+
+        def is_next(node: Any) -> bool:
+            """A complete search reads all lines, as clocks may count from 0 or from 1."""
+            follows = held[node][0][0] <= done.get(node, 0) + 1
+            return self.max_read_ahead != inf and (follows or len(places) > self.max_read_ahead)
+
+        def take() -> LogEvent:
+            node = places.popleft()
+            count, _, event = heapq.heappop(held[node])
+            self.gave_up_waiting |= count < done.get(node, count)
+            done[node] = count
+            return event
+
+        for n, e in enumerate(events):
+            read[e.node] = e.clock.get(str(e.node), read.get(e.node, 0))
+            heapq.heappush(held[e.node], (read[e.node], n, e))
+            places.append(e.node)
+            while places and is_next(places[0]):
+                yield take()
+        while places:
+            yield take()
 
     def _events_of(
         self, log: Iterable[LogLine], source: int, timed: bool, merged: bool
@@ -161,7 +198,8 @@ class Ordering:
                     e.clock_error = (
                         f"its vector clock says that it happened before {first[e.node].place}; "
                         "if the lines are in order, as when clocks begin again after a restart, "
-                        'write `by = "file"` in [order] of a binding'
+                        'write `by = "file"` in [order] of a binding; if they are not, '
+                        "`shuffled = true`"
                     )
                 own[e.node] = clock[e.node]
             for node, count in clock.items():

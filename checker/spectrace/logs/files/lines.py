@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import io
 import json
+import re
 import shutil
 import sys
 from collections import Counter
@@ -46,7 +47,10 @@ Raw = bytes
 BOM = b"\xef\xbb\xbf"  # UTF-8 byte order mark
 WORKBOOKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")  # the first bytes of .xlsx, .ods and .xls
 ROUNDING_ENCODER = msgspec.json.Encoder(enc_hook=float)
+MAX_FIRST_LINE = 1 << 22  # bytes in which the end of a long first line is looked for
 START_BYTES = 4096  # that tell the layout of a file
+PREFIX = "prefix"  # the field for the text before the JSON of a line
+OBJECT_START = re.compile(rb"""\{\s*["']""")
 
 
 @dataclass(slots=True)
@@ -162,6 +166,14 @@ class Log(metaclass=_LogType):
             raise UsageError(f"{self.name}: {describe_error(why)}") from None
         return first.decode(encoding_of(first[:64]), "replace").removeprefix("\ufeff")
 
+    def has_prefixes(self) -> bool:
+        """Is the first line a text and then a JSON object? Raises UsageError."""
+        start = self.start().lstrip()
+        if "\n" not in start:
+            with self.open() as f:
+                start = f.readline(MAX_FIRST_LINE).decode(errors="replace")
+        return bool(split_prefix(start.partition("\n")[0].encode())[0])
+
     def is_otlp(self) -> bool:
         """Raises UsageError."""
         return self.flattens_otlp and otlp.is_otlp(self.start())
@@ -203,7 +215,7 @@ class Log(metaclass=_LogType):
             if self.flattens_otlp and otlp.is_otlp(text):
                 yield from self._otlp_lines(rows)
                 return
-            if not start.startswith(b"{") or FRAME.match(start):
+            if not (start.startswith(b"{") or self.has_prefixes()) or FRAME.match(start):
                 items = self._layout(text)
                 if items is not None:
                     yield from (self._line(n, x) for n, x in items)
@@ -219,6 +231,9 @@ class Log(metaclass=_LogType):
                 continue
             before = self.at
             self.at = number
+            prefix = b""
+            if not raw.startswith(b"{"):
+                prefix, raw = split_prefix(raw)
             try:
                 data = decode_line(raw)
             except UnicodeError:
@@ -235,6 +250,9 @@ class Log(metaclass=_LogType):
                 raise self._not_an_object_error(number, raw)
             if raw.count(b":") != len(data):
                 self.warn_of_repeated_fields(raw, data, number)
+            if prefix:
+                name = f"_{PREFIX}" if PREFIX in data else PREFIX
+                data[name] = prefix.decode(errors="replace")
             yield LogLine(self.name, number, data)
 
     def warn_of_repeated_fields(self, raw: Raw, decoded: Any, number: int = 0) -> None:
@@ -352,6 +370,19 @@ def is_whole_line(raw: Raw) -> bool:
         return isinstance(msgspec.json.decode(limit_json(raw)), dict)
     except (msgspec.DecodeError, RecursionError, UnicodeError):
         return False
+
+
+def split_prefix(raw: Raw) -> tuple[Raw, Raw]:
+    """The text before the object of a line, if there are both, and the rest.
+
+    Only the first object counts, so a line that was cut off and continued remains an error.
+    """
+    start = OBJECT_START.search(raw)
+    prefix = raw[: start.start()].strip() if start else b""
+    is_within_json = b'":' in prefix or prefix in (b"[", b",")
+    if start and prefix and not is_within_json and is_whole_line(raw[start.start() :]):
+        return prefix, raw[start.start() :]
+    return b"", raw
 
 
 def _as_utf8(f: BinaryIO, encoding: str) -> Iterator[Raw]:

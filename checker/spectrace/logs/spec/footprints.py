@@ -25,9 +25,11 @@ from spectrace.logs.validation.footprints import (
     CONFLICTS,
     Access,
     Conflicts,
+    Flow,
     Footprint,
     Footprints,
     Mode,
+    Refusals,
 )
 from spectrace.logs.validation.plans import ActionCall, PlanItem
 from spectrace.logs.validation.rules import DecodedEvent, calls_in
@@ -52,8 +54,10 @@ class SpecFootprints(Footprints):
     step unless a property or a fault notices them.
     """
 
-    def __init__(self, rules: SpecRules, exact: bool) -> None:
-        self.rules = rules
+    rules: SpecRules
+
+    def __init__(self, rules: SpecRules, exact: bool, refusals: Refusals) -> None:
+        super().__init__(rules, refusals)
         self.instance = rules.instance
         compared = (x.expr.origin for kind in rules.kinds for x in (*kind.before, *kind.after))
         self.compared = variables_in(self.instance, compared)
@@ -61,6 +65,7 @@ class SpecFootprints(Footprints):
         if not exact:
             ghosts = {v.name for v in self.instance.vars.values() if v.ghost}
             self.left_out = set() if ghosts & self.compared else ghosts
+        self.left_out |= self.unread
         self.with_discards = exact or reads_network(rules)
         self.templates: dict[int, Footprint] = {}  # id of an action or expression → its accesses
         skipped = rules.binding.skip
@@ -69,6 +74,19 @@ class SpecFootprints(Footprints):
         ]
         self.observed = variables_in(rules.instance, (p.expr for p in properties))
         self.observes_steps = any(p.kind == "step" for p in properties)
+
+    def list_flows(self) -> Iterator[Flow]:
+        instance = self.instance
+        yield from (Flow(name) for name, variable in instance.vars.items() if variable.hidden)
+        yield from map(Flow, variables_in(instance, (x.origin for x in self.list_expressions())))
+        for action in {call.action for call in self.rules.calls()}:
+            for s in statements(action.origin.body):
+                target = s.var if isinstance(s, ir.Assign) else None
+                yield from (Flow(x, target) for x in variables_in(instance, expressions_of(s)))
+
+    def list_observed(self, names: Iterable[str | None]) -> set[Any]:
+        properties = self.instance.properties
+        return variables_in(self.instance, (p.expr for p in properties if p.name in names))
 
     def is_visible(self, footprint: Footprint) -> bool:
         changes = (a.target for a in footprint if a.mode in (Mode.WRITE, Mode.TRAFFIC))

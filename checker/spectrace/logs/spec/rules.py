@@ -24,7 +24,7 @@ class SpecPlanParser(PlanParser):
     `duplication`, or `receive`: any handler of the received message.
     """
 
-    def _actions(self, name: str, near: Any) -> list[Action]:
+    def find_actions(self, name: str, near: Any) -> list[Action]:
         actions = self.machine.actions
         if name == "receive":
             if self.binding.receive.when == "false":

@@ -30,7 +30,7 @@ from spectrace.logs.validation.configs import (
 )
 from spectrace.logs.validation.footprints import Footprints
 from spectrace.logs.validation.lookahead import Lookahead
-from spectrace.logs.validation.plans import ActionCall, PlanItem
+from spectrace.logs.validation.plans import IF_ENABLED, ActionCall, PlanItem
 from spectrace.logs.validation.rules import DecodedEvent
 from spectrace.logs.validation.search import LogSearch
 
@@ -54,7 +54,12 @@ class SpecSearch(LogSearch):
         self.max_unsent = 1  # how many receipts may do so; the cheap search only guesses
 
     def make_footprints(self, exact: bool) -> Footprints:
-        return SpecFootprints(self.rules, exact)
+        plans = [*(k.plans for k in self.rules.kinds), [x.plan for x in self.rules.silent_rules]]
+        plans += [self.rules.unlogged.plans] if self.rules.unlogged else []
+        guarded = [x for each in plans for plan in each for x in plan if x.kind == IF_ENABLED]
+        if any(call.action.origin.receive for item in guarded for call in item.calls):
+            return super().make_footprints(exact)  # a send can then not always happen earlier
+        return SpecFootprints(self.rules, exact, self.refusals)
 
     def look_ahead(self, lookahead: Lookahead, growing: bool, unexplained: set[int]) -> None:
         super().look_ahead(lookahead, growing, unexplained)

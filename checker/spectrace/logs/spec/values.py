@@ -11,7 +11,9 @@ from spectrace.core.interface.machine import (
     ConversionError,
     Converter,
     PlainReader,
+    find_members,
     find_name,
+    find_tla_value,
     name_of,
 )
 from spectrace.core.interface.reports import truncate
@@ -27,6 +29,8 @@ class Decoder(PlainReader, FieldDecoder):
 
     `written`: type → notation in the log → notation in the spec.
     """
+
+    reads_logs = True  # it also takes the notations of `_read_otherwise`
 
     def __init__(self, instance: Instance, written: dict[str, dict[str, str]]) -> None:
         PlainReader.__init__(self, Display(instance))
@@ -84,6 +88,8 @@ class Decoder(PlainReader, FieldDecoder):
 
     def of(self, t: types.Type) -> Converter:
         convert = super().of(t)
+        if self.reads_logs and not isinstance(t, types.Int | types.Option):
+            convert = _with_notations(t, convert)
         written = self.written.get(_type_name(t) or "")
         if not written:
             return convert
@@ -124,6 +130,30 @@ class Decoder(PlainReader, FieldDecoder):
             return self.field(event, t, encoded, text)
 
         return read_field
+
+
+def _with_notations(t: types.Type, convert: Converter) -> Converter:
+    def convert_either(given: Any) -> Value:
+        try:
+            return convert(given)
+        except ConversionError:
+            if (other := _read_otherwise(t, given)) is None:
+                raise
+        return convert_either(other)
+
+    return convert_either
+
+
+def _read_otherwise(t: types.Type, given: Any) -> Any:
+    """The usual form of null for a collection, of an object for a set, or of a text in TLA+."""
+    match t, given:
+        case types.Seq() | types.Set() | types.BagOf(), None:
+            return []
+        case types.Set(), dict():
+            return find_members(given)
+        case types.MapOf(), tuple():  # TLA+ writes a function over 1..n as a sequence
+            return dict(enumerate(given, 1))
+    return find_tla_value(given)
 
 
 def _type_name(t: types.Type) -> str | None:

@@ -7,7 +7,7 @@ In that format, `{"ev": "Pay", "node": "a", "amount": 3, "balance": 7}` is a ste
 from __future__ import annotations
 
 import re
-from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import lru_cache
 from itertools import chain
 from typing import Any
@@ -89,7 +89,7 @@ class TlaExpressionReader(StateExpressionReader):
         if domain and domain.origin.term.free:
             raise self.binding.error(f"the set of `{name}` in [names] must be constant", text)
         field = typed[2].strip() if typed else text
-        is_optional = bool(self.machine.reader.list_meanings(None))
+        is_optional = self.machine.reader.has_null()
         return BoundName(
             domain, reader.read_value(field, text, only_warns=True), field, is_optional
         )
@@ -106,6 +106,24 @@ class TlaExpressionReader(StateExpressionReader):
 
     def setter(self, path: Expression, text: str) -> Setter:
         return lambda state, env, value: self.machine.assign(state, path, env, value)
+
+
+class TlaPlanParser(PlanParser):
+    """A step is a definition on the way from `Next`, or else any that is an action."""
+
+    machine: NamedTlaMachine
+
+    def find_actions(self, name: str, near: Any) -> Sequence[Action]:
+        if name not in self.machine.named_actions:
+            try:
+                added = self.machine.add_action(name, self.binding.names, self.binding.definitions)
+            except SpecErrors as errors:
+                raise self.binding.error(
+                    f"`{name}`: {errors.diagnostics[0].message}", near
+                ) from None
+            if added:
+                return [added]
+        return super().find_actions(name, near)
 
 
 class TlaRules(BindingRules):
@@ -142,7 +160,9 @@ class DefaultRules(TlaRules):
         super().__init__(planner)
         self._get_name = self.reader.field("ev")
         self._get_node = self.reader.field(NODE)
-        self._meaningful = frozenset(list_field_names(self.machine))
+        self._added = self._find_added_actions()
+        arguments = [name for (action,) in self._added.values() for name in action.types]
+        self._meaningful = frozenset([*list_field_names(self.machine), *arguments])
         renamed = self._meaningful.intersection(self.binding.fields) - {*self.machine.variables}
         self._renamed = [(name, self.reader.field(name)) for name in renamed]  # arguments
         for log in self.reader.logs:  # the columns of a table may be spelt differently
@@ -156,6 +176,18 @@ class DefaultRules(TlaRules):
         # by the id of a rule, the argument for which its lines have both a field and `node`
         self._named_nodes: dict[int, str] = {}
         self.unlogged_only = set()
+
+    def _find_added_actions(self) -> dict[str, list[Action]]:
+        """A line may also name an action in the `definitions` of the binding."""
+        machine = self.machine
+        definitions = self.binding.definitions
+        names = machine.opened.module.list_definitions(definitions, with_module=False)
+        added = (machine.add_action(name, self.binding.names, definitions) for name in names)
+        return {action.name: [action] for action in added if action}
+
+    def complete(self, events: Iterable[LogEvent]) -> None:
+        for e in events:
+            self.kind(e)
 
     def _find_other_rule(self, e: LogEvent) -> EventRule:
         name = self._get_name(e.data)
@@ -182,6 +214,8 @@ class DefaultRules(TlaRules):
 
     def _find_node_argument(self, name: str, node: str | int | None) -> str | None:
         """`node` is None if it is compound."""
+        for action in self._added.get(name, ()):
+            return next(iter(action.parameters), None)
         for action in self.machine.named_actions.get(name, ()):
             if node is None:
                 return next(iter(action.parameters), None)
@@ -194,7 +228,7 @@ class DefaultRules(TlaRules):
         self, e: LogEvent, name: str, given: frozenset[str], has_node: bool, argument: str | None
     ) -> EventRule:
         """The rule for lines like this one."""
-        known = self.machine.named_actions
+        known = self.machine.named_actions | self._added
         if name not in known and name != INITIAL:
             hint = suggest_name(name, known) or truncate(f"it has {', '.join(known)}", 400)
             raise UsageError(

@@ -33,6 +33,7 @@ from spectrace.logs.events.event import LogEvent
 from spectrace.logs.events.expressions import MISSING, Fields
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.tla.direct import DirectSteps
+from spectrace.logs.tla.footprints import TlaAnalysis, TlaFootprints
 from spectrace.logs.tla.rules import NODE
 from spectrace.logs.validation.configs import (
     Attempt,
@@ -62,12 +63,18 @@ Expected = list[tuple[Expression, dict[str, Value], Value]]
 class TlaSearch(LogSearch):
     machine: NamedTlaMachine
 
-    def __init__(self, rules: BindingRules, order: Ordering, thorough: bool) -> None:
+    def __init__(
+        self, rules: BindingRules, order: Ordering, thorough: bool, analysis: TlaAnalysis
+    ) -> None:
         super().__init__(rules, order, thorough)
+        self._analysis = analysis
         self._direct = DirectSteps(rules, self.machine)
         # the lines, by place, whose `set` is already part of the initial states
         self.applied: dict[str, Fields] = {}
         self.error = ""  # the first evaluation error
+
+    def make_footprints(self, exact: bool) -> TlaFootprints:
+        return TlaFootprints(self.rules, self._analysis, self.refusals)
 
     def _take_directly(self, config: Config, decoded: DecodedEvent) -> Config | None:
         # `DirectSteps` compares no state before the step, sets none, and records no restart.
@@ -144,8 +151,11 @@ class TlaSearch(LogSearch):
             self.statistics.cut = error.describe()
             self.error = self.error or self.statistics.cut
 
-    def _note_order_sensitivity(self) -> None:
-        """All orders are tried anyway, since all events of a TLA+ module conflict."""
+    def _note_refusal(self, name: str | None) -> None:
+        """Footprints cover errors, and the local properties that have refused a step before."""
+        self.refusals.add(name)
+        if name is not None and name not in self._analysis.local_properties:
+            self._note_order_sensitivity()
 
 
 def find_meant(comparison: StateComparison, want: Pattern, value: Value) -> StateComparison | None:

@@ -20,7 +20,7 @@ from spectrace.core.interface.machine import (
     is_bool,
     is_collection,
 )
-from spectrace.core.interface.reports import NotChecked
+from spectrace.core.interface.reports import NotChecked, Unchecked
 from spectrace.core.interface.tla import (
     NamedTlaMachine,
     TlaPresenter,
@@ -32,10 +32,10 @@ from spectrace.core.interface.tla import (
 from spectrace.logs.events.binding import Binding
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log
-from spectrace.logs.tla.rules import DefaultRules, TlaExpressionReader, TlaRules
+from spectrace.logs.tla.footprints import TlaAnalysis
+from spectrace.logs.tla.rules import DefaultRules, TlaExpressionReader, TlaPlanParser, TlaRules
 from spectrace.logs.tla.search import Expected, TlaReasons, TlaSearch
 from spectrace.logs.validation.configs import Config
-from spectrace.logs.validation.plans import PlanParser
 from spectrace.logs.validation.rules import DecodedEvent
 from spectrace.logs.validation.sizes import find_sizes
 from spectrace.logs.validation.validate import LogResult, StopPoint, Validation
@@ -82,8 +82,11 @@ class TlaValidation(Validation):
         if any(map(is_level, terms)):
             what = f'{self.name} reads TLCGet("level"), which a log does not determine'
             raise UsageError(what, "`spectrace check` runs a trace spec")
+        machine.reader.reads_logs = True
         machine.translate(binding.values.get("all", {}))
         self.presenter = TlaPresenter(machine)
+        self._analysis = TlaAnalysis(machine)
+        self._all_initial: list[State] = []  # kept for the next search
         self._expressions = TlaExpressionReader(machine, binding, self.reader)
 
     def _open(self, options: TlaOptions) -> OpenModel:
@@ -118,9 +121,9 @@ class TlaValidation(Validation):
             return super().run(follow)
 
     def _make_search(self, order: Ordering, thorough: bool) -> TlaSearch:
-        planner = PlanParser(self.binding, self.machine, self.reader, self._expressions)
+        planner = TlaPlanParser(self.binding, self.machine, self.reader, self._expressions)
         rules = TlaRules(planner) if self.binding.event else DefaultRules(planner)
-        return TlaSearch(rules, order, thorough)
+        return TlaSearch(rules, order, thorough, self._analysis)
 
     def _list_initial(self, search: TlaSearch) -> list[Config]:
         """All `set` lines apply from the start, as an invariant may relate the nodes."""
@@ -130,6 +133,7 @@ class TlaValidation(Validation):
         for decoded in events:
             states = [search.assign(state, decoded) for state in states]
             search.applied[decoded.event.place] = decoded.event.data
+        self._analysis.initial_states = states
         return search.tracker.distinct([Config(state, None, ()) for state in states])
 
     def _solve_init(self, search: TlaSearch) -> list[State]:
@@ -137,7 +141,8 @@ class TlaValidation(Validation):
         limit = self.binding.states
         problem = f"there are more than {limit:,}"
         try:
-            states = list(islice(self.machine.initial_states(), limit + 1))
+            states = self._all_initial or list(islice(self.machine.initial_states(), limit + 1))
+            self._all_initial = states
             if 0 < len(states) <= limit:
                 return states
             problem = problem if states else "there is none"
@@ -195,6 +200,13 @@ class TlaValidation(Validation):
         names = [*self.binding.skip, *temporal, *(x.name for x in model.postconditions)]
         yield from self._list_properties(names, checked)
         yield from self.presenter.list_unapplied()
+        for name in self.machine.added_actions:
+            if name in search.statistics.actions:
+                reason = (
+                    "it is no step of the next-state relation, so the spec does not vouch for it"
+                )
+                remedy = "add it to the module, or list it in `not_checked`"
+                yield NotChecked(Unchecked.ACTION, name, reason, remedy, self.binding.file)
 
     def _list_bounds(self) -> list[str]:
         model = self.instance

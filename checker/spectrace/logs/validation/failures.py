@@ -60,6 +60,11 @@ class EventFailures:
         if failure := self.by_position.get(decoded.event.seq):
             failure.due = True
 
+    def prefer_others(self, explained: set[int]) -> None:
+        """Forgets the failures of events that some order explains, unless there are no others."""
+        others = {n: failure for n, failure in self.by_position.items() if n not in explained}
+        self.by_position = others or self.by_position
+
     def cause(self) -> EventFailure | None:
         """The failure of an event that no order explains together with all events before it.
 

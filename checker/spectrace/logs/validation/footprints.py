@@ -3,23 +3,36 @@
 A footprint is a set of accesses. Each names a variable (or a part of the network), the key of the
 cell if the event gives it, and a mode. Footprints cover every step that the binding allows for the
 event, the silent ones before it included.
+
+A variable is *unread* if its value decides no step and no comparison, not even through other
+variables. Footprints leave it out, and states that differ only there are one candidate. That
+candidate is a real state, so an acceptance stands. A rejection has to be repeated if a property
+that reads the variable, or an evaluation error, has refused a step.
 """
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Set as AbstractSet
 from enum import Enum
+from functools import cached_property
 from typing import Any, NamedTuple
 
-from spectrace.logs.validation.rules import DecodedEvent
+from spectrace.core.interface.machine import Expression
+from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 
 ANY = object()  # the key of an access to a whole variable, or to an unknown cell
+STATE = "state"  # begins the target of the whole state, and in TLA+ those of its parts
 
 
 class Mode(Enum):
+    __hash__ = object.__hash__  # the default of Enum is slow
+
     READ = "read"
     WRITE = "write"
     TRAFFIC = "traffic"  # sends or receives: changes the network, but commutes with other traffic
+    READ_PART = "read a part"  # another access says which
+    WRITE_PART = "write a part"
     SEND = "send"
     RECEIVE = "receive"
     RECEIVE_BY_ID = "receive by id"
@@ -31,14 +44,24 @@ class Access(NamedTuple):
     mode: Mode
 
 
+class Flow(NamedTuple):
+    """A variable is read to compute another one, or else for a condition."""
+
+    source: Hashable
+    target: Hashable | None = None
+
+
 Footprint = frozenset[Access]
+Refusals = AbstractSet[str | None]  # the properties that have refused a step; None for an error
 Conflicts = dict[Mode, tuple[Mode, ...]]
 
 # For each mode, those in front of which it cannot be moved. A send can always happen earlier.
 CONFLICTS: Conflicts = {
-    Mode.READ: (Mode.WRITE, Mode.TRAFFIC),
-    Mode.WRITE: (Mode.READ, Mode.WRITE, Mode.TRAFFIC),
-    Mode.TRAFFIC: (Mode.READ, Mode.WRITE),
+    Mode.READ: (Mode.WRITE, Mode.TRAFFIC, Mode.WRITE_PART),
+    Mode.WRITE: (Mode.READ, Mode.WRITE, Mode.TRAFFIC, Mode.READ_PART, Mode.WRITE_PART),
+    Mode.TRAFFIC: (Mode.READ, Mode.WRITE, Mode.READ_PART, Mode.WRITE_PART),
+    Mode.READ_PART: (Mode.WRITE, Mode.TRAFFIC),
+    Mode.WRITE_PART: (Mode.READ, Mode.WRITE, Mode.TRAFFIC),
     Mode.SEND: (),
     Mode.RECEIVE: (Mode.SEND,),
     Mode.RECEIVE_BY_ID: (),
@@ -63,12 +86,43 @@ def depends_on(later: Footprint, earlier: Footprint, conflicts: Conflicts = CONF
 class Footprints:
     """Computes the footprints of events. Without an analysis of the spec, all events conflict."""
 
-    WHOLE_STATE = frozenset([Access(("state",), ANY, Mode.WRITE)])
+    WHOLE_STATE = frozenset([Access((STATE,), ANY, Mode.WRITE)])
 
-    @property
-    def all_conflict(self) -> bool:
-        """Is there no analysis of the spec?"""
-        return type(self) is Footprints
+    def __init__(self, rules: BindingRules, refusals: Refusals) -> None:
+        self.rules = rules
+        self.refusals = frozenset(refusals)
+
+    @cached_property
+    def unread(self) -> frozenset[str]:
+        return self._find_unread(self.refusals)
+
+    def _find_unread(self, refusals: Refusals) -> frozenset[str]:
+        if None in refusals:
+            return frozenset()
+        flows = set(self.list_flows())
+        read: set[Hashable] = {None, *self.list_observed(refusals)}
+        while sources := {flow.source for flow in flows if flow.target in read} - read:
+            read |= sources
+        return frozenset(self.rules.machine.variables).difference(read)
+
+    def is_outdated(self, refusals: Refusals) -> bool:
+        """May something that was left out have caused one of these refusals?"""
+        return refusals != self.refusals and self._find_unread(refusals) != self.unread
+
+    def list_flows(self) -> Iterator[Flow]:
+        """Those of all steps and expressions of the binding."""
+        return map(Flow, self.rules.machine.variables)
+
+    def list_observed(self, names: Iterable[str | None]) -> set[Any]:
+        """The variables that the properties with these names read."""
+        return set()
+
+    def list_expressions(self) -> Iterator[Expression]:
+        """Those of the binding that are over the state."""
+        for kind in self.rules.kinds:
+            yield from (comparison.expr for comparison in (*kind.before, *kind.after))
+            yield from (x for setting in kind.sets for x in (setting.path, setting.value) if x)
+        yield from (call.where for call in self.rules.calls() if call.where)
 
     def of_event(self, decoded: DecodedEvent) -> Footprint:
         return self.WHOLE_STATE

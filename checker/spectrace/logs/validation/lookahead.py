@@ -12,6 +12,7 @@ from collections import defaultdict
 from collections.abc import Hashable, Iterator
 from contextlib import suppress
 from dataclasses import replace
+from functools import lru_cache
 from typing import Any
 
 from spectrace.core.interface.errors import UsageError
@@ -32,9 +33,10 @@ from spectrace.logs.validation.footprints import (
 )
 from spectrace.logs.validation.rules import BindingRules, DecodedEvent
 
-Chains = dict[Any, list[LogEvent]]  # the events of each node, which cannot overtake one another
-# Every event has this access. It is also the key under which all cells of a variable are listed.
-EVERYTHING = Access(("everything",), ANY, Mode.WRITE)
+# A chain is the events of one node, which cannot overtake one another.
+Positions = dict[Any, list[int]]  # by chain
+Overtakers = dict[Any, int]  # by chain, the position of the last event that may overtake one
+ALL_CELLS = object()  # the key under which the accesses to any one cell of a variable are listed
 VISIBLE = Access(("properties",), ANY, Mode.WRITE)  # the event changes what a property reads
 START = Access(("start",), ANY, Mode.READ)  # the event needs a valid initial state
 
@@ -66,7 +68,9 @@ class Lookahead:
         self.checked_from = checked_from
         self.footprints = footprints
         self.conflicts = CONFLICTS
-        self.index: dict[tuple[Hashable, Mode], dict[Any, Chains]] = defaultdict(dict)
+        self.index: dict[tuple[Hashable, Mode], dict[Any, Positions]] = defaultdict(dict)
+        self.chains: dict[Any, list[LogEvent]] = defaultdict(list)
+        self.depends = lru_cache(1 << 16)(self._depends)
         self.restarts: dict[Any, list[RestartEvent]] = defaultdict(list)
         self.last: LogEvent | None = None
         self.has_wrong_start = False  # then every event depends on those that set the initial state
@@ -77,6 +81,8 @@ class Lookahead:
         """Reads the logs up to their end or their first error, which the search reports if it
         gets there."""
         previous: dict[Any, int] = {}
+        with suppress(UsageError):
+            self.rules.complete(self.order.events(logs))
         with suppress(UsageError):
             for e in self.order.events(logs):
                 kind = self.rules.kind(e)
@@ -119,13 +125,13 @@ class Lookahead:
         return count
 
     def _add(self, e: LogEvent, footprint: Footprint) -> None:
-        light = replace(e, lines=[], data={})  # `may_wait` reads neither
         chain = (e.source,) if e.node is None else e.node
-        for access in (*footprint, EVERYTHING):
+        self.chains[chain].append(replace(e, lines=[], data={}))  # `may_wait` reads neither
+        for access in footprint:
             by_key = self.index[access.target, access.mode]
-            by_key.setdefault(access.key, {}).setdefault(chain, []).append(light)
+            by_key.setdefault(access.key, {}).setdefault(chain, []).append(e.seq)
             if access.key is not ANY:  # for those that access the whole variable
-                by_key.setdefault(EVERYTHING, {}).setdefault(chain, []).append(light)
+                by_key.setdefault(ALL_CELLS, {}).setdefault(chain, []).append(e.seq)
 
     def footprint(self, decoded: DecodedEvent) -> Footprint:
         footprint = self.footprints.of_event(decoded)
@@ -135,39 +141,46 @@ class Lookahead:
             return footprint | {VISIBLE}
         return footprint
 
-    def horizon(self, e: LogEvent, footprint: Footprint) -> int:
-        """The position of the last event that may overtake e and on which e may depend, or -1."""
-        if self.restarts:  # a last step can happen at any time, so no two events are independent
-            return self._last_overtaker(e, EVERYTHING)
-        horizon = max(
-            (self._last_overtaker(e, access) for access in footprint - {VISIBLE}), default=-1
-        )
-        if VISIBLE in footprint and self.is_checked(last := self._last_overtaker(e, VISIBLE)):
+    def find_overtakers(self, e: LogEvent) -> Overtakers:
+        overtakers = {}
+        for name, chain in self.chains.items():
+            # If one event of a chain cannot overtake e, the later ones cannot either. `may_wait`
+            # may not see that. Bisection still never ends before the first such event, and a
+            # horizon that is too late only keeps more orders.
+            start = bisect_right(chain, e.seq, key=lambda f: f.seq)
+            end = bisect_left(chain, True, start, key=lambda f: not self.order.may_wait(e, f))
+            if end > start:
+                overtakers[name] = chain[end - 1].seq
+        return overtakers
+
+    def horizon(self, overtakers: Overtakers, footprint: Footprint) -> int:
+        """The position of the last overtaker on which an event may depend.
+
+        If there is none, it is before the event.
+        """
+        # A last step can happen at any time, so no two events are independent.
+        if self.restarts or not overtakers:
+            return max(overtakers.values(), default=-1)
+        horizon = max((self._find_last(overtakers, x) for x in footprint - {VISIBLE}), default=-1)
+        if VISIBLE in footprint and self.is_checked(last := self._find_last(overtakers, VISIBLE)):
             return max(horizon, last)
         return horizon
 
     def is_checked(self, position: int) -> bool:
         return self.checked_from is not None and position >= self.checked_from
 
-    def depends(self, later: Footprint, earlier: Footprint) -> bool:
+    def _depends(self, later: Footprint, earlier: Footprint) -> bool:
         """Could it matter, properties aside, that one event comes after the other?"""
         return bool(self.restarts) or depends_on(later - {VISIBLE}, earlier, self.conflicts)
 
-    def _last_overtaker(self, e: LogEvent, access: Access) -> int:
+    def _find_last(self, overtakers: Overtakers, access: Access) -> int:
         last = -1
         for mode in self.conflicts[access.mode]:
-            by_key = self.index.get((access.target, mode), {})
-            for key in (ANY, EVERYTHING if access.key is ANY else access.key):
-                for chain in by_key.get(key, {}).values():
-                    # If one event of a chain cannot overtake e, the later ones cannot either.
-                    # `may_wait` may not see that. Bisection still never ends before the first such
-                    # event, and a horizon that is too late only keeps more orders.
-                    start = bisect_right(chain, e.seq, key=lambda f: f.seq)
-                    end = bisect_left(
-                        chain, True, start, key=lambda f: not self.order.may_wait(e, f)
-                    )
-                    if end > start:
-                        last = max(last, chain[end - 1].seq)
+            by_key = self.index.get((access.target, mode))
+            for key in (ANY, ALL_CELLS if access.key is ANY else access.key) if by_key else ():
+                for chain, positions in (by_key or {}).get(key, {}).items():
+                    if end := bisect_right(positions, overtakers.get(chain, -1)):
+                        last = max(last, positions[end - 1])
         return last
 
     def coming_restarts(self, position: int, waiting: set[int]) -> Iterator[RestartEvent]:

@@ -3,13 +3,14 @@
 Events are read in one order. Each happens at once or waits, and waiting events happen after later
 ones. `GreedyOrder` follows a single order, in which an event waits only if it cannot happen now.
 `AllOrders` is complete: it keeps a configuration for every set of waiting events that a later event
-could make necessary.
+could make necessary. `DeferredOrders` is complete too, and keeps fewer, as it lets no event happen
+before all that may conflict with it are read.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from itertools import count
+from itertools import count, takewhile
 from math import inf
 from typing import Protocol
 
@@ -118,8 +119,10 @@ class GreedyOrder(Orders):
             return decoded.event.deadline != -inf
         if self.footprints is None:
             self.footprints = self.steps.make_footprints(exact=False)
-        own = self.footprints.of_event(decoded)
-        return depends_on(own, self.footprints.of_other_processes(), ENABLING)
+        others = self.footprints.of_other_processes()
+        if others is Footprints.WHOLE_STATE:
+            return True
+        return depends_on(self.footprints.of_event(decoded), others, ENABLING)
 
     def _resume(self, configs: list[Config]) -> list[Config]:
         """Lets waiting events happen for as long as one can."""
@@ -176,12 +179,14 @@ class AllOrders(Orders):
     def _drop_overdue(self, groups: Groups, position: int) -> Groups:
         """Drops the groups with a waiting event that no unread event may overtake.
 
-        By the invariant, other groups stand for them. If all events conflict, `_due` would keep
-        them for as long as each event is concurrent with a later one.
+        By the invariant, other groups stand for them. `_due` would keep them for as long as
+        each event conflicts with a later one.
         """
-        if self.lookahead is None or not self.lookahead.footprints.all_conflict:
+        if self.lookahead is None:
             return groups
-        overdue = {waiting: {w for w in waiting if w.horizon <= position} for waiting in groups}
+        overdue = {
+            waiting: {w for w in waiting if w.last_overtaker <= position} for waiting in groups
+        }
         kept = {
             waiting: configs
             for waiting, configs in groups.items()
@@ -197,17 +202,21 @@ class AllOrders(Orders):
         event = self._pending(decoded, waiting)
         if self.lookahead:
             event.footprint = self.lookahead.footprint(decoded)
-            event.horizon = inf
+            event.horizon = event.last_overtaker = inf
             if not self.stays_open(decoded):
-                event.horizon = self.lookahead.horizon(decoded.event, event.footprint)
+                overtakers = self.lookahead.find_overtakers(decoded.event)
+                event.horizon = self.lookahead.horizon(overtakers, event.footprint)
+                event.last_overtaker = max(overtakers.values(), default=-1)
         for w in waiting:
             if w.number in event.predecessors:
                 w.dependents.add(event.number)
                 continue
             if self._depends(event, w):
                 w.dependents.add(event.number)
+                event.rivals.add(w.number)
             if self._depends(w, event):
                 event.dependents.add(w.number)
+                w.rivals.add(event.number)
         return event
 
     def _depends(self, later: PendingEvent, earlier: PendingEvent) -> bool:
@@ -298,6 +307,87 @@ class AllOrders(Orders):
         if not statistics.cut or len(groups) <= ORDERS_AFTER_LIMIT:
             return groups
         return {w: groups[w] for w in sorted(groups, key=len)[:ORDERS_AFTER_LIMIT]}
+
+
+class DeferredOrders(AllOrders):
+    """Tries only a persistent set in each group: ready events of which one is first, in some
+    equivalent of every order. All groups have the same number of waiting events, so those with the
+    same ones meet.
+
+    It needs the whole log and ignores which orders properties can tell apart. At a limit, it stops.
+    """
+
+    def __init__(self, steps: EventStepper, lookahead: Lookahead, checked_from: int) -> None:
+        super().__init__(steps, lookahead, lambda _: False)
+        self.checked_from = checked_from  # properties are checked after the events from here on
+        self.explained: set[int] = set()  # the positions of those that happen in some order
+
+    def advance(self, frontier: list[Config], decoded: DecodedEvent) -> list[Config]:
+        self.current = decoded.event
+        before = _by_waiting(frontier)
+        event = self._link(decoded, {w for waiting in before for w in waiting})
+        groups = {(*waiting, event): configs for waiting, configs in before.items()}
+        while groups and (chosen := self._choose_all(groups)):
+            groups = self._step(groups, chosen)
+            self.steps.position = decoded.event.seq
+            if len(self._fewest(groups)) < len(groups):
+                return []
+        if not groups:
+            self.steps.failures.prefer_others(self.explained)
+        configs = self._limit({w: [replace(c, waiting=w) for c in groups[w]] for w in groups})
+        return [] if self.steps.statistics.cut else configs
+
+    def _choose_all(self, groups: Groups) -> list[list[int]]:
+        """A persistent set for each group; nothing if one of them needs more events."""
+        chosen = list(takewhile(bool, map(self._choose, groups)))
+        return chosen if len(chosen) == len(groups) else []
+
+    def _choose(self, waiting: Waiting) -> list[int]:
+        """The indices of a smallest persistent set; none if unread events may belong to each."""
+        assert self.current
+        ready = {waiting[i].number: i for i in _ready(waiting)}
+        by_number = {w.number: w for w in waiting}
+        best: list[int] = []
+        for first in ready:
+            numbers = [first]
+            for number in numbers:  # `numbers` grows during the loop
+                event = by_number[number]
+                if event.horizon > self.current.seq or len(numbers) >= (len(best) or inf):
+                    break
+                for rival in sorted(event.rivals & by_number.keys()):
+                    # It cannot come first if it needs one of the set. Otherwise that is made so.
+                    while rival not in ready and by_number[rival].predecessors.isdisjoint(numbers):
+                        rival = min(by_number[rival].predecessors & by_number.keys())
+                    if rival in ready and rival not in numbers:
+                        numbers.append(rival)
+            else:
+                best = sorted(ready[number] for number in numbers)
+        return best
+
+    def _step(self, groups: Groups, chosen: list[list[int]]) -> Groups:
+        steps = self.steps
+        read = steps.position
+        reached: Groups = {}
+        for (waiting, configs), indices in zip(groups.items(), chosen, strict=True):
+            is_dead_end = True
+            for i in indices:
+                decoded = waiting[i].decoded
+                steps.position = decoded.event.seq  # for what refuses its steps
+                steps.checks_properties = steps.position >= self.checked_from
+                if after := steps.happen(configs, decoded):
+                    rest = _without(waiting, i)
+                    reached.setdefault(rest, []).extend(after)
+                    steps.failures.note_success(rest, read)
+                    self.explained.add(decoded.event.seq)
+                    is_dead_end = False
+            if is_dead_end:
+                rest = _without(waiting, indices[0])
+                before = [replace(c, waiting=rest) for c in configs]
+                steps.failures.note_failure(waiting[indices[0]].decoded, before, read, True)
+        for waiting, configs in reached.items():
+            if configs[1:]:
+                reached[waiting] = steps.tracker.distinct([replace(c, waiting=()) for c in configs])
+        return reached
 
 
 def _by_waiting(frontier: list[Config]) -> Groups:

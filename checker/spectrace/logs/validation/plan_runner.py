@@ -26,7 +26,7 @@ from spectrace.logs.validation.configs import (
     TriedCall,
 )
 from spectrace.logs.validation.lookahead import Lookahead
-from spectrace.logs.validation.plans import ActionCall, PlanItem
+from spectrace.logs.validation.plans import IF_ENABLED, ActionCall, PlanItem
 from spectrace.logs.validation.rules import (
     BindingRules,
     DecodedEvent,
@@ -50,11 +50,13 @@ class PlanRunner:
         self.binding = rules.binding
         self.statistics = SearchStatistics()
         self.notes: list[RejectionNote] | None = None
+        self.enabled_steps = 0  # counts those that were tried, even if they did not match
         self.position = -1  # of the event that was read last
         self.checks_properties = True
         self.lookahead: Lookahead | None = None
         # where something that footprints leave out first refused a step
         self.first_order_sensitive: int | None = None
+        self.refusals: set[str | None] = set()  # see `Refusals`
 
     def run_event(self, config: Config, decoded: DecodedEvent) -> Iterator[Config]:
         """The configurations that the steps of an event lead to."""
@@ -153,9 +155,22 @@ class PlanRunner:
         if item.kind in ("?", "*"):
             for run in self._leave_out(attempt, progress, item):
                 yield from self.run_plan(attempt, run, plan, at + 1)
-        run_item = self._repeat if item.kind == "*" else self._run_rounds
-        for run in run_item(attempt, progress, item):
+        run_item = {"*": self._repeat, IF_ENABLED: self._run_if_enabled}.get(item.kind)
+        for run in (run_item or self._run_rounds)(attempt, progress, item):
             yield from self.run_plan(attempt, run, plan, at + 1)
+
+    def _run_if_enabled(
+        self, attempt: Attempt, progress: EventProgress, item: PlanItem
+    ) -> Iterable[EventProgress]:
+        """A step that contradicts the log or a property is still enabled."""
+        before = self.enabled_steps
+        runs = self._run_rounds(attempt, progress, item)
+        if self.enabled_steps == before and attempt.decoded.after and not runs:
+            # The logged values may have narrowed a choice of the step.
+            unnarrowed = replace(attempt, decoded=replace(attempt.decoded, after=[]))
+            self._run_rounds(unnarrowed, progress, item)
+        is_enabled = runs or self.enabled_steps > before
+        return runs if is_enabled else self._leave_out(attempt, progress, item)
 
     def _run_rounds(
         self, attempt: Attempt, progress: EventProgress, item: PlanItem
@@ -224,6 +239,7 @@ class PlanRunner:
                 args = self._read_arguments(decoded, call, i)
             except ForeignValue as error:  # another step may not need this field
                 self._note("foreign", attempt.config, error)
+                self.enabled_steps += 1  # an unreadable value is no reason to leave it out
                 continue
             for after in self._run_call(attempt, progress, call, args):
                 if not attempt.is_hidden:  # a step without a line is open by its nature
@@ -257,11 +273,12 @@ class PlanRunner:
         try:
             for step in steps:
                 is_blocked = False
+                self.enabled_steps += 1
                 if step.state is None:
                     assert step.error
                     fault = FaultyCall(tried.arguments, step.error)
                     self._note("fault", config, fault, run.state, call)
-                    self._note_order_sensitivity()
+                    self._note_refusal(None)
                     self._note_error(step.error)
                 elif not self._violates(config, run.state, step.state, call):
                     name = step.action.name
@@ -281,7 +298,7 @@ class PlanRunner:
     ) -> bool:
         violation = self.machine.find_violation(before, after) if self.checks_properties else None
         if violation:
-            self._note_order_sensitivity()
+            self._note_refusal(violation.property.name)
             self._note("property", config, BrokenProperty(violation, before), after, call)
             if violation.error:
                 self._note_error(violation.error)
@@ -290,6 +307,11 @@ class PlanRunner:
     def _note_error(self, error: ModelError) -> None:
         if error.is_limit:
             self.statistics.cut = error.describe()
+
+    def _note_refusal(self, name: str | None) -> None:
+        """The property with this name, or else an evaluation error, has refused a step."""
+        self.refusals.add(name)
+        self._note_order_sensitivity()
 
     def _note_order_sensitivity(self) -> None:
         """Footprints may leave out what has refused this step, so another order might allow it.

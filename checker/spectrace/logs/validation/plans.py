@@ -1,7 +1,7 @@
 """Parses the steps that a line may stand for, such as `Propose(v = value)` or `receive; Apply*`.
 
 `;` is a sequence, `|` a choice, `?` optional, `*` any number of times, `{n}` as often as the field
-n says (`i` then counts from 0 in the arguments).
+n says (`i` then counts from 0 in the arguments). `A if enabled` is nothing where A is blocked.
 """
 
 from __future__ import annotations
@@ -19,6 +19,8 @@ from spectrace.logs.events.binding import Binding, Texts
 from spectrace.logs.events.compiler import parse_expression
 from spectrace.logs.events.expressions import FieldCompiler, Getter
 from spectrace.logs.validation.state_expressions import StateExpressionReader
+
+IF_ENABLED = "if enabled"
 
 
 @dataclass(frozen=True, eq=False)
@@ -45,7 +47,8 @@ class ActionCall:
 class PlanItem:
     """One place in a plan.
 
-    kind: "" once, "?" optional, "*" any number of times, "n" as often as `count` says.
+    kind: "" once, "?" optional, "*" any number of times, "n" as often as `count` says, or
+    IF_ENABLED.
     """
 
     calls: tuple[ActionCall, ...]
@@ -102,7 +105,12 @@ class PlanParser:
         kind = ""
         count = None
         times = re.fullmatch(r"(\([^{]*\)|[^({]+)\{([^{}]*)\}(.*)", text)
-        if times:
+        if guarded := re.fullmatch(r"(.*\S)\s+if\s+enabled", text, re.S):
+            kind = IF_ENABLED
+            text = guarded[1]
+            if times or text[-1] in "?*":
+                raise self.binding.error(f"`{text}` cannot also have `{IF_ENABLED}`", near)
+        elif times:
             kind = "n"
             count = self.reader.read_value(times[2], near)
             text = times[1].strip() + times[3]
@@ -126,7 +134,7 @@ class PlanParser:
         only_received = name.strip() == "receive"
         return [
             self._call(a, {**args, **own}, set(own), used, near, only_received)
-            for a in self._actions(name.strip(), near)
+            for a in self.find_actions(name.strip(), near)
         ]
 
     def _arguments(self, inside: str, text: str, near: Any) -> Texts:
@@ -138,7 +146,7 @@ class PlanParser:
             raise self.binding.error(f"`{text}`: arguments are written `name = field`", near)
         return {str(k.arg): ast.unparse(k.value) for k in call.keywords}
 
-    def _actions(self, name: str, near: Any) -> Sequence[Action]:
+    def find_actions(self, name: str, near: Any) -> Sequence[Action]:
         known = self.machine.named_actions
         if name not in known:
             hint = suggest_name(name, known) or f"there are {', '.join(known)}"

@@ -277,6 +277,9 @@ class BindingRules:
                 return k
         return self._find_other_rule(e)
 
+    def complete(self, events: Iterable[LogEvent]) -> None:
+        """Makes the rules that the binding leaves to the lines."""
+
     def _find_other_rule(self, e: LogEvent) -> EventRule:
         fields = {k: v for k, v in e.data.items() if k not in ("lines", "first", "last")}
         raise UsageError(

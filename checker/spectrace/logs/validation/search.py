@@ -10,7 +10,7 @@ is accepted. Only a thorough search with a `Lookahead` is complete.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Hashable, Iterator
+from collections.abc import Hashable, Iterable, Iterator
 from functools import partial
 from operator import le
 from typing import Any, NamedTuple
@@ -31,7 +31,7 @@ from spectrace.logs.validation.configs import (
 from spectrace.logs.validation.failures import EventFailures
 from spectrace.logs.validation.footprints import Footprints, depends_on
 from spectrace.logs.validation.lookahead import Lookahead
-from spectrace.logs.validation.orders import MAX_WAITING, AllOrders, GreedyOrder
+from spectrace.logs.validation.orders import MAX_WAITING, AllOrders, DeferredOrders, GreedyOrder
 from spectrace.logs.validation.plan_runner import PlanRunner, TooManyInstances
 from spectrace.logs.validation.plans import PlanItem
 from spectrace.logs.validation.rules import (
@@ -75,6 +75,8 @@ class LogSearch(PlanRunner):
         self.checks_hidden_steps = False  # their properties, even without `checks_properties`
         self.can_start_again = False  # if this search fails, a complete one follows
         self.survey: FieldSurvey | None = None  # is told of each event
+        self.merges_unread = False  # states that differ only in unread variables are one candidate
+        self._read_variables: tuple[Hashable, list[str]] = None, []  # with what they are for
         self.greedy_order = GreedyOrder(self)
         self.all_orders: AllOrders | None = None
         # Times alone tell when an event can wait no longer, so this needs no `Lookahead`.
@@ -102,9 +104,14 @@ class LogSearch(PlanRunner):
         if self.reorders:
             self.all_orders = AllOrders(self, lookahead, stays_open)
 
+    def defer_events(self, checked_from: int) -> None:
+        """Replaces the strategy that `look_ahead` has chosen."""
+        assert self.lookahead
+        self.all_orders = DeferredOrders(self, self.lookahead, checked_from)
+
     def make_footprints(self, exact: bool) -> Footprints:
         """Unless `exact`, they may leave out what only properties and faults notice."""
-        return Footprints()
+        return Footprints(self.rules, self.refusals)
 
     def is_past_lookahead(self) -> bool:
         """Was the last event written after the search had looked ahead?"""
@@ -218,7 +225,24 @@ class LogSearch(PlanRunner):
     def _key(self, config: Config) -> Hashable:
         """All that decides which logs can follow, except the budgets: see `_uses_at_most`."""
         killed = tuple(process.key for process in config.killed)
-        return self.machine.key(config.state), config.in_flight, config.waiting, killed
+        values = tuple(map(config.state.__getitem__, self.list_read_variables()))
+        return values, config.in_flight, config.waiting, killed
+
+    def list_read_variables(self) -> Iterable[str]:
+        """Those that keep candidates apart.
+
+        The cheap search goes by the rules that it has met so far. If that was too few, it fails.
+        """
+        if not self.merges_unread:
+            return self.machine.variables
+        basis = self.lookahead or len(self.rules.kinds)
+        if self._read_variables[0] != basis:
+            footprints = (
+                self.lookahead.footprints if self.lookahead else self.make_footprints(False)
+            )
+            read = [name for name in self.machine.variables if name not in footprints.unread]
+            self._read_variables = basis, read
+        return self._read_variables[1]
 
     def _cut(self, why: str) -> None:
         self.statistics.cut = f"{why} (`states` in the binding)"

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections import deque
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 from copy import copy
 from dataclasses import dataclass, field, replace
@@ -27,6 +27,7 @@ from spectrace.logs.events.expressions import FieldCompiler
 from spectrace.logs.events.order import Ordering
 from spectrace.logs.files.lines import Log, LogLine, MemoryLog, no_lines_error
 from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.growth import describe_growth
 from spectrace.logs.validation.lookahead import Lookahead
 from spectrace.logs.validation.reasons import Reasons
 from spectrace.logs.validation.rules import BindingRules, EventRule
@@ -38,6 +39,8 @@ if TYPE_CHECKING:
 
 DIAGNOSIS_EVENTS = 48  # events kept for a diagnosis
 READ_AHEAD = 24  # events read ahead for a diagnosis
+FEW_STEPS = 1000  # of a search that is cheap to repeat
+MANY_CANDIDATES = 200  # for a line of progress; each further one needs ten times as many
 
 
 @dataclass(slots=True)
@@ -109,6 +112,10 @@ class Validation(ABC):
         # positions of the events on which the last search failed
         self.unexplained: set[int] = set()
         self.last_line: int | None = None  # the search stops after the line with this number
+        self.progress: Callable[[str], object] | None = None
+        self.reported_candidates = 0
+        self.refusals: set[str | None] = set()  # of all searches so far
+        self.needs_all_states = False  # also those that differ only in unread variables
         self.outside = True  # may messages be kept outside of the states?
 
     @abstractmethod
@@ -176,6 +183,7 @@ class Validation(ABC):
     def with_lines(self, files: list[list[LogLine]]) -> Validation:
         """A validation of other lines, one list for each log, in the same instance."""
         other = copy(self)
+        other.refusals = set()
         other.logs = [MemoryLog(log, lines) for log, lines in zip(self.logs, files, strict=True)]
         return other
 
@@ -202,6 +210,7 @@ class Validation(ABC):
         event. Their states include the messages in transit.
         """
         self.outside = False
+        self.needs_all_states = True
         self.last_line = line
         return self._confirm(self._search(thorough=bool(self.binding.silent)))
 
@@ -220,15 +229,39 @@ class Validation(ABC):
             if not (has_choices or first.search.order.gave_up_waiting):
                 return first
             growing = self._is_growing()
-            result = self._search(True, lookahead)
+            deferred = None if growing else self._search_deferred(first, lookahead)
+            result = deferred or self._search(True, lookahead)
             doubt = result.search.first_order_sensitive
             has_orders = result.search.reorders or lookahead.restarts
             if result.verdict == "reject" and doubt is not None and has_orders:
                 result = self._search_with_properties(doubt)
+            footprints = (result.search.lookahead or lookahead).footprints
+            if result.verdict != "accept" and footprints.is_outdated(self.refusals):
+                continue
             if not growing or result.stopped is None or result.search.refuted:
                 return result
             if self._is_growing() and not result.search.is_past_lookahead():
                 return result
+
+    def _search_deferred(self, first: LogResult, lookahead: Lookahead) -> LogResult | None:
+        """The result of the faster complete search; None if it does not apply or reaches a limit.
+
+        Properties take most of the time. They hold in some order of the events that the cheap
+        search has explained, so a rejection need not check them there again.
+        """
+        if not first.search.reorders or lookahead.restarts or self.needs_all_states:
+            return None
+        has_properties = bool(first.search.machine.properties)
+        skips_checks = has_properties and not self.refusals and not first.search.order.misordered
+        checked_from = first.search.failures.first_open if skips_checks else 0
+        result = self._search(True, lookahead, checked_from)
+        if result.verdict == "reject" and not self.refusals and _have_same_cause(first, result):
+            return replace(first, thorough=True)  # all its states have passed the checks
+        if result.verdict == "reject" and result.search.enabled_steps < FEW_STEPS:
+            return None  # the slower search always finds the earliest event to report
+        if checked_from and (result.verdict == "accept" or self.refusals):
+            result = self._search(True, lookahead, 0)
+        return None if result.verdict == "inconclusive" else result
 
     def _search_with_properties(self, doubt: int) -> LogResult:
         """Tries the orders that differ only for properties.
@@ -248,6 +281,7 @@ class Validation(ABC):
         self.follow(False)
         search = self.search(True)
         search.order.max_read_ahead = inf
+        search.refusals = self.refusals
         footprints = search.make_footprints(exact=checked_from is not None)
         lookahead = Lookahead(search.rules, search.order, footprints, checked_from)
         lookahead.has_wrong_start = self.has_wrong_start
@@ -264,18 +298,26 @@ class Validation(ABC):
         order.shared_ids = set(self.shared_ids)
         return self._make_search(order, thorough)
 
-    def _search(self, thorough: bool, lookahead: Lookahead | None = None) -> LogResult:
+    def _search(
+        self, thorough: bool, lookahead: Lookahead | None = None, deferred: int | None = None
+    ) -> LogResult:
+        """With `deferred`, events are deferred, and properties checked from this position on."""
         search = self.search(thorough)
         search.can_start_again = True
+        search.refusals = self.refusals
+        has_hidden_steps = bool(search.rules.silent_rules)
+        search.merges_unread = not self.needs_all_states and bool(lookahead or has_hidden_steps)
         if lookahead:
             search.look_ahead(lookahead, self._is_growing(), self.unexplained)
             if not self._is_growing():
                 search.order.max_read_ahead = inf
+        if deferred is not None:
+            search.defer_events(deferred)
         self.follow(self.following)
         result = self._explain_events(search)
         if search.statistics.is_void:
             self.outside = False
-            return self._search(thorough, lookahead)
+            return self._search(thorough, lookahead, deferred)
         self.unexplained = set(search.failures.by_position)
         return result
 
@@ -303,6 +345,8 @@ class Validation(ABC):
                 past.popleft()
             if kind.acts:
                 search.acted.setdefault(e.node, e.seq)
+            if len(successors) >= max(MANY_CANDIDATES, 10 * self.reported_candidates):
+                self._report_growth(search, e, successors)
             kind.seen += 1
             result.explained += 1
             result.last_explained = e
@@ -313,6 +357,11 @@ class Validation(ABC):
             return self._reject(result, list(past), [])
         result.explanations = len(search.frontier)
         return result
+
+    def _report_growth(self, search: LogSearch, e: LogEvent, configs: list[Config]) -> None:
+        self.reported_candidates = len(configs)
+        if self.progress:
+            self.progress(f"{e.place}: {describe_growth(search, configs)}")
 
     def _reject(
         self, result: LogResult, read: list[PastEvent], unread: list[tuple[LogEvent, EventRule]]
@@ -370,6 +419,11 @@ class Validation(ABC):
                 yield e, kind
         if not result.lines:
             raise no_lines_error(self.logs)
+
+
+def _have_same_cause(a: LogResult, b: LogResult) -> bool:
+    positions = {x.stopped.event.seq for x in (a, b) if x.stopped}
+    return a.verdict == b.verdict == "reject" and len(positions) == 1
 
 
 def _is_final(search: LogSearch) -> bool:

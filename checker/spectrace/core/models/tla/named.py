@@ -18,6 +18,7 @@ from spectrace.core.models.machine import (
     ModelError,
     State,
     Step,
+    TooManyOpenValues,
     Type,
     Value,
     Violation,
@@ -42,9 +43,19 @@ from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import read_state
 from spectrace.core.tla.semantics.incremental import make_incremental
 from spectrace.core.tla.semantics.misses import NearestMisses
+from spectrace.core.tla.semantics.model import Definition
 from spectrace.core.tla.semantics.operands import as_mapping
-from spectrace.core.tla.semantics.routes import Route, Routes
-from spectrace.core.tla.semantics.terms import Kind, Level, Term, conjuncts, new_bound, walk
+from spectrace.core.tla.semantics.routes import Route, Routes, collect_binders
+from spectrace.core.tla.semantics.terms import (
+    Kind,
+    Level,
+    Term,
+    conjuncts,
+    make,
+    new_bound,
+    substitute,
+    walk,
+)
 from spectrace.core.tla.semantics.values import Function, make_function
 
 if TYPE_CHECKING:
@@ -81,6 +92,7 @@ class NamedTlaMachine(TlaMachine):
         self.opened = opened
         self.reader = PlainReader(self.evaluator)
         del self.named_actions  # these are only the leaves of `Next`
+        self.added_actions: dict[str, Action] = {}  # those that the next-state relation lacks
         self._find_solvers = cache(self._make_solvers)
         self._find_test = cache(self._make_test)
         self._targets = frozenset(self.evaluator.primed)
@@ -93,6 +105,40 @@ class NamedTlaMachine(TlaMachine):
         with self.session():
             routes = Routes(self.model)
             return {name: [_describe(name, routes.find(name))] for name in routes.names}
+
+    def add_action(self, name: str, names: Iterable[str], definitions: str) -> Action | None:
+        """Lets any action of the module or of `definitions` be a step; None if there is none.
+
+        Those of the `names` that it uses are further parameters. Raises SpecErrors.
+        """
+        parameters = self.opened.module.list_definitions(definitions).get(name)
+        if parameters is None or name in self.added_actions:
+            return self.added_actions.get(name)
+        bound = {x: new_bound(x) for x in names}
+        own = {x: new_bound(f"_{x}") for x in parameters}
+        call = f"{name}({', '.join(map(repr, own.values()))})" if own else name
+        term = self.opened.parse(call, [*bound.values(), *own.values()], definitions)
+        if term.level is not Level.ACTION:
+            return None
+        used = {x: each for x, each in bound.items() if each in term.free}
+        arguments = own | {x: each for x, each in used.items() if x not in own}
+        term = substitute(term, {used[x]: own[x] for x in used.keys() & own.keys()})
+        target = make(Kind.ACTION, term, data=Definition((name,), (), is_target=True))
+        leaf = make(Kind.ACTION, target, *arguments.values(), data=name, location=term.location)
+        route = Route(make(Kind.ACTION, target, data=leaf), arguments, collect_binders(term))
+        action = self.added_actions[name] = _describe(name, [route])
+        self._leaves.setdefault(name, (action, 0))
+        return action
+
+    def _bind_parameters(self, action: Action, arguments: Names, env: Environment) -> Environment:
+        """No quantifier gives values to those of an added action."""
+        for name in action.parameters:
+            if name not in arguments:
+                raise TooManyOpenValues(f"`{name}` of {action.name} needs a value", name)
+        (route,) = action.origin
+        return self._bind(
+            _compile_term(action.name, route.formula, route.arguments), arguments, env
+        )
 
     # ── steps ──
 
@@ -137,6 +183,8 @@ class NamedTlaMachine(TlaMachine):
         if next(self._calls) % STEPS_PER_MEASUREMENT == 0:
             self._limit_caches(state)
         env = self._enter(state)
+        if action is self.added_actions.get(action.name):
+            env |= self._bind_parameters(action, arguments, env)
         env[TARGETS] = self._targets
         failed: list[EvaluationError] = []
         env[QUERY] = Query(
@@ -149,7 +197,7 @@ class NamedTlaMachine(TlaMachine):
 
         def solve() -> None:
             find = partial(self._make_solvers, nearest=nearest) if nearest else self._find_solvers
-            for solver in find(action.name, tuple(arguments)):
+            for solver in find(action, tuple(arguments)):
                 for solved in solver.solve(env):
                     origin = evaluator.read_step(solved)
                     leaf, bit = self._leaves[str(origin.action)]
@@ -181,9 +229,10 @@ class NamedTlaMachine(TlaMachine):
             self.evaluator.forget()
 
     def _make_solvers(
-        self, name: str, given: tuple[str, ...], nearest: NearestMisses | None = None
+        self, action: Action, given: tuple[str, ...], nearest: NearestMisses | None = None
     ) -> list[RouteSolver]:
-        routes = self.named_actions[name][0].origin
+        is_added = action is self.added_actions.get(action.name)
+        routes = action.origin if is_added else self.named_actions[action.name][0].origin
         for draw in filter(is_draw, walk(x.formula for x in routes if x.formula.has_effects)):
             error = EvaluationError("a random choice cannot follow a log; write it with `\\E`")
             error.add_term(draw)
@@ -257,8 +306,7 @@ class NamedTlaMachine(TlaMachine):
         bound = {name: new_bound(name) for name in names}
         term = self.opened.parse(text, list(bound.values()), definitions)
         used = {name: each for name, each in bound.items() if each in term.free}
-        lookups = [x.operands for x in walk([term]) if x.kind is Kind.APPLY]
-        compiled = Compiled(text, term, used, {key: function for function, key in lookups})
+        compiled = _compile_term(text, term, used)
         with self.session():
             code = self.evaluator.expressions.item(term)
 
@@ -385,6 +433,15 @@ class NamedTlaMachine(TlaMachine):
             return self.evaluator.run(term, function)
         except EvaluationError as error:
             raise convert_error(error) from None
+
+
+@lru_cache(64)
+def _list_lookups(term: Term) -> dict[Term, Term]:
+    return {x.operands[1]: x.operands[0] for x in walk([term]) if x.kind is Kind.APPLY}
+
+
+def _compile_term(text: str, term: Term, names: dict[str, Term]) -> Compiled:
+    return Compiled(text, term, names, _list_lookups(term))
 
 
 def _describe(name: str, routes: list[Route]) -> Action:

@@ -16,6 +16,7 @@ from functools import cached_property, lru_cache, partial
 from itertools import islice, product
 from typing import Any
 
+from spectrace.core.models.plain.notations import ListedSet, find_members, find_tla_value
 from spectrace.core.models.plain.reader import UnreadableValue, is_collection, is_sequence
 from spectrace.core.models.plain.scalars import (
     ConversionError,
@@ -102,12 +103,15 @@ class Pattern:
 class PlainReader:
     """Reads for one model. `is_strict`: by the rules of drivers, for which "7" is no number."""
 
+    reads_logs = False
+    """Also read null for an empty collection, an object for a set, and texts in TLA+ syntax."""
+
     def __init__(self, evaluator: Evaluator, is_strict: bool = False) -> None:
         self._evaluator = evaluator
         self._is_strict = is_strict
         self._model_values = frozenset(evaluator.model.model_values)
         self._translations: dict[str, Value] = {}
-        self._read_cached = lru_cache(maxsize=4096, typed=True)(self._read_scalar)
+        self._read_cached = lru_cache(maxsize=4096, typed=True)(self._read_written)
 
     @cached_property
     def _terms(self) -> list[Term]:
@@ -138,6 +142,26 @@ class PlainReader:
         return (
             () if isinstance(given, Mapping) or is_collection(given) else self._read_scalar(given)
         )
+
+    def has_null(self) -> bool:
+        """Is there a value such as Nil for which null stands?"""
+        return bool(self._read_scalar(None))
+
+    def _read_written(self, given: Any) -> tuple[Value, ...]:
+        meanings = self._read_scalar(given)
+        if self.reads_logs and given is None:
+            return tuple(dict.fromkeys([*meanings, (), frozenset()]))
+        parsed = find_tla_value(given) if self.reads_logs else None
+        if parsed is None or given in self._translations:
+            return meanings
+        readings = [_make_value(parsed, names) for names in (self._model_values, ())]
+        return tuple(dict.fromkeys([*meanings, *readings]))
+
+    def _list_members(self, given: Any) -> Any:
+        """The elements of a pattern for a set; None if it is none."""
+        if is_collection(given):
+            return given
+        return find_members(given) if self.reads_logs else None
 
     def _read_scalar(self, given: Any) -> tuple[Value, ...]:
         if type(given) is Exactly:
@@ -195,7 +219,8 @@ class PlainReader:
         value = expand(value)
         fits = partial(self.matches, may_omit=may_omit)
         if type(value) is frozenset:
-            return is_collection(given) and self._matches_set(given, value, fits)
+            members = self._list_members(given)
+            return members is not None and self._matches_set(members, value, fits)
         if type(value) is tuple and is_sequence(given):
             if len(given) != len(value):
                 return False
@@ -284,17 +309,19 @@ class PlainReader:
             if like is not None and meanings[0] not in self._translations.values():
                 return next((x for x in meanings if type(x) is type(like)), meanings[0])
             return meanings[0]
+        if type(like) is frozenset and (members := self._list_members(given)) is not None:
+            given = members
         parts = as_mapping(like) if type(like) in (tuple, Function) else {}
         if (entries := self.align(given, parts) if parts else None) is not None:
             return make_function({key: self.convert(x, parts[key]) for key, x in entries.items()})
         if isinstance(given, Mapping):
             key, item = next(iter(parts.items()), (None, None))
-            pairs = [(k, x) for k, x in given.items() if x is not None or self.list_meanings(x)]
+            pairs = [(k, x) for k, x in given.items() if x is not None or self.has_null()]
             return make_function({self.convert(k, key): self.convert(x, item) for k, x in pairs})
         if not is_collection(given):
             raise ConversionError(given, "a value of TLA+")
         sample = next(iter(like), None) if type(like) in (tuple, frozenset) else None
-        is_set = type(like) is frozenset or isinstance(given, AbstractSet)
+        is_set = type(like) is frozenset or isinstance(given, AbstractSet | ListedSet)
         items = [self.convert(item, sample) for item in given]
         return frozenset(items) if is_set else tuple(items)
 
@@ -337,6 +364,8 @@ class PlainReader:
                 return [x for part in collection.sets for x in self.select(given, part)]
             case sets.Filter():
                 return filter(collection.test, self.select(given, collection.base))
+            case sets.PowerSet() if type(given) is dict and self._list_members(given) is not None:
+                return self._build(self._list_members(given), collection)
             case sets.PowerSet() | sets.SequenceSet() if is_collection(given):
                 rows = product(*(self.select(item, collection.base) for item in given))
                 return map(frozenset, rows) if type(collection) is sets.PowerSet else rows
@@ -366,6 +395,22 @@ class PlainReader:
             columns = [known.get(key) or self.select(..., part) for key, part in factors.items()]
             for row in product(*columns):
                 yield make_function(dict(zip(factors, row, strict=True)))
+
+
+def _make_value(parsed: Any, model_values: Collection[str]) -> Value:
+    """The value of a text in TLA+ syntax, in which these names are no strings."""
+    make = partial(_make_value, model_values=model_values)
+    match parsed:
+        case bool():
+            return boolean(parsed)
+        case tuple():
+            return tuple(map(make, parsed))
+        case ListedSet():
+            return frozenset(map(make, parsed))
+        case dict() | list():
+            pairs = parsed.items() if type(parsed) is dict else parsed
+            return make_function({make(key): make(item) for key, item in pairs})
+    return ModelValue(parsed) if parsed in model_values else parsed
 
 
 def _is_object(given: Any) -> bool:

@@ -13,6 +13,7 @@ from spectrace.core.base.errors import UsageError
 SPACE_OR_COMMENT = re.compile(r"(?:\s+|\\\*[^\n]*|\(\*.*?\*\))*", re.S)
 TOKEN = re.compile(r'-?\d+|"(?:[^"\\\n]|\\.)*"|\w+|<<|>>|\|->|:>|@@|\.\.|[{}()\[\],]')
 EQUALS = re.compile(r"(?:/\\\s*)?([A-Za-z_]\w*)\s*=(?![=>])")
+EMPTY_FUNCTION = re.compile(r"\s*\w+\s*\\in\s*\{\s*\}\s*\|->\s*\w+\s*\]")  # after its `[`
 MAX_INTERVAL = 100_000  # numbers in an interval
 ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "f": "\f"}
 
@@ -126,6 +127,9 @@ class TlaReader:
         return {"#set": [{"#bigint": str(n)} for n in range(low, int(high) + 1)]}
 
     def record(self) -> dict[str, Any]:
+        if empty := EMPTY_FUNCTION.match(self.text, self.offset):
+            self.offset = empty.end()
+            return {"#tup": []}
         fields: dict[str, Any] = {}
         while not self.accept("]"):
             if fields:

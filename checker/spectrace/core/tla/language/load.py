@@ -327,6 +327,16 @@ class LoadedSpec:
             term = self._expander.expand_root(expression, dict(zip(symbols, names, strict=True)))
             return self._finish(term)
 
+    def list_definitions(self, text: str, with_module: bool = True) -> dict[str, list[str]]:
+        """The parameters of each definition in a text, and in the module. Raises SpecErrors."""
+        symbols: list[object] = list(self._scope.symbols.values()) if with_module else []
+        if text.strip():
+            let = parse_expression(make_source("<definitions>", f"LET\n{text}\nIN 0"))
+            assert isinstance(let, syntax.Let)
+            symbols += let.units
+        definitions = [x for x in symbols if isinstance(x, syntax.Definition)]
+        return {x.name: [parameter.name for parameter in x.parameters] for x in definitions}
+
     def condition(self, text: str) -> Formula:
         """An expression that may name model values, as traces do. Raises SpecErrors."""
         names = [name for name in self.model.model_values if name not in self._root.symbols]

@@ -84,6 +84,20 @@ def is_definition(term: Term) -> bool:
     return type(term.data) is Definition
 
 
+def collect_binders(action: Term) -> dict[Term, Term]:
+    """The BOUND terms of the `\\E` inside an action, with their sets."""
+
+    @cache
+    def collect(term: Term) -> dict[Term, Term]:
+        is_choice = term.kind is Kind.EXISTS and term.level is Level.ACTION
+        binders = {term.data: term.operands[0]} if is_choice else {}
+        for _, part in list_subactions(term):
+            binders |= collect(part)
+        return binders
+
+    return collect(action)
+
+
 class Routes:
     """Finds the routes of one model."""
 
@@ -91,7 +105,6 @@ class Routes:
         self._model = model
         self._relation = model.mark_definitions()
         self._names_within = cache(self._collect_names)
-        self._binders_within = cache(self._collect_binders)
         self.names = list(self._names_within(self._relation))
         """Of all definitions and PlusCal labels. The first is that of the whole relation."""
 
@@ -110,13 +123,6 @@ class Routes:
             names |= self._names_within(part)
         return names
 
-    def _collect_binders(self, term: Term) -> dict[Term, Term]:
-        is_choice = term.kind is Kind.EXISTS and term.level is Level.ACTION
-        binders = {term.data: term.operands[0]} if is_choice else {}
-        for _, part in list_subactions(term):
-            binders |= self._binders_within(part)
-        return binders
-
     def _restrict(self, term: Term, name: str) -> Iterator[Route]:
         if name in self._list_names(term):
             yield self._make_target(term)
@@ -134,7 +140,7 @@ class Routes:
             arguments = _find_process(term)
         data = term.data._replace(is_target=True)
         target = make(Kind.ACTION, *term.operands, data=data, location=term.location)
-        return Route(target, arguments, self._binders_within(term))
+        return Route(target, arguments, collect_binders(term))
 
 
 def _require(term: Term, position: int, part: Term) -> Term:

@@ -1,0 +1,144 @@
+r"""The parts of a TLA+ state that a formula reads and changes.
+
+    Put(i) == up[i] /\ box' = [box EXCEPT ![i].size = n] /\ seen' = seen \cup {i} /\ n' = n
+
+reads `up[i]`, writes `box[i].size`, reads `n` for the sake of `box`, and adds `i` to `seen`. The
+elements of a set count as its parts. Any other use of a variable is an access to all of it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import cache
+from typing import NamedTuple
+
+from spectrace.core.interface.tla import Kind, Term, list_subactions
+from spectrace.logs.validation.footprints import Mode
+
+VARIABLES = (Kind.VARIABLE, Kind.NEXT)
+# Apart from those with subactions, the formulas that can give a value to a primed variable.
+ASSIGNING = (Kind.FORALL, Kind.CALL, Kind.COMPOSE)
+
+Keys = tuple[Term, ...]
+
+
+class Use(NamedTuple):
+    """An access whose keys are still terms."""
+
+    variable: str
+    keys: Keys
+    mode: Mode
+    """TRAFFIC adds to a set; the last key is the element, or a term without a value."""
+    serves: str | None = None
+    """The variable whose next value is all that depends on it; None if a condition does."""
+
+
+class Effect(NamedTuple):
+    uses: frozenset[Use]
+    assigned: frozenset[str] = frozenset()
+    """The variables to which a formula may give a value, even if that is the old one."""
+
+
+class UseFinder:
+    """Terms are a shared graph, so each result is kept."""
+
+    def __init__(self) -> None:
+        self.read = cache(self._read)
+        self.run = cache(self._run)
+
+    def _read(self, term: Term, keys: Keys = ()) -> frozenset[Use]:
+        """What the part of a value at these keys depends on.
+
+        A primed part counts as the part itself: it is either that, or written by the same step.
+        """
+        if not list_variables([term]):
+            return frozenset()
+        if term.kind in VARIABLES:
+            return frozenset([Use(term.data.name, keys, Mode.READ)])
+        operands = term.operands
+        match term.kind:
+            case Kind.APPLY:
+                return self.read(operands[0], (operands[1], *keys)) | self.read(operands[1])
+            case Kind.IN if _find_place(operands[1]):
+                return self.read(operands[1], operands[:1]) | self.read(operands[0])
+            case Kind.DOMAIN if place := _find_place(operands[0]):
+                return self._read_all(place[1]) | {Use(*place, Mode.READ_PART)}
+            case Kind.EXCEPT:
+                return self.read(operands[0], keys) | self._read_all(operands[1:])
+            case Kind.CALL | Kind.COMPOSE:
+                names = list_variables(term.data.free if term.kind is Kind.CALL else [term])
+                return self._read_all(operands) | {Use(name, (), Mode.READ) for name in names}
+        return self._read_all(operands)
+
+    def _read_all(self, terms: Iterable[Term]) -> frozenset[Use]:
+        return frozenset[Use]().union(*map(self.read, terms))
+
+    def _run(self, term: Term) -> Effect:
+        """The accesses of an action."""
+        operands = term.operands
+        assigned = frozenset(x.data.name for x in term.free if x.kind is Kind.NEXT)
+        if not assigned:
+            return Effect(self.read(term))
+        if subactions := dict(list_subactions(term)):
+            return self._combine(term, subactions)
+        if term.kind in (Kind.EQUAL, Kind.IN, Kind.SUBSETEQ) and operands[0].kind is Kind.NEXT:
+            name = operands[0].data.name
+            if term.kind is Kind.EQUAL:
+                uses = {x._replace(serves=name) for x in self._update(name, (), operands[1])}
+            else:
+                uses = {Use(name, (), Mode.WRITE, name), *self.read(operands[1])}
+            return Effect(frozenset(uses), frozenset([name]))
+        if term.kind in ASSIGNING:
+            return Effect(self.read(term) | {Use(x, (), Mode.WRITE) for x in assigned}, assigned)
+        return Effect(self.read(term))
+
+    def _combine(self, term: Term, subactions: dict[int, Term]) -> Effect:
+        uses = set(self._read_all(x for n, x in enumerate(term.operands) if n not in subactions))
+        if term.kind is Kind.EXISTS and _find_place(term.operands[0]):
+            uses = set(self.read(term.operands[0], (term.data,)))
+        assigned: set[str] = set()
+        for effect in map(self.run, subactions.values()):
+            if term.kind is Kind.AND:  # a second assignment is a condition on the variable
+                uses.update(Use(name, (), Mode.READ) for name in assigned & effect.assigned)
+                twice = {x for x in uses | effect.uses if x.serves in assigned & effect.assigned}
+                uses.update(x._replace(serves=None) for x in twice)
+            uses |= effect.uses
+            assigned |= effect.assigned
+        return Effect(frozenset(uses), frozenset(assigned))
+
+    def _update(self, variable: str, keys: Keys, value: Term) -> Iterator[Use]:
+        """The accesses of giving a value to a part of a variable."""
+        operands = value.operands
+        if _find_place(value, VARIABLES[:1]) == (variable, keys):
+            return
+        is_changed_set = value.kind in (Kind.CUP, Kind.DIFFERENCE)
+        if value.kind is Kind.EXCEPT:
+            yield from self._update(variable, keys, operands[0])
+            yield from self._update(variable, (*keys, operands[1]), operands[2])
+            yield from self.read(operands[1])
+        elif value.kind is Kind.IF:
+            yield from self.read(operands[0])
+            yield from self._update(variable, keys, operands[1])
+            yield from self._update(variable, keys, operands[2])
+        elif is_changed_set and _find_place(operands[0], VARIABLES[:1]) == (variable, keys):
+            mode = Mode.TRAFFIC if value.kind is Kind.CUP else Mode.WRITE
+            is_listed = operands[1].kind is Kind.SET
+            for element in operands[1].operands if is_listed else operands[:1]:
+                yield Use(variable, (*keys, element), mode)
+            yield from self.read(operands[1])
+        else:
+            yield Use(variable, keys, Mode.WRITE)
+            yield from self.read(value)
+
+
+def list_variables(terms: Iterable[Term]) -> set[str]:
+    return {name.data.name for term in terms for name in term.free if name.kind in VARIABLES}
+
+
+def _find_place(term: Term, roots: tuple[Kind, ...] = VARIABLES) -> tuple[str, Keys] | None:
+    """The variable and the keys of `x[a][b]`; None for any other term."""
+    keys: Keys = ()
+    while term.kind is Kind.APPLY:
+        term, key = term.operands
+        keys = (key, *keys)
+    return (term.data.name, keys) if term.kind in roots else None

@@ -1,0 +1,250 @@
+"""The footprints of events in a TLA+ module.
+
+The target of an access is a path into the state, as far as the event gives its keys. Each shorter
+path gets a READ_PART or WRITE_PART, so two accesses conflict if one path continues the other.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from functools import cache, cached_property, lru_cache
+from itertools import product, takewhile
+from typing import Any
+
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.machine import Action, Property, State, Value
+from spectrace.core.interface.tla import (
+    BINDERS,
+    SCALARS,
+    Function,
+    Kind,
+    NamedTlaMachine,
+    Pattern,
+    Term,
+    as_mapping,
+    conjuncts,
+    make_pattern,
+    show,
+    walk,
+)
+from spectrace.logs.tla.accesses import Use, UseFinder, list_variables
+from spectrace.logs.validation.footprints import (
+    ANY,
+    STATE,
+    Access,
+    Flow,
+    Footprint,
+    Footprints,
+    Mode,
+    Refusals,
+)
+from spectrace.logs.validation.plans import ActionCall
+from spectrace.logs.validation.rules import BindingRules, DecodedEvent, calls_in
+
+CHANGES = (Mode.WRITE, Mode.TRAFFIC)
+
+Template = tuple[frozenset[Use], Mapping[str, Term]]  # with the term for each name or argument
+Known = dict[Term, Any]  # the patterns that an event gives for terms
+
+
+class TlaAnalysis:
+    """What all searches of one module share. It is computed when it is first needed."""
+
+    def __init__(self, machine: NamedTlaMachine) -> None:
+        self.machine = machine
+        self.finder = UseFinder()
+        self.of_action = cache(self._analyse_action)
+        self.initial_states: list[State] = []  # those of the last search
+
+    def _analyse_action(self, action: Action) -> list[Template]:
+        """One template for each route. A name that two quantifiers bind stays unknown."""
+        templates: list[Template] = []
+        for route in action.origin:
+            choices = [(name, value) for name, _, value in route.list_choices()]
+            counts = Counter(name for name, _ in choices)
+            named = route.arguments | {name: x for name, x in choices if counts[name] == 1}
+            binders = Counter(x.data for x in walk([route.formula]) if x.kind in BINDERS)
+            named = {name: x for name, x in named.items() if all(binders[y] < 2 for y in x.free)}
+            with self.machine.session():
+                templates.append((self.finder.run(route.formula).uses, named))
+        return templates
+
+    def of_expression(self, term: Term) -> Template:
+        names = {x.data.text: x for x in term.free if x.kind is Kind.BOUND}
+        with self.machine.session():
+            return self.finder.read(term), names
+
+    @cached_property
+    def local_properties(self) -> set[str]:
+        """The invariants that are about each entry of some functions by itself."""
+        properties = self.machine.properties
+        return {x.name for x in properties} - {x.name for x in properties if not self._is_local(x)}
+
+    def _is_local(self, prop: Property) -> bool:
+        with self.machine.session():
+            parts = conjuncts(prop.origin.term)
+            return prop.kind == "invariant" and all(map(self._is_about_entries, parts))
+
+    def _is_about_entries(self, term: Term) -> bool:
+        operands = term.operands
+        if term.kind is Kind.IN and operands[1].kind is Kind.FUNCTION_SET:
+            return operands[0].kind is Kind.VARIABLE and not list_variables(operands[1:])
+        keys = (term.data,) if term.kind is Kind.FORALL else None
+        return all(use.keys[:1] == keys for use in self.finder.read(term))
+
+
+class TlaFootprints(Footprints):
+    def __init__(self, rules: BindingRules, analysis: TlaAnalysis, refusals: Refusals) -> None:
+        super().__init__(rules, refusals)
+        self._analysis = analysis
+        self._machine = analysis.machine
+        self._instantiate = lru_cache(4096)(self._make_footprint)
+
+    # ── variables ──
+
+    def list_flows(self) -> Iterator[Flow]:
+        yield from map(Flow, list_variables(x.origin.term for x in self.list_expressions()))
+        yield from (Flow(x.variable, x.serves) for x in self._uses if x.mode not in CHANGES)
+
+    @cached_property
+    def _uses(self) -> set[Use]:
+        """Those of all steps of the binding."""
+        actions = {call.action for call in self.rules.calls()}
+        return {
+            x for action in actions for uses, _ in self._analysis.of_action(action) for x in uses
+        }
+
+    @cached_property
+    def _domains(self) -> dict[str, frozenset[Value]]:
+        """For the variables that are functions with the same keys in every state."""
+        replaced = {x.variable for x in self._uses if x.mode in CHANGES and not x.keys}
+        domains = {}
+        for name in self._machine.variables.keys() - replaced:
+            found = {_find_domain(state[name]) for state in self._analysis.initial_states}
+            if len(found) == 1 and (domain := found.pop()):
+                domains[name] = domain
+        return domains
+
+    def list_observed(self, names: Iterable[str | None]) -> set[str]:
+        return list_variables(x.origin.term for x in self._machine.properties if x.name in names)
+
+    def is_outdated(self, refusals: Refusals) -> bool:
+        has_new_local = not self._analysis.local_properties.isdisjoint(refusals - self.refusals)
+        return has_new_local or super().is_outdated(refusals)
+
+    @cached_property
+    def _visible(self) -> set[str]:
+        names = {x.name for x in self._machine.properties}
+        return self.list_observed(names - self._analysis.local_properties)
+
+    @cached_property
+    def _observed_by_entry(self) -> set[str]:
+        return self.list_observed(self.refusals & self._analysis.local_properties)
+
+    def is_visible(self, footprint: Footprint) -> bool:
+        paths: list[Any] = [x.target for x in footprint if x.mode in CHANGES]
+        return any(path[0] == STATE and path[1] in self._visible for path in paths)
+
+    # ── events ──
+
+    def of_event(self, decoded: DecodedEvent) -> Footprint:
+        data = decoded.event.data
+        plans = [*decoded.kind.plans, *(x.plan for x in self.rules.silent_rules if x.when(data))]
+        names = tuple(decoded.env.items())
+        parts = [self._of_call(decoded, call) for call in calls_in(plans)]
+        for comparison, want in (*decoded.before, *decoded.after):
+            entry = comparison.otherwise
+            is_entry = entry and not self._may_be_whole(comparison.variable, want)
+            read = entry if entry and is_entry else comparison
+            parts.append(self._instantiate(read.expr.origin.term, names))
+        for setting, _ in decoded.sets:
+            place = self._instantiate(setting.path.origin.term, names)
+            written = {Mode.READ: Mode.WRITE, Mode.READ_PART: Mode.WRITE_PART}
+            parts.append(frozenset(x._replace(mode=written.get(x.mode, x.mode)) for x in place))
+            parts.append(self._instantiate((setting.value or setting.path).origin.term, names))
+        return frozenset[Access]().union(*parts)
+
+    def _may_be_whole(self, variable: str, want: Pattern) -> bool:
+        """Can a field of the default format match a variable with several parts, not one entry?"""
+        domain = self._domains.get(variable)
+        if want.meanings is not None:
+            compound = [x for x in want.meanings if type(x) not in SCALARS]
+            return any(domain is None or domain == _find_domain(x) for x in compound)
+        if domain is None or not isinstance(want.plain, list | dict):
+            return True
+        are_pairs = all(isinstance(x, list | tuple) and len(x) == 2 for x in want.plain)
+        has_keys = are_pairs or self._machine.reader.align(want.plain, domain) is not None
+        return has_keys and len(want.plain) == len(domain)
+
+    def _of_call(self, decoded: DecodedEvent, call: ActionCall) -> Footprint:
+        arguments = {}
+        if not call.indexed:
+            with suppress(UsageError):  # the search reports it, if it tries this call
+                arguments = self.rules.arguments(decoded, call, 0)
+        footprint = self._instantiate(call.action, tuple(arguments.items()))
+        if call.where is None:
+            return footprint
+        names = {name: x for name, x in decoded.env.items() if name not in call.action.types}
+        names |= {name: x for name, x in arguments.items() if name in call.action.parameters}
+        return footprint | self._instantiate(call.where.origin.term, tuple(names.items()))
+
+    def _make_footprint(
+        self, source: Action | Term, names: tuple[tuple[str, Value], ...]
+    ) -> Footprint:
+        if isinstance(source, Action):
+            templates = self._analysis.of_action(source)
+        else:
+            templates = [self._analysis.of_expression(source)]
+        accesses: set[Access] = set()
+        for uses, terms in templates:
+            known = {terms[name]: make_pattern(value) for name, value in names if name in terms}
+            with self._machine.session():
+                keys = {x: self._find_key(x, known) for x in {x for use in uses for x in use.keys}}
+            for use in uses:
+                if use.serves not in self.unread:
+                    accesses.update(self._list_accesses(use, [keys[x] for x in use.keys]))
+        return frozenset(accesses)
+
+    def _list_accesses(self, use: Use, keys: list[str | None]) -> Iterator[Access]:
+        path = (STATE, use.variable, *takewhile(lambda key: key is not None, keys))
+        mode = use.mode
+        unknown = len(keys) + 2 - len(path)
+        if mode is Mode.TRAFFIC and unknown != 1:  # additions commute only within one known set
+            mode = Mode.WRITE
+        elif mode is Mode.READ_PART and unknown:
+            mode = Mode.READ
+        yield Access(path, ANY, mode)
+        for end in range(1, len(path)):
+            yield Access(path[:end], ANY, Mode.WRITE_PART if mode in CHANGES else Mode.READ_PART)
+        if mode in CHANGES and use.variable in self._observed_by_entry:
+            # With their changes in one order, the entries of one key pass through the same values.
+            yield Access(("entries",), path[2] if path[2:] else ANY, Mode.WRITE)
+
+    def _find_key(self, term: Term, known: Known) -> str | None:
+        """The value of a term as a text; None if the event leaves it open.
+
+        The text has no quotes, since the log does not say whether it means `a` or `"a"`.
+        """
+        evaluator = self._machine.evaluator
+        values: Iterable[Value] = self._list_meanings(self._find_pattern(term, known))
+        if not values:
+            rows = product(*(self._list_meanings(known.get(name, ...)) for name in term.free))
+            values = [evaluator.read_argument(term, dict(zip(term.free, row))) for row in rows]
+        texts = {show(x, evaluator.order).replace('"', "") for x in values if x is not None}
+        return texts.pop() if len(texts) == 1 else None
+
+    def _find_pattern(self, term: Term, known: Known) -> Any:
+        """What the event gives for a name, or for a field of one such as `m.dest`."""
+        if term in known or term.kind is not Kind.APPLY or term.operands[1].kind is not Kind.STRING:
+            return known.get(term, ...)
+        record = self._find_pattern(term.operands[0], known)
+        return self._machine.reader.find_entry(record, term.operands[1].data)
+
+    def _list_meanings(self, pattern: Any) -> tuple[Value, ...]:
+        return () if pattern is ... else self._machine.reader.list_meanings(pattern)
+
+
+def _find_domain(value: Value) -> frozenset[Value] | None:
+    return frozenset(as_mapping(value)) if type(value) in (tuple, Function) else None

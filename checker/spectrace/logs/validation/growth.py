@@ -1,0 +1,41 @@
+"""Says why a search has many candidates."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from spectrace.logs.validation.configs import Config
+from spectrace.logs.validation.rules import calls_in
+from spectrace.logs.validation.search import LogSearch
+
+MAX_NAMED = 4  # variables
+
+
+def describe_growth(search: LogSearch, configs: list[Config]) -> str:
+    counts = {x: len({c.state[x] for c in configs}) for x in search.list_read_variables()}
+    differing = sorted((x for x in counts if counts[x] > 1), key=lambda x: -counts[x])
+    values = ", ".join(f"`{name}` ({counts[name]:,} values)" for name in differing[:MAX_NAMED])
+    causes = "; ".join(_list_causes(search, configs)) or "the initial state is open"
+    difference = f", which differ in {values}" if values else ""
+    return f"{len(configs):,} candidate states{difference}: {causes}"
+
+
+def _list_causes(search: LogSearch, configs: list[Config]) -> Iterator[str]:
+    rules = search.rules
+    if (orders := len({c.waiting for c in configs})) > 1:
+        yield f"{orders:,} orders of concurrent events that share variables are open"
+    for n, rule in enumerate(rules.silent_rules):
+        if any(c.used[n] for c in configs):
+            yield f"`{rule.silent.do}` may have happened silently (log what it changes)"
+    items = [item for kind in rules.kinds for plan in kind.plans for item in plan]
+    optional = calls_in([[item for item in items if item.kind in ("?", "*")]])
+    if names := sorted({call.action.name for call in optional}):
+        yield f"{', '.join(names)} may be left out (`A if enabled` leaves no choice)"
+    open_arguments = {
+        f"`{name}` of {call.action.name}"
+        for call, *given in rules.given
+        for name in rules.planner.list_parameters(call.action)
+        if name not in given
+    }
+    if open_arguments:
+        yield f"the lines do not give {', '.join(sorted(open_arguments)[:MAX_NAMED])}"
