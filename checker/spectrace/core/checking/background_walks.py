@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 SWITCH_VARIABLE = "SPECTRACE_SWARM"  # "off" acts like --no-swarm
 START_SECONDS = 2.0  # of both CPU time and real time
 SETUP_SECONDS = 1.0  # of CPU time, to start and to compile
-# The share of the walks in the time of the search's threads, until they have had FIRST_SECONDS and
+# The share of the walks in the time of the search, until they have had FIRST_SECONDS and
 # after that. It is less if the search may end within ENDLESS_SECONDS.
 FIRST_SHARE = 0.2
 LATER_SHARE = 0.05
@@ -149,7 +149,8 @@ class BackgroundWalks:
             return
         if self._process is None and _measure_spare_memory(progress) < PROCESS_BYTES:
             return
-        work = seconds * min(self.options.threads, count_cores())
+        # Half of the threads count, so that the walks leave most of their gain to the search.
+        work = seconds * max(1, min(self.options.threads, count_cores()) / 2)
         if remaining < ENDLESS_SECONDS:
             work *= ENDING_FACTOR
         first_work = min(work, FIRST_SECONDS / FIRST_SHARE)

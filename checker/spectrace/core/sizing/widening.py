@@ -52,13 +52,14 @@ if TYPE_CHECKING:
     from spectrace.core.spec.typed.model import Model
 
 Capacities = Mapping[str, int]
-# Searches an instance within limits. The third argument is true on a restart.
+# Searches an instance within limits. The third argument is true in the trial.
 Explore = Callable[["Instance", Limits, bool], Result]
 
 MAX_ELEMENTS = 1 << 14  # a collection that needs more elements is taken to be unbounded
 MAX_MAGNITUDE = 1 << 62  # likewise for the magnitude of a number
 # limits of the first search, whose generous capacities are only a guess
-TRIAL = Limits(max_states=1 << 17, max_memory=1 << 28)
+TRIAL = Limits(max_states=1 << 15, max_memory=1 << 28)
+VIEW_TRIAL_STATES = 1 << 17  # counts under a view depend on the capacities, so this must not change
 SMALL_SIZE = 4  # see `_extrapolate`
 
 
@@ -288,13 +289,11 @@ def explore_with_widening(
     """
     end = None if limits.time_limit is None else perf_counter() + limits.time_limit
     is_trial = small and bool(capacities_of(instance)) and not instance.model.capacities
-    restarted = False
+    trial = replace(TRIAL, max_states=VIEW_TRIAL_STATES) if instance.view else TRIAL
     overflowed: tuple[Instance, Result] | None = None  # the last search that had an overflow
     while True:
         try:
-            result = explore(
-                instance, _cap_limits(limits, TRIAL) if is_trial else limits, restarted
-            )
+            result = explore(instance, _cap_limits(limits, trial) if is_trial else limits, is_trial)
         except InitialOverflowError as overflow:
             result = Result(
                 Verdict.SPEC_FAULT,
@@ -302,7 +301,6 @@ def explore_with_widening(
                 error_kind=ErrorKind.OVERFLOW,
                 growing=overflow.needs,
             )
-        restarted = True
         if end is not None:
             limits = replace(limits, time_limit=max(end - perf_counter(), 0.0))
         if needed := needed_capacities(instance, result):
@@ -316,7 +314,7 @@ def explore_with_widening(
                 instance = widen(instance, needed, 4.0)
             else:
                 instance = widen(instance, _nearly_full(instance, result.needed) | needed)
-        elif is_trial and _hit_trial_limit(result, limits):
+        elif is_trial and _hit_trial_limit(result, limits, trial):
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
             is_trial = False
@@ -383,14 +381,14 @@ def _nearly_full(instance: Instance, used: Capacities) -> dict[str, int]:
     }
 
 
-def _hit_trial_limit(result: Result, limits: Limits) -> bool:
-    """Did a search end at TRIAL, before the given limits?"""
-    assert TRIAL.max_states is not None
+def _hit_trial_limit(result: Result, limits: Limits, trial: Limits) -> bool:
+    """Did a search end at the limits of the trial, before the given ones?"""
+    assert trial.max_states is not None
     # A refinement is also checked after a limit; its violation then replaces `stopped_by`.
-    stopped_by = "states" if result.distinct_states >= TRIAL.max_states else result.stopped_by
+    stopped_by = "states" if result.distinct_states >= trial.max_states else result.stopped_by
     ends = {
-        "states": (limits.max_states, TRIAL.max_states),
-        "memory": (limits.max_memory, TRIAL.max_memory),
+        "states": (limits.max_states, trial.max_states),
+        "memory": (limits.max_memory, trial.max_memory),
     }
     requested, trial_limit = ends.get(stopped_by or "", (0, 0))
     return trial_limit is not None and (requested is None or requested > trial_limit)

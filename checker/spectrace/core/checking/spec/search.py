@@ -129,7 +129,7 @@ def search_for_lasso(
     from spectrace.core.engines.native.liveness.properties import check_liveness
     from spectrace.core.engines.native.run import Exploration
 
-    def attempt(instance: Instance, limits: Limits, _restarted: bool) -> Result:
+    def attempt(instance: Instance, limits: Limits, _is_trial: bool) -> Result:
         with (
             reporting_unsupported(),
             closing(Exploration(instance, options.symmetry, False)) as exploration,
@@ -206,7 +206,7 @@ class PythonSearch:
     def __init__(self, options: SearchOptions) -> None:
         self.options = options
 
-    def attempt(self, instance: Instance, limits: Limits, _restarted: bool) -> Result:
+    def attempt(self, instance: Instance, limits: Limits, _is_trial: bool) -> Result:
         from spectrace.core.engines.python.explore import ReferenceSearch
         from spectrace.core.engines.python.graph_checks import check_graph
 
@@ -237,10 +237,10 @@ class NativeSearch:
         self._is_long = False  # what the last attempt predicts for the next
         self._has_searched = False
 
-    def attempt(self, instance: Instance, limits: Limits, _restarted: bool) -> Result:
+    def attempt(self, instance: Instance, limits: Limits, is_trial: bool) -> Result:
         try:
             with reporting_unsupported():
-                exploration, result = self._explore(instance, limits)
+                exploration, result = self._explore(instance, limits, is_trial)
                 try:
                     return self._conclude(instance, exploration, result, limits)
                 except KeyboardInterrupt:
@@ -251,7 +251,9 @@ class NativeSearch:
             # before the search began, as in the analysis for `reduce`
             return Result(Verdict.UNKNOWN, exhaustive=False, stopped_by=name_stop(stop))
 
-    def _explore(self, instance: Instance, limits: Limits) -> tuple[Exploration, Result]:
+    def _explore(
+        self, instance: Instance, limits: Limits, is_trial: bool
+    ) -> tuple[Exploration, Result]:
         options = self.options
         checkpoints, spill = self._adapt_folders(instance)
         if instance.refinements:
@@ -273,6 +275,7 @@ class NativeSearch:
         exploration = self._make_exploration(instance)
         exploration.earlier = self._earlier
         exploration.is_long = self._is_long
+        exploration.is_trial = is_trial
         self._earlier = None
         result = exploration.run(limits, options.threads, options.progress, checkpoints, spill)
         self.checkpoints = self.checkpoints or exploration.disk_folder

@@ -54,7 +54,7 @@ def _repeat_with_widening(
 ) -> Walked:
     traces: Sequence[Trace] = ()
 
-    def walk(instance: Instance, _limits: Limits, _restarted: bool) -> Result:
+    def walk(instance: Instance, _limits: Limits, _is_trial: bool) -> Result:
         nonlocal traces
         result, traces = attempt(instance, options, end)
         return result

@@ -67,6 +67,7 @@ class Exploration(NativeInstance):
     outcome: SearchOutcome | None = None
     # the levels of a search with smaller capacities, from which `run` continues
     earlier: PreviousSearch | None = None
+    is_trial = False  # will the code be discarded if the search is long?
     search_class = MemorySearch
     _threads = 1
 
@@ -144,7 +145,9 @@ class Exploration(NativeInstance):
                 optimiser.wait()
 
         def upgrade(spent: float, remaining: float) -> Kernel | None:
-            return self._make_kernel() if optimiser.poll(spent, remaining) else None
+            # A trial optimises only if it has already taken several times as long as that does.
+            has_changed = optimiser.poll(spent, 0.0 if self.is_trial else remaining)
+            return self._make_kernel() if has_changed else None
 
         return upgrade
 
