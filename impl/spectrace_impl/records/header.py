@@ -136,9 +136,7 @@ def requests_of(
         return None
     identities = {name: (node.process, node.identity) for name, node in nodes.items()}
     is_partial = bool(header.data.get("part"))
-    requests = RecordedRequests(interface, instance.model, identities, is_partial)
-    requests.has_one_clock = not header.data.get("own_clock")
-    return requests
+    return RecordedRequests(interface, instance.model, identities, is_partial)
 
 
 def _damage_error(header: LogLine, why: str) -> UsageError:

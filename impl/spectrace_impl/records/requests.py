@@ -20,8 +20,6 @@ from spectrace_impl.requests.interface import Interface, Status
 from spectrace_impl.requests.pending import Key, Outcome, PendingRequests
 from spectrace_impl.requests.values import to_text
 
-MAX_SKEW = 1.0  # seconds by which the clocks of machines are assumed to differ at most
-
 
 class RecordedRequests:
     """The methods raise ClientMismatch and EvaluationError.
@@ -38,7 +36,6 @@ class RecordedRequests:
     ) -> None:
         self.interface = interface
         self.partial = partial
-        self.has_one_clock = True
         self.has_early_replies = False  # to requests from before the record
         self.processes = {name: process for name, (process, _) in nodes.items()}
         self.pending = {name: PendingRequests(interface, me) for name, (_, me) in nodes.items()}
@@ -132,10 +129,6 @@ class RecordedRequests:
                 self.omissions.append(NotChecked(Unchecked.RESULT, "answers", *gap))
             return None
         violation, self.omissions = self.history.check()
-        if violation and not self.has_one_clock:
-            why = f"it is violated if the clocks of the machines agree exactly ({violation})"
-            violation, _ = self.history.check(MAX_SKEW)
-            self.omissions = [omit(why, "repeat the run on one machine, or simulate it")]
         return violation
 
 

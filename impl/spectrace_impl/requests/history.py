@@ -76,7 +76,7 @@ class History:
         elif outcome.status is Status.OK and (node, key) in self.calls:
             self.ends[node, key] = outcome, at
 
-    def check(self, skew: float = 0.0) -> tuple[str | None, list[NotChecked]]:
+    def check(self) -> tuple[str | None, list[NotChecked]]:
         """Why the history is not linearizable, or else what was left out. Raises UsageError."""
         from spectrace.histories.api import linearizable
         from spectrace.histories.result import HistoryResult
@@ -95,7 +95,7 @@ class History:
             whole = not any("key" in line for line in lines)
             try:
                 result = linearizable(
-                    file, spec, named.instance, whole=whole, initial=named.initial, uncertainty=skew
+                    file, spec, named.instance, whole=whole, initial=named.initial
                 )
             except UsageError as why:
                 text = re.sub(rf"{re.escape(str(file))}(:\d+)?: ", "", why.text)

@@ -25,7 +25,7 @@ from spectrace_impl.runtime.compiled import State
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.detector import check_used, permitting
 from spectrace_impl.runtime.folder import check_names, load_cluster_plan, require_config
-from spectrace_impl.runtime.membership import claim_home, is_local, read_credentials
+from spectrace_impl.runtime.membership import claim_home, read_credentials
 from spectrace_impl.runtime.node.application import Application
 from spectrace_impl.runtime.node.host import Host
 from spectrace_impl.runtime.node.recovery import open_disk
@@ -199,7 +199,6 @@ class Node:
             journal = Journal(folder / f"{self.name}.ndjson", config.most)
             self._resources.callback(journal.close)
             recorder = Recorder(plan, journal.write, config.whole)
-            recorder.has_own_clock = not is_local(config.endpoints.values())
         endpoints = {name: config.endpoints[name] for name in plan.addresses}
         return Host(
             plan,

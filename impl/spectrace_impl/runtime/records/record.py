@@ -80,7 +80,6 @@ class Recorder:
         self.plan = plan
         self.write = write
         self.whole = whole
-        self.has_own_clock = False  # other nodes may run on other machines
         self.n = 0
         self.latest = -1.0
         self.at = "0.000000"
@@ -131,7 +130,6 @@ class Recorder:
             **about,
             clients=service.action if service else None,
             service=served,
-            own_clock=self.has_own_clock or None,
             settings=interface.settings if interface else None,
             **more,
         )
