@@ -248,8 +248,8 @@ def test_numbers_are_large_without_limits(narrow: None) -> None:
 def test_growing_sizes_are_named_if_a_limit_follows_a_restart() -> None:
     counter = instance_of("var n: int = 0\naction Up\n    n += 1\n")
 
-    def explore(instance: Instance, limits: Limits, again: bool) -> Result:
-        return Exploration(instance).run(Limits(time_limit=0) if again else limits)
+    def explore(instance: Instance, limits: Limits, _is_trial: bool) -> Result:
+        return Exploration(instance).run(limits if instance is counter else Limits(time_limit=0))
 
     _, result = widening.explore_with_widening(counter, Limits(), explore)
     assert (result.verdict, result.stopped_by, result.distinct_states) == ("unknown", "time", 64)
