@@ -30,7 +30,7 @@ from spectrace_impl.runtime.store.kv import Command, Refusal, Replica
 from spectrace_impl.runtime.wire import encode_frame
 
 LINGER = 0.001  # seconds that a command waits for each other client
-MAX_LINGER = 0.005
+MAX_LINGER = 0.025
 Call = tuple[Command, asyncio.StreamWriter]  # a command, and the connection for its answer
 
 
