@@ -234,15 +234,21 @@ def test_the_record_is_valid_whichever_node_is_killed(name: str, size: str, tmp_
     folder = tmp_path / "data"
     record = tmp_path / "record.ndjson"
     with running(name, folder, "--record", str(record), "--record-size", size) as cluster:
-        reading = threading.Thread(
-            target=lambda: [cluster.note(x) for x in cluster.process.stdout or ()], daemon=True
-        )
+        lines: list[str] = []
+
+        def read() -> None:
+            for line in cluster.process.stdout or ():
+                cluster.note(line)
+                lines.append(line)
+
+        reading = threading.Thread(target=read, daemon=True)
         reading.start()
         while len(cluster.pids) < 2:
             time.sleep(0.1)
         assert kill_nodes(cluster, folder, 8, len(name)) > 3
         cluster.process.send_signal(signal.SIGINT)
         cluster.process.wait(60)
+    assert not [line for line in lines if "stays down" in line or "lost data" in line]
     for files in ([record], sorted(folder.glob("*.ndjson"))):
         result = validate_record(load(name), [Log(str(f)) for f in files])
         assert result.verdict == "accept", (result.place, result.rejected)
