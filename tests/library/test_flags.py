@@ -62,6 +62,9 @@ ONLY_IN_A_TERMINAL = {
     "run --node",
     "run --no-record",
     "run --record-size",
+    "run --max-data",
+    "run --replace",
+    "run --force",
     "run --simulate",
     "tlc --java-home",
 }

@@ -9,6 +9,8 @@ from __future__ import annotations
 
 import json
 import re
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -19,7 +21,9 @@ from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import validate_record
 from spectrace_impl.records.versions import load_stored_model, texts_of_format_0
 from spectrace_impl.runtime.cluster import ClusterOptions, run_cluster
-from spectrace_impl.runtime.folder import find_free_ports
+from spectrace_impl.runtime.folder import find_free_ports, load_cluster_plan, require_config
+from spectrace_impl.runtime.node.disk import DamageError
+from spectrace_impl.runtime.node.recovery import open_disk
 from spectrace_impl.runtime.plan import make_plan
 
 # their instances have no crashes, so what a restart forgets may violate a property
@@ -83,6 +87,20 @@ def test_a_cluster_restarts_from_its_folder(name: str, tmp_path: Path) -> None:
 @pytest.mark.parametrize("name", [n for n in FOLDERS if n not in QUICK_FOLDERS])
 def test_the_other_clusters_restart(name: str, tmp_path: Path) -> None:
     assert_restarts(name, tmp_path)
+
+
+def test_a_released_database_gets_a_checksum_and_is_missed(tmp_path: Path) -> None:
+    folder = unpack("folders", "v1_raft", tmp_path)
+    plan = load_cluster_plan(require_config(folder))
+    open_disk(folder, "Server1", plan, print).close()
+    with closing(sqlite3.connect(folder / "Server1.db")) as db, db:
+        db.execute("update vars set value = x'7f' where name = 'currentTerm'")
+    with pytest.raises(DamageError, match="checksum"):
+        open_disk(folder, "Server1", plan, print)
+    for file in folder.glob("Server2.db*"):
+        file.unlink()
+    with pytest.raises(DamageError, match="is missing"):
+        open_disk(folder, "Server2", plan, print)
 
 
 @pytest.mark.slow
