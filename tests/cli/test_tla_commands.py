@@ -367,7 +367,7 @@ def test_a_false_counterexample_is_not_shown(cli: Command, monkeypatch: pytest.M
         "show Lock.tla --unused",
         "weaken Lock.tla",
         "scenario Lock.tla Take --faults loss",
-        "export Lock.tla --to smt2",
+        "export Lock.tla --to tla",
         "validate Lock.tla Lock.cfg --per Node",
         "run Lock.tla --simulate",
     ],

@@ -33,6 +33,7 @@ KEYWORDS = {
     "fmt --check": "write",
     "linearizable more": "history",
     "prove --invariant": "invariants",
+    "export --invariant": "invariants",
     "show --as": "form",
     "simulate --weight": "weights",
 }

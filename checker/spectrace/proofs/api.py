@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Literal, Unpack
 from spectrace.core.interface.errors import (
     AuditError,
     BindError,
+    Exit,
     UnsupportedError,
     UsageError,
     arguments,
@@ -49,6 +50,7 @@ from spectrace.core.interface.search import (
     parse_budget,
 )
 from spectrace.core.interface.spec import Instance, Model, SpecReport, types
+from spectrace.proofs.confirmation import require_cvc5
 from spectrace.proofs.loading import load_for_proof
 from spectrace.proofs.options import (
     DEFAULT_DEPTH,
@@ -96,6 +98,7 @@ def prove(
     audit: bool | float | str = True,
     invariants: str | Sequence[str] = (),
     strict: bool = False,
+    cvc5: bool = False,
     **tla: Unpack[TlaKeywords],
 ) -> Inductive | Bounded | EprReport | TlaProof:
     """Proves an instance with an SMT solver, without exploring its states.
@@ -135,8 +138,10 @@ def prove(
         max_states=arguments.MAX_COUNT if max_states is None else max_states,
         finds_dead_actions=not module,
     )
-    options = validate_options(options)
-    prover = partial(_prove_and_audit, budget=budget, faults=faults)
+    options = validate_options(options, is_tla=bool(module))
+    if cvc5:
+        require_cvc5()
+    prover = partial(prove_and_audit, budget=budget, faults=faults)
     result: Inductive | Bounded | EprReport | TlaProof
     with interrupting_solvers(), using_z3(options.end):
         if module:
@@ -148,11 +153,15 @@ def prove(
             result = prove_module(replace(request, progress=progress), prover, budget)
         else:
             result = prover(options, progress)
+            if cvc5 and isinstance(result, Inductive) and result.verdict_exit == Exit.OK:
+                from spectrace.proofs.export import Wording, confirm_proof
+
+                confirm_proof(result, result.proof, Wording())
     result.total = perf_counter() - options.started
     return result
 
 
-def _prove_and_audit(
+def prove_and_audit(
     options: ProveArguments,
     progress: Callable[[Progress], None] | None,
     budget: Budget | None,

@@ -2,39 +2,83 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
+from typing import NamedTuple
 
+from spectrace.core.interface.errors import UnsupportedError
 from spectrace.core.interface.reports import InterruptedFiles
 from spectrace.core.interface.runtime import perf_counter
 from spectrace.core.interface.spec import Instance, ir
 from spectrace.proofs.any_size import ATTEMPTS, prepare
-from spectrace.proofs.api import instance_of, reporting_refusals, settings_of
+from spectrace.proofs.confirmation import Confirmation, confirm_files
 from spectrace.proofs.induction import ask_all, encoding_in_time, run_stage
 from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.proof import Proof, Settings
+from spectrace.proofs.result import Inductive
 from spectrace.proofs.smt import plan as p
 from spectrace.proofs.smt.induction import Induction
 from spectrace.proofs.smt2 import Case, build_files
 from spectrace.proofs.trial_sizes import with_trial_capacities
 
+CONFIRM_SECONDS = 1800.0  # for Z3 to repeat a proof, and to find what each query needs
 ANSWERS = {"proved": "unsat", "refuted": "sat", "unknown": "unknown"}
 
 
-def build_query_files(request: ProveArguments, seconds: float) -> dict[str, str]:
-    """The SMT-LIB scripts by file name. `seconds`: for all answers, if the request has no limit."""
-    instance = instance_of(request)
-    export = _export_any_size if request.unbounded else _export_instance
-    with reporting_refusals(instance):
-        return export(instance, settings_of(request), seconds)
+class Wording(NamedTuple):
+    """For a translation: what the files prove, and the user's names for those in it."""
+
+    title: Sequence[str] = ()
+    rename: Callable[[str], str] = str
 
 
-def _export_instance(instance: Instance, settings: Settings, seconds: float) -> dict[str, str]:
+def build_query_files(
+    instance: Instance,
+    settings: Settings,
+    unbounded: bool,
+    seconds: float,
+    wording: Wording,
+    answered: Sequence[p.Answered] = (),
+) -> dict[str, str]:
+    """The SMT-LIB scripts by file name. `seconds`: for all answers, if the settings have no end.
+
+    answered: by an earlier proof of the instance. They save time, but change no query."""
+    if unbounded:
+        return _export_any_size(instance, settings, seconds, wording, answered)
+    return _export_instance(instance, settings, seconds, wording)
+
+
+def build_proof_files(
+    proof: Proof, options: ProveArguments, seconds: float, wording: Wording
+) -> dict[str, str]:
+    """The queries of a proof, with the lemmas that it has found."""
+    settings = replace(proof.settings, end=options.end)
+    proved = [answer for answer in proof.answered if answer.status == "proved"]
+    return build_query_files(proof.instance, settings, options.unbounded, seconds, wording, proved)
+
+
+def confirm_proof(result: Inductive, proof: Proof, wording: Wording) -> None:
+    """Adds the answers of cvc5 to a finished proof. Raises AuditError."""
+    try:
+        files = build_proof_files(proof, result.options, CONFIRM_SECONDS, wording)
+        if isinstance(files, InterruptedFiles):
+            raise KeyboardInterrupt
+        result.confirmation = confirm_files(files, result.options)
+    except UnsupportedError:  # the time limit
+        result.confirmation = Confirmation(unconfirmed=["all queries"])
+    except KeyboardInterrupt:
+        result.mark_interrupted()
+
+
+def _export_instance(
+    instance: Instance, settings: Settings, seconds: float, wording: Wording
+) -> dict[str, str]:
     with encoding_in_time(settings):
         instance, capacities_suffice = with_trial_capacities(instance)
         ignored = (ir.ErrorKind.OVERFLOW,) if capacities_suffice else ()
-        induction = Induction(instance, 1, settings.deadlock, ignored)
+        induction = Induction(instance, settings.k, settings.deadlock, ignored)
     actions = p.name_actions(instance.actions)
     proof = Proof(instance, _with_time_limit(settings, seconds), induction.plan, actions, [])
     run_stage(proof, "solve", lambda: ask_all(proof, induction.ask))
@@ -45,19 +89,30 @@ def _export_instance(instance: Instance, settings: Settings, seconds: float) -> 
             return []
         return [([induction.condition(query)], answers[query])]
 
-    title = f"{instance.model.name}, instance {instance.name}"
-    files = build_files(title, _list_needed(proof), actions, cases_of, induction.background)
+    title = wording.title or [f"{instance.model.name}, instance {instance.name}"]
+    queries = _list_needed(proof)
+    files = build_files(title, queries, actions, cases_of, induction.background, wording.rename)
     return InterruptedFiles(files) if proof.interrupted else files
 
 
-def _export_any_size(instance: Instance, settings: Settings, seconds: float) -> dict[str, str]:
+def _export_any_size(
+    instance: Instance,
+    settings: Settings,
+    seconds: float,
+    wording: Wording,
+    answered: Sequence[p.Answered],
+) -> dict[str, str]:
     with encoding_in_time(settings):
         proof, encoded = prepare(instance, settings)
     proof.settings = _with_time_limit(proof.settings, seconds)
+    proof.answered += answered
     encoded.end = proof.settings.end
     run_stage(proof, "solve", lambda: ask_all(proof, encoded.ask, attempts=ATTEMPTS))
-    title = f"{instance.model.name}, any sizes"
-    build = partial(build_files, title, _list_needed(proof), proof.actions, encoded.export_cases)
+    title = wording.title or [f"{instance.model.name}, any sizes"]
+    queries = _list_needed(proof)
+    build = partial(
+        build_files, title, queries, proof.actions, encoded.export_cases, rename=wording.rename
+    )
     if not proof.interrupted:
         with suppress(KeyboardInterrupt):
             return build()

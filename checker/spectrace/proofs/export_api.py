@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from functools import partial
 from pathlib import Path
 
 from spectrace.core.interface.commands import Size
-from spectrace.core.interface.runtime import limit_loading
+from spectrace.core.interface.loading import TlaOptions
+from spectrace.core.interface.runtime import enforce_deadline, limit_loading
 from spectrace.core.interface.spec import Model
+from spectrace.proofs.api import instance_of, prove_and_audit, reporting_refusals, settings_of
 from spectrace.proofs.loading import load_for_proof
 from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.smt.interrupts import interrupting_solvers
@@ -23,9 +26,38 @@ def export_queries(request: ProveArguments) -> dict[str, str]:
     Each records the answer that Z3 gave within the limits. Raises the same errors as `prove`.
     """
     with interrupting_solvers(), using_z3(request.end):
-        from spectrace.proofs.export import build_query_files  # importing it makes Z3 terms
+        from spectrace.proofs.export import Wording, build_query_files  # it makes Z3 terms
 
-        return build_query_files(request, ANSWER_SECONDS)
+        instance = instance_of(request)
+        with reporting_refusals(instance):
+            settings = settings_of(request)
+            return build_query_files(
+                instance, settings, request.unbounded, ANSWER_SECONDS, Wording()
+            )
+
+
+def export_tla_smt2(
+    module: TlaOptions,
+    invariants: Sequence[str],
+    unbounded: bool,
+    seconds: float | None,
+    warnings: list[str],
+) -> dict[str, str]:
+    """Like `export_smt2`. Appends what the module must assume besides to `warnings`."""
+    options = ProveArguments(
+        module.module,
+        timeout=QUERY_SECONDS,
+        unbounded=unbounded,
+        time_limit=seconds,
+        finds_dead_actions=False,
+    )
+    with interrupting_solvers(), using_z3(options.end):
+        from spectrace.proofs.tla.api import export_module, open_request
+
+        with enforce_deadline(options.end):
+            request = open_request(module, invariants, options)
+        prover = partial(prove_and_audit, budget=None, faults="")
+        return export_module(request, prover, ANSWER_SECONDS, warnings)
 
 
 def export_smt2(

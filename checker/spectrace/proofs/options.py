@@ -58,6 +58,8 @@ class ProveArguments:
     """When the request began, by `perf_counter`."""
     finds_dead_actions: bool = True
     """Whether to ask if each action can be enabled. Translated actions often cannot."""
+    cvc5: bool = False
+    """Whether cvc5 is asked to confirm a finished proof."""
 
     @property
     def end(self) -> float | None:
@@ -75,6 +77,8 @@ class ProveArguments:
             flags.append("--unbounded")
         if self.find_lemmas:
             flags.append("--find-lemmas")
+        if self.cvc5:
+            flags.append("--cvc5")
         if not self.deadlock:
             flags.append("--no-deadlock")
         if self.timeout is not None:
@@ -82,7 +86,7 @@ class ProveArguments:
         return flags
 
 
-def validate_options(options: ProveArguments) -> ProveArguments:
+def validate_options(options: ProveArguments, is_tla: bool = False) -> ProveArguments:
     """Checks the options and normalises their durations. Raises UsageError."""
     arguments.check_numbers(0, depth=options.depth)
     arguments.check_numbers(1, MAX_INDUCTION_STEPS, k=options.k)
@@ -91,7 +95,11 @@ def validate_options(options: ProveArguments) -> ProveArguments:
     for flag, given in (("--unbounded", options.unbounded), ("--find-lemmas", options.find_lemmas)):
         if given and options.method != "induction":
             raise UsageError(f"{flag} is for a proof by induction: omit --method")
-    if options.write and (options.show or not options.find_lemmas):
+    if options.cvc5 and (options.method == "bmc" or options.show):
+        raise UsageError("--cvc5 confirms a proof by induction: omit --method bmc and --show")
+    if options.write and is_tla and options.method != "induction":
+        raise UsageError("--write is for a proof by induction: omit --method")
+    if options.write and not is_tla and (options.show or not options.find_lemmas):
         raise UsageError("--write adds found lemmas to the spec: use it with --find-lemmas")
     if options.show and not options.unbounded:
         raise UsageError("--show epr needs a proof for any size: add --unbounded")

@@ -27,6 +27,7 @@ from spectrace.proofs.options import ProveArguments
 
 if TYPE_CHECKING:
     from spectrace.proofs.audit import ProofAudit
+    from spectrace.proofs.confirmation import Confirmation
     from spectrace.proofs.lemmas.find import FoundLemmas
     from spectrace.proofs.proof import Proof
 
@@ -188,6 +189,8 @@ class Inductive(ProofResult):
     """With `find_lemmas`, the result of the lemma search."""
     audit: ProofAudit | None = None
     """What the reference interpreter has confirmed, if the verdict is `holds`."""
+    confirmation: Confirmation | None = None
+    """With `cvc5`, which queries of a finished proof that solver has confirmed."""
 
     found = property(attrgetter("lemma_search"))  # the former name
 
@@ -210,6 +213,7 @@ class Inductive(ProofResult):
         if self.options.deadlock and not plan.deadlock and account.may_deadlock(self._instance):
             yield account.describe_deadlock(account.NOT_FOR_ANY_SIZE)
         yield from account.list_omissions(self.proof, self.audit)
+        yield from self.confirmation.list_gaps() if self.confirmation else ()
 
     @property
     def verdict_exit(self) -> int:
@@ -238,6 +242,7 @@ class Inductive(ProofResult):
         proof = self.proof
         queries = format_count(len(proof.obligations), "query", "queries")
         cost = self._format_cost(queries, proof.seconds["encode"], proof.seconds["solve"], verbose)
+        cost[1:1] = self.confirmation.list_lines(verbose) if self.confirmation else ()
         search = self.lemma_search
         lemmas = lemma_report.format_report(search, verbose) if search else None
         return report.format_report(proof, cost, self.options.warnings, lemmas, verbose)
@@ -249,6 +254,7 @@ class Inductive(ProofResult):
         return {
             **self._common_data(self.proof.instance),
             **report.to_json(self.proof, self.total, self.options.warnings, self.not_checked),
+            "cvc5": self.confirmation and asdict(self.confirmation),
             **(lemma_report.to_json(self.lemma_search) if self.lemma_search else {}),
         }
 

@@ -26,6 +26,8 @@ QUESTIONS = {
     plan.DEADLOCK: "can there be a deadlock?",
 }
 
+MAX_NAME = 80  # characters of each part of a file name; a formula may be its own name
+
 Case = tuple[list[Any], str]  # formulas, and Z3's answer: "unsat", "sat" or "unknown"
 
 
@@ -37,38 +39,41 @@ class FormulaText(NamedTuple):
 
 
 def build_files(
-    title: str,
+    title: Sequence[str],
     queries: Sequence[Query],
     actions: Sequence[str],
     cases_of: Callable[[Query], Iterable[Case]],
     shared: Iterable[Any] = (),
+    rename: Callable[[str], str] = str,
 ) -> dict[str, str]:
     """Builds a file for every case of every query, and returns their texts by name.
 
     Args:
-        title: The comment on the first line of each file.
+        title: The comments on the first lines of each file.
         queries: The proof obligations.
         actions: The names of the actions, which queries refer to by index.
         cases_of: Gives the cases into which a query is split.
         shared: Formulas that are part of every file. They may be large, and are formatted once.
+        rename: Gives the user's name of a property or action.
     """
     shared_text = _format_formulas(shared)
     files: dict[str, str] = {}
     for query in queries:
-        action = None if query.action is None else actions[query.action]
-        question = QUESTIONS[query.kind].format(target=query.target, action=action)
-        comments = [title, f"{question} unsat means no."]
+        action = None if query.action is None else rename(actions[query.action])
+        target = query.target and rename(query.target)
+        question = QUESTIONS[query.kind].format(target=target, action=action)
+        comments = [*title, f"{question} unsat means no."]
         cases = list(cases_of(query))
         for number, (formulas, status) in enumerate(cases, 1):
             case = str(number) if len(cases) > 1 else None
-            name = _file_name([f"{len(files) + 1:03}", query.kind, query.target, action, case])
+            name = _file_name([f"{len(files) + 1:03}", query.kind, target, action, case])
             files[name] = _build_script(comments, shared_text, _format_formulas(formulas), status)
     return files
 
 
 def _file_name(parts: list[str | None]) -> str:
     """`007_preserved_Agreement_Phase1b.smt2`"""
-    return "_".join(re.sub(r"\W+", "_", part) for part in parts if part) + ".smt2"
+    return "_".join(re.sub(r"\W+", "_", part)[:MAX_NAME] for part in parts if part) + ".smt2"
 
 
 def _format_formulas(formulas: Iterable[Any]) -> FormulaText:
@@ -82,7 +87,7 @@ def _format_formulas(formulas: Iterable[Any]) -> FormulaText:
 def _build_script(comments: list[str], shared: FormulaText, own: FormulaText, status: str) -> str:
     declared = set(shared.declarations)
     lines = [
-        *(f"; {comment}" for comment in comments),
+        *(f"; {' '.join(comment.split())}" for comment in comments),
         "(set-info :smt-lib-version 2.6)",
         "(set-logic ALL)",
         f"(set-info :status {status})",

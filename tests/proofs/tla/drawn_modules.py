@@ -18,6 +18,7 @@ GRAMMAR = {
         ; <number> \div 2 ; <pair>[2] ; <row>[1] ; <row>[N] ; <record>.a
         ; LET k$ == <number> t$ == <table> IN IF k$ \in DOMAIN t$ THEN t$[k$] ELSE 0
         ; LET s$ == <numbers> \cup {0} IN CHOOSE x$ \in s$ : \A y$ \in s$ : x$ >= y$
+        ; CopiesIn(<message>, <bag>) ; BagCardinality(<bag>) ; CopiesIn(<number>, <tally>)
         ; <total> ; Min({<number x$:node> : x$ \in S}) ; Max(<numbers> \cup {N})""",
     ),
     "total": (
@@ -54,8 +55,24 @@ GRAMMAR = {
     "messages": (
         "{} ; {<message>}",
         r"""<messages> \cup {<message>} ; <messages> \ {<message>} ; [type : {"a"}, to : <nodes>]
+        ; BagToSet(<bag>) ; {m$ \in DOMAIN <bag> : m$.to = <node>}
         ; {m$ \in <messages> : m$.type = "n" /\ m$.n > <number>}
         ; {[type |-> x$, to |-> y$] : x$ \in {"a", <word>}, y$ \in <nodes>}""",
+    ),
+    "bag": (
+        r"EmptyBag ; [m$ \in {} |-> 0] ; SetToBag({<message>})",
+        r"""<bag> (+) SetToBag(<messages>) ; <bag> (-) SetToBag({<message>}) ; <bag> (-) <bag>
+        ; <bag> (+) <bag> ; BagAdd(<bag>, <message>) ; BagRemove(<bag>, <message>)
+        ; BagRemoveAll(<bag>, <message>) ; With(<message>, <bag>) ; Without(<message>, <bag>)
+        ; IF <bool> THEN <bag> ELSE <bag>
+        ; BagAdd(<bag>, [type |-> "n", to |-> <node>, n |-> Cardinality(<nodes>)])
+        ; With([type |-> "log", to |-> <node>, log |-> <log>], <bag>)""",
+    ),
+    "tally": (
+        r"<<>> ; SetToBag(<numbers>) ; <number> :> 2",
+        r"""BagAdd(<tally>, <number>) ; <tally> (-) <tally> ; ToBag(<log>) ; With(<number>, <tally>)
+        ; BagUnion({<tally>, <tally>}) ; BagOfAll(LAMBDA x$ : x$ % 2, <tally>)
+        ; Without(<number>, <tally>)""",
     ),
     "record": (
         r'[a |-> <number>, b |-> <number>] ; [x$ \in {"a", "b"} |-> <number>]',
@@ -86,6 +103,8 @@ GRAMMAR = {
         ; \A x$ \in <nodes> : <bool x$:node> ; \E x$ \in <numbers> : <bool x$:number>
         ; <log> \in BoundedSeq(<numbers>, <number>) ; \E s$ \in BoundedSeq({0, 2}, 2) : <bool s$:log>
         ; \E m$ \in <messages> : m$.to = <owner> /\ <bool m$:message>
+        ; BagIn(<message>, <bag>) ; IsABag(<bag>) ; <bag> \sqsubseteq <bag> ; <bag> = EmptyBag
+        ; \E m$ \in DOMAIN <bag> : <bool m$:message> ; SumBag(<tally>) > <number>
         ; \A <<x$, y$>> \in <pairs> : y$ = <number> => <bool x$:node>""",
     ),
 }
@@ -95,6 +114,9 @@ Add(s) == IF s = <<>> THEN 0 ELSE Head(s) + Add(Tail(s))
 Least(s, b) == IF Len(s) = 0 THEN b ELSE LET r == Least(Tail(s), b) IN IF r <= s[1] THEN r ELSE s[1]
 Weigh(f, T) == IF T = {} THEN 1 ELSE LET x == CHOOSE y \in T : TRUE IN Weigh(f, T \ {x}) + f[x]
 Collect(s) == IF s = <<>> THEN {1} ELSE {Head(s) % 3} \cup Collect(Tail(s))
+With(m, b) == IF m \in DOMAIN b THEN [b EXCEPT ![m] = @ + 1] ELSE b @@ (m :> 1)
+Without(m, b) ==
+  IF m \in DOMAIN b /\ b[m] <= 1 THEN [x \in DOMAIN b \ {m} |-> b[x]] ELSE [b EXCEPT ![m] = @ - 1]
 Greatest(U) ==
   LET G[T \in SUBSET U] ==
     IF T = {} THEN 0
@@ -106,10 +128,13 @@ VARIABLES = "uvw"
 
 
 class Drawer:
-    def __init__(self, seed: int) -> None:
+    """first: the kind of the variable u, which is otherwise drawn."""
+
+    def __init__(self, seed: int, first: str = "") -> None:
         self.random = Random(seed)
         self.count = 0
         self.kinds = {name: self.random.choice(list(GRAMMAR)) for name in VARIABLES}
+        self.kinds["u"] = first or self.kinds["u"]
 
     def draw(self, kind: str, depth: int, names: dict[str, str]) -> str:
         known = [name for name in names if names[name] == kind]
@@ -154,7 +179,8 @@ class Drawer:
         junctor = r"\cdot" if self.random.random() < 0.1 else r"\/"
         lines = [
             "---- MODULE Drawn ----",
-            "EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt, Functions",
+            "EXTENDS Integers, Sequences, FiniteSets, TLC, SequencesExt, FiniteSetsExt, Functions,",
+            "  Bags, BagsExt",
             RECURSIONS,
             r"CONSTANTS S, N, Nil, Other ASSUME N \in Nat \ {0}",
             f"VARIABLES {', '.join(VARIABLES)}",

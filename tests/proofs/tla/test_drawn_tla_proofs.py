@@ -21,8 +21,9 @@ from spectrace.proofs.options import ProveArguments
 from spectrace.proofs.proof import Settings
 from spectrace.proofs.smt.plan import INITIALLY, START, Query
 from spectrace.proofs.smt.unbounded.terms.shapes import NotEncodable
-from spectrace.proofs.tla.api import open_request, translate
+from spectrace.proofs.tla.api import Attempt, open_request, translate
 from spectrace.proofs.tla.audit import RealFailure, audit_translation
+from spectrace.proofs.tla.constants import Constants
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
 from spectrace.proofs.tla.translation.forms import Untranslatable
 
@@ -55,6 +56,29 @@ def test_translations_have_the_same_steps_and_invariants(tmp_path, chunk):
         compare_translation(Drawer(x).write(tmp_path, len(CLAIMS)), x % 4 > 0) for x in seeds
     ]
     assert compared.count(0) <= 10
+
+
+@with_deep_stack
+def compare_bag(path: Path, abstract: bool) -> tuple[bool, bool]:
+    """Was a state compared, and was a bag abstracted? No claim reads the counts."""
+    with suppress(Untranslatable, RealFailure):
+        options = ProveArguments(path, unbounded=True)
+        request = open_request(TlaOptions(path), ["DOMAIN u = {}"], options)
+        constants = Constants(request.module, True, request.invariants, ())
+        attempt = Attempt(request, constants, abstract_bags=abstract)
+        parts = attempt.bridge, attempt.model, attempt.witnesses
+        audit = audit_translation(*parts, Budget(0.005), None)
+        return audit.states > 0, bool(attempt.translation.bags)
+    return False, False
+
+
+@pytest.mark.parametrize("chunk", CHUNKS)
+def test_bags_keep_their_steps_with_counts_and_as_sets(tmp_path, chunk):
+    outcomes = [
+        compare_bag(Drawer(seed, "bag" if seed % 3 else "tally").write(tmp_path, 0), seed % 4 > 0)
+        for seed in range(24 * chunk, 24 * chunk + 24)
+    ]
+    assert {(True, True), (True, False)} <= set(outcomes)
 
 
 def open_at(path: Path, nodes: int, number: int) -> OpenModel:

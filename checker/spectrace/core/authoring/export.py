@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Unpack
@@ -21,7 +21,11 @@ from spectrace.core.checking.loading import choose_loader
 from spectrace.core.engines.results import Limits, Result
 from spectrace.core.models.graph import StateGraph
 from spectrace.core.models.loading.api import bind
-from spectrace.core.models.loading.tla_options import LoadOptions, TlaKeywords, find_tla_options
+from spectrace.core.models.loading.tla_options import (
+    LoadOptions,
+    TlaKeywords,
+    find_tla_options,
+)
 from spectrace.core.report.document import InterruptedFiles, TextDocument, file_of
 from spectrace.core.sizing.exploring import explore_with
 from spectrace.core.spec.language.settings import Size
@@ -114,7 +118,7 @@ class Exported(TextDocument):
     written: list[str]
     """The paths that were written."""
     warnings: list[str]
-    """The reasons why TLC may fail on the module."""
+    """What the files leave out or assume, and why TLC may fail on a module."""
 
     @property
     def verdict_exit(self) -> int:
@@ -133,6 +137,7 @@ def export(
     unbounded: bool = False,
     time_limit: float | None = None,
     output: str | Path | None = None,
+    invariants: str | Sequence[str] = (),
     **tla: Unpack[TlaKeywords],
 ) -> Exported:
     """Exports an instance in the format of another tool.
@@ -147,7 +152,7 @@ def export(
         "smt2": the proof obligations of an induction.
     time_limit: for "smt2", the seconds for encoding and solving.
     output: the file to write, or the folder if there are several.
-    spec: of a TLA+ module, graphs and traces can be exported.
+    spec: of a TLA+ module, graphs, traces and proof obligations can be exported.
 
     The other keywords are like the flags of `spectrace export --help`.
 
@@ -175,14 +180,20 @@ def export(
         )
     warnings: list[str] = []
     loading = LoadOptions(instance, sizes, **tla)
+    if invariants and not (to == "smt2" and find_tla_options(spec, loading)):
+        raise UsageError("--invariant is for --to smt2 of a TLA+ module")
     if to in GRAPHS:
         presenter = choose_loader(spec, loading).open_presenter(compiled=True)
         warnings += [f"the graph is {presenter.caveat}"] if presenter.caveat else []
         files = {f"{presenter.names[0]}.{to}": StateGraph(presenter, every_state).draw(to)}
-    elif find_tla_options(spec, loading, witnesses=witness):
-        if to != "itf":
-            raise UsageError(f"--to {to} does not work for TLA+", "graphs and ITF traces do")
-        files = export_itf(check(spec, instance, sizes, **tla))
+    elif module := find_tla_options(spec, loading, witnesses=witness):
+        if to == "tla":
+            raise UsageError("--to tla does not work for TLA+", "all other formats do")
+        if to == "smt2":
+            names = [invariants] if isinstance(invariants, str) else invariants
+            files = load_hook("export_tla_smt2")(module, names, unbounded, seconds, warnings)
+        else:
+            files = export_itf(check(spec, instance, sizes, **tla))
     elif to == "itf":
         witnesses = [witness] if witness else []
         files = export_itf(

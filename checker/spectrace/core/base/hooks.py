@@ -13,6 +13,7 @@ HOOKS = {  # the name of a function or class, and its module
     # check --crosscheck, export --to smt2
     "crosscheck": "spectrace.proofs.crosscheck",
     "export_smt2": "spectrace.proofs.export_api",
+    "export_tla_smt2": "spectrace.proofs.export_api",
     # check --ray, test --ray
     "connect": "spectrace.distributed.cluster",
     "DistributedExploration": "spectrace.distributed.exploration",

@@ -21,6 +21,12 @@ FLAGS = [
         "dot, svg, html: do not merge states that the properties cannot distinguish.",
     ),
     Flag("--unbounded", "smt2: the proof for any size."),
+    Flag(
+        "--invariant NAME",
+        "smt2, TLA+: also prove this definition, such as an inductive invariant.",
+        keyword="invariants",
+        kind=list[str],
+    ),
     reword(
         "time_limit",
         "smt2: time for encoding and for the built-in solver before writing "

@@ -34,7 +34,12 @@ FLAGS = [
     reword("max_states", "States to explore to see if a counterexample to induction is reachable."),
     Flag("--unbounded", "Prove for all sort sizes and bounds, not for one instance."),
     Flag("--find-lemmas", "Search for the lemmas that the proof needs."),
-    Flag("--write", "Append the found lemmas to the spec, or to its lemma file."),
+    Flag(
+        "--write",
+        "Append the found lemmas to the spec, or to its lemma file. "
+        "TLA+: also write configurations with which TLC checks the proof.",
+    ),
+    Flag("--cvc5", "Send every query of a finished proof to the solver cvc5 as well."),
     reword("time_limit", "Stop after this time (with --find-lemmas: default 2m)."),
     Flag(
         "--show epr",

@@ -22,6 +22,7 @@ from spectrace.core.interface.spec import bind
 from spectrace.core.interface.tla import EvaluationError, Inspector, LoadedSpec, TlaReport, silence
 from spectrace.proofs.account import list_audit_gaps
 from spectrace.proofs.any_size import UnboundedAttempt
+from spectrace.proofs.export import Wording, build_proof_files, confirm_proof
 from spectrace.proofs.induction import FIRST_TIMEOUT, encoding_in_time
 from spectrace.proofs.lemmas.sizes import SizeChooser
 from spectrace.proofs.options import ProveArguments
@@ -41,6 +42,7 @@ from spectrace.proofs.tla.instances import SEARCH_UNITS, Bridge, TlaInstance, co
 from spectrace.proofs.tla.printing import Unprintable, print_lemma
 from spectrace.proofs.tla.result import TlaProof, make_report
 from spectrace.proofs.tla.theorem import quote, state_theorem
+from spectrace.proofs.tla.tlc_check import write_check
 from spectrace.proofs.tla.translation.bounds import TOP
 from spectrace.proofs.tla.translation.forms import Untranslatable
 from spectrace.proofs.tla.translation.spec import Translation
@@ -143,7 +145,8 @@ class Attempt:
         if options.unbounded and options.time_limit:
             options = replace(options, time_limit=options.time_limit * PROVER_SHARE)
         try:
-            if options.unbounded and request.lemmas:  # the capacities with which they were found
+            # Small capacities: lemmas were found with those, and the solver is slow on large bags.
+            if options.unbounded and (request.lemmas or self.translation.has_bags):
                 given = bind(self.model, "configured", {})
                 options = replace(options, spec=SizeChooser(given, True).narrow(given).model)
             translated = prover(options, self._report if request.progress else None)
@@ -331,6 +334,27 @@ class Attempt:
         if formulas and search and search.are_proved and self.request.options.write:
             result.written_to = str(lemma_module.write_lemmas(module, result.found_lemmas))
 
+    def word_queries(self, missing: Sequence[str] = ()) -> Wording:
+        """missing: what the queries assume although the module does not."""
+        theorem = self.theorem
+        title = [f"{self.request.module.model.name}: {', '.join(theorem.properties)}"]
+        title += [*theorem.list_scope(), *(f"assuming {text}, without ASSUME" for text in missing)]
+        return Wording(title, self.translation.restore_names)
+
+    def write_tlc_check(self, result: TlaProof) -> None:
+        has_lemmas = bool(result.lemma_file or result.written_to)
+        try:
+            paths = write_check(
+                self.bridge, self.model, self.theorem, result.found_lemmas, has_lemmas
+            )
+        except Unprintable:
+            result.warnings.append(
+                "nothing is written for TLC: define the initial predicate, the next-state action "
+                "and each invariant by a name of its own in this module"
+            )
+        else:
+            result.tlc_files = list(map(str, paths))
+
     def _find_refuted(self, formulas: Sequence[str]) -> str | None:
         """Tests the text of lemmas in the model of `check`, which has all overrides."""
         if not formulas:
@@ -412,7 +436,40 @@ def prove_module(request: Request, prover: Prover, budget: Budget | None) -> Tla
     attempt.complete(result, budget)
     result.omissions += attempt.list_audit_gaps(result, budget)
     attempt.print_lemmas(result)
+    translated = result.translated
+    if isinstance(translated, Inductive) and result.verdict_exit == Exit.OK:
+        if request.options.write:
+            attempt.write_tlc_check(result)
+        if request.options.cvc5:
+            proof = attempt.weakest or translated.proof
+            confirm_proof(translated, proof, attempt.word_queries())
+            result.omissions += (
+                translated.confirmation.list_gaps() if translated.confirmation else ()
+            )
     return result
+
+
+def export_module(
+    request: Request, prover: Prover, seconds: float, warnings: list[str]
+) -> dict[str, str]:
+    """The queries of the translation that `prove` ends with. Like `prove_module` otherwise."""
+    limit = request.options.time_limit
+    first = replace(request.options, time_limit=(limit or seconds) / 2, max_states=1)
+    try:
+        attempt, result = _prove(replace(request, options=first), prover)
+    except Untranslatable as error:
+        raise _refuse(request, error) from None
+    assert isinstance(result.translated, Inductive)
+    missing = [guess.text for guess in attempt.guesses if not guess.condition]
+    if result.verdict is Verdict.HOLDS:
+        attempt.complete(result, None)
+        missing = result.missing_assumptions
+    warnings += [f"the queries assume {text}, which the module does not" for text in missing]
+    warnings += [
+        f"not checked: {x.subject}: {x.reason}" for x in result.not_checked if not x.intended
+    ]
+    proof = attempt.weakest or result.translated.proof
+    return build_proof_files(proof, request.options, seconds, attempt.word_queries(missing))
 
 
 def _refuse(request: Request, error: Untranslatable) -> UnsupportedError:

@@ -23,6 +23,7 @@ NEEDED_FOR = {  # the standard modules, and signs that a formula needs them
     "Integers": r"\d\b|\b(Nat|Int)\b| (<|<=|>|>=|\+|-) ",
     "FiniteSets": r"\bCardinality\(",
     "Sequences": r"\b(Len|Seq|SubSeq)\(|\\o ",
+    "TLC": r" :> ",
 }
 
 
@@ -70,19 +71,19 @@ def list_imports(module: LoadedSpec, formulas: Iterable[str]) -> list[str]:
 def write_lemmas(module: LoadedSpec, lemmas: Mapping[str, str]) -> Path:
     """Creates the module of lemmas and its configuration, or adds to them. Raises UsageError."""
     path = find_path(module)
-    text = _read(path, f"---- MODULE {path.stem} ----\nEXTENDS {module.model.name}\n====\n")
+    text = read_text(path, f"---- MODULE {path.stem} ----\nEXTENDS {module.model.name}\n====\n")
     end = END_LINE.search(text)
     if end is None:
         raise UsageError(f"cannot add to {path}: no line begins with `====`")
     imports = "".join(f"{name}, " for name in list_imports(module, lemmas.values()))
     start = re.sub(r"(?m)^\s*EXTENDS\s+", rf"\g<0>{imports}", text[: end.start()], count=1)
     definitions = "".join(f"{name} == {formula}\n" for name, formula in lemmas.items())
-    config = _read(path.with_suffix(".cfg"), module.config_text)
+    config = read_text(path.with_suffix(".cfg"), module.config_text)
     spec_files.write(path, f"{start}\n{COMMENT}\n{definitions}{text[end.start() :]}", verbatim=True)
     config = f"{config.rstrip()}\nINVARIANT {' '.join(lemmas)}\n"
     spec_files.write(path.with_suffix(".cfg"), config, verbatim=True)
     return path
 
 
-def _read(path: Path, default: str) -> str:
+def read_text(path: Path, default: str) -> str:
     return decode_text(spec_files.load_bytes(path), "replace") if path.is_file() else default

@@ -83,6 +83,11 @@ def print_lemma(bridge: Bridge, declaration: str) -> str:
     return _Printer(bridge).print(parse_expression(Source("<lemma>", formula))).text
 
 
+def print_type(bridge: Bridge, type: Type) -> str:
+    """The set of its values, if it has no partial function. Raises Unprintable."""
+    return _Printer(bridge)._print_type(type).text
+
+
 class _Printer:
     def __init__(self, bridge: Bridge) -> None:
         self.constants = bridge.constants

@@ -36,6 +36,7 @@ CTI_HEADING = "a state in which all lemmas and invariants hold"
 SHARED_KEYS = (
     *("method", "k", "jobs", "timeout", "interrupted", "seconds", "depth", "exhaustive"),
     *("stopped_by", "queries", "open", "suspects", "cannot_express", "not_found", "tried", "audit"),
+    "cvc5",
 )
 
 
@@ -79,6 +80,8 @@ class TlaProof(CommandResult):
     """The module whose lemmas were used."""
     written_to: str | None = None
     """The module to which the found lemmas were added."""
+    tlc_files: list[str] = field(default_factory=list)
+    """The module with which TLC checks the induction, and its configurations."""
     translation_audit: TranslationAudit | None = None
     """What was compared with the TLA+ evaluator."""
     warnings: list[str] = field(default_factory=list)
@@ -188,6 +191,11 @@ class TlaProof(CommandResult):
         if queries := self._shared.get("queries"):
             parts.insert(0, format_count(len(queries), "query", "queries"))
         yield ", ".join(parts)
+        if isinstance(self.translated, Inductive) and self.translated.confirmation:
+            yield from self.translated.confirmation.list_lines(verbose)
+        if self.tlc_files:
+            module, *configs = self.tlc_files
+            yield f"for TLC to check the induction: {module}, with {', '.join(configs)}"
         if verbose and self.translated.audit:
             yield from map(self.restore_names, self.translated.audit.lines())
         yield from format_bugs(self.translated.internal_errors)
@@ -298,6 +306,7 @@ class TlaProof(CommandResult):
             "partial_lemmas": self._list_definitions() if is_partial else [],
             "lemma_file": self.lemma_file,
             "written_to": self.written_to,
+            "tlc_files": self.tlc_files,
             "translation_audit": self.translation_audit and asdict(self.translation_audit),
             "warnings": self.warnings,
             "internal_errors": self.translated.internal_errors,

@@ -52,6 +52,7 @@ from spectrace.proofs.tla.translation.types import (
     BOOL,
     Function,
     describe,
+    is_table,
     list_cases,
     only_case,
 )
@@ -116,6 +117,8 @@ class Translation:
         self.assumed: list[Formula] = []
         self.constraints: list[Formula] = []
         """Those that have a translation. To leave one out only claims more."""
+        self.facts: dict[Term, list[str]] = {variable: [] for variable in self.variables}
+        """The lemmas about the domain and the counts of each variable that the translation adds."""
         self.cut_off = ""
         """The name of CUT_OFF, if there is an ACTION_CONSTRAINT."""
 
@@ -131,6 +134,11 @@ class Translation:
 
         paths = split_paths(action, evaluator.primed, loosen=True)
         self.loosened = [choose for path in paths for choose in path.loosened]
+        changes = [(x.data.name, new) for path in paths for x, new in path.values.items()]
+        changed = {
+            name for name, new in changes if new.kind is not Kind.VARIABLE or str(new) != name
+        }
+        self.unchanged = set(map(str, self.variables)) - changed
         self.loosened_initially: list[Term] = []
         conditions = self._list_frozen_values()
         variables = [*self.frozen.values(), *self.variables]
@@ -277,7 +285,9 @@ class Translation:
             facts["DOMAIN"] = forms.equals(forms.domain(variable), keys)
         for name, fact in facts.items():
             if fact and (written := self._write_optional(fact)):
-                self._add(f"lemma {self._name(name)}: {written}", initial.location)
+                line = f"lemma {self._name(name)}: {written}"
+                self._add(line, initial.location)
+                self.facts.setdefault(variable, []).append(line)
 
     def _write_claim(self, claim: Formula, is_on_steps: bool) -> None:
         keyword = "lemma" if claim.name in self.problem.lemmas else "invariant"
@@ -310,6 +320,12 @@ class Translation:
             self._add(f"quorum {declared.constant(name)} of {declared.constant(sort)}")
         sizes = ", ".join(f"{declared.constant(name)} = {n}" for name, n in self.sizes.items())
         self._add(f"instance configured: {sizes or 'expect holds'}")
+
+    @property
+    def has_bags(self) -> bool:
+        """As sets, or with their counts."""
+        types = [x for x in self.declared.meanings.values() if isinstance(x, frozenset)]
+        return bool(self.bags) or any(is_table(only_case(type)) for type in types)
 
     @property
     def text(self) -> str:

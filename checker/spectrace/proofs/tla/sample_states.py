@@ -1,0 +1,160 @@
+"""Writes the inferred types in TLA+: as conditions, and as finite sets from which TLC can start."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from math import prod
+from typing import NamedTuple
+
+from spectrace.core.interface.tla import Kind, Term, show, walk
+from spectrace.proofs.tla.instances import Bridge
+from spectrace.proofs.tla.printing import print_type
+from spectrace.proofs.tla.translation import types as t
+from spectrace.proofs.tla.translation.bags import find_count_fact
+from spectrace.proofs.tla.translation.bounds import Linear
+from spectrace.proofs.tla.translation.types import ABSENT, Type
+
+MAX_STATES = 200_000  # that TLC tests for the invariant
+MAX_PART = 300  # values of a part of a variable
+MAX_ELEMENTS = 8  # of a set all of whose subsets are taken
+MAX_KEYS = 4  # likewise for the domains of a function
+MAX_NUMBERS = 8
+SMALL_NUMBERS = (0, 1, 2)
+
+
+class Sample(NamedTuple):
+    """A finite set. `size` may be too large."""
+
+    text: str
+    size: int
+
+
+def find_type(bridge: Bridge, variable: Term) -> Type:
+    """Its type in the module, where an abstracted bag has counts."""
+    translation = bridge.translation
+    type = translation.types.type_of(variable)
+    if variable not in translation.bags:
+        return type
+    keys = translation.types.items_of(type)
+    return t.Function(keys, t.INT | {ABSENT}).type if keys else t.NO_ITEMS.type
+
+
+def write_type_condition(bridge: Bridge, variable: Term, new_name: Callable[[str], str]) -> str:
+    def has_type(place: str, type: Type) -> str:
+        if not _has_partial_function(type):
+            return f"{place} \\in {print_type(bridge, type)}"
+        return " \\/ ".join(f"({has_case(place, case)})" for case in t.list_cases(type))
+
+    def has_case(place: str, case: t.Case) -> str:
+        x = new_name("x")
+        match case:
+            case t.Set(item):
+                return f"\\A {x} \\in {place} : {has_type(x, item)}"
+            case t.Seq(item) | t.Function(_, item):
+                is_total = isinstance(case, t.Function) and ABSENT not in item
+                keys = case.key if isinstance(case, t.Function) else t.INT
+                value = has_type(f"{place}[{x}]", item - {ABSENT})
+                each = f"\\A {x} \\in DOMAIN {place} : ({has_type(x, keys)}) /\\ ({value})"
+                return f"DOMAIN {place} = {print_type(bridge, keys)} /\\ " * is_total + each
+            case t.Product():
+                parts = [has_type(f"{place}[{show(k)}]", item) for k, item in case.fields.items()]
+                has_keys = f"DOMAIN {place} = {{{', '.join(map(show, case.keys))}}}"
+                return " /\\ ".join(f"({part})" for part in (has_keys, *parts))
+        return has_type(place, case.type)
+
+    condition = has_type(str(variable), find_type(bridge, variable))
+    if variable in bridge.translation.bags and find_count_fact(bridge.constants.model, variable):
+        x = new_name("x")
+        return f"({condition}) /\\ \\A {x} \\in DOMAIN {variable} : {variable}[{x}] > 0"
+    return condition
+
+
+def _has_partial_function(type: Type) -> bool:
+    parts = (part for case in type for part in t.list_parts(case))
+    return ABSENT in type or any(map(_has_partial_function, parts))
+
+
+class Sampler:
+    """Values of the variables at given sizes. random: the name of `RandomSubset`."""
+
+    def __init__(
+        self, bridge: Bridge, sizes: Mapping[str, int], new_name: Callable[[str], str], random: str
+    ) -> None:
+        self.bridge = bridge
+        self.sizes = sizes
+        self.new_name = new_name
+        self.random = random
+        self.is_complete = True
+        """Are all values of the types included?"""
+        written = [x.data for x in walk(bridge.translation.rewritten) if x.kind is Kind.NUMBER]
+        near = [n + step for step in (0, 1, -1) for n in (*sizes.values(), *sorted(written))]
+        self.numbers = sorted(list(dict.fromkeys([*SMALL_NUMBERS, -1, *near]))[:MAX_NUMBERS])
+
+    def sample_variables(self) -> dict[Term, str]:
+        variables = self.bridge.translation.variables
+        samples = {x: self._sample(find_type(self.bridge, x), 0) for x in variables}
+        limits = {variable: sample.size for variable, sample in samples.items()}
+        while prod(limits.values()) > MAX_STATES:
+            largest = max(limits, key=limits.__getitem__)
+            limits[largest] = limits[largest] * 2 // 3
+        return {x: self._limit(sample, limits[x]).text for x, sample in samples.items()}
+
+    def _limit(self, sample: Sample, limit: int) -> Sample:
+        if sample.size <= limit:
+            return sample
+        self.is_complete = False
+        return Sample(f"{self.random}({limit}, {sample.text})", limit)
+
+    def _sample(self, type: Type, depth: int) -> Sample:
+        if t.is_finite(type) and all(isinstance(x, t.Literal | t.Sort | t.Boolean) for x in type):
+            sizes = [self.sizes[x.name] if isinstance(x, t.Sort) else 1 for x in type]
+            return Sample(f"({print_type(self.bridge, type)})", sum(sizes) + (type >= t.BOOL))
+        parts = [self._sample_case(case, depth) for case in t.list_cases(type)]
+        if depth or parts[1:]:  # TLC lists a union before it draws from it
+            parts = [self._limit(part, MAX_PART) for part in parts]
+        text = " \\cup ".join(part.text for part in parts)
+        return Sample(f"({text})" if parts[1:] else text, sum(part.size for part in parts))
+
+    def _sample_case(self, case: t.Case, depth: int) -> Sample:
+        parts = [self._sample(part - {ABSENT}, depth + 1) for part in t.list_parts(case)]
+        match case:
+            case t.Range(Linear() as low, Linear() as high):
+                first, last = (bound.evaluate(self.sizes) for bound in (low, high))
+                return Sample(f"({first}..{last})".replace("..-", ".. -"), last - first + 1)
+            case t.Range():
+                self.is_complete = False
+                numbers = SMALL_NUMBERS if depth > 1 else self.numbers
+                return Sample(f"{{{', '.join(map(str, numbers))}}}", len(numbers))
+            case t.Set():
+                return self._list_subsets(parts[0])
+            case t.Seq():
+                self.is_complete = False
+                return self._list_functions(Sample("{{}, {1}, {1, 2}}", 3), parts[0], 2)
+            case t.Function(_, item) if ABSENT in item:
+                most = parts[0].size if parts[0].size <= MAX_KEYS else 2
+                return self._list_functions(self._list_subsets(parts[0], MAX_KEYS), parts[1], most)
+            case t.Function(key):
+                domain = self._sample(key, 0)
+                return Sample(f"[{domain.text} -> {parts[1].text}]", parts[1].size ** domain.size)
+            case t.Product(keys):
+                text = ", ".join(f"{key} : {x.text}" for key, x in zip(keys, parts, strict=True))
+                tuples = " \\X ".join(part.text for part in parts)
+                size = prod(part.size for part in parts)
+                return Sample(f"({tuples})" if case.is_tuple else f"[{text}]", size)
+        return self._sample(case.type, depth)
+
+    def _list_subsets(self, elements: Sample, most: int = MAX_ELEMENTS) -> Sample:
+        if elements.size <= most:
+            return Sample(f"(SUBSET {elements.text})", 2**elements.size)
+        self.is_complete = False
+        elements = self._limit(elements, 3 * MAX_ELEMENTS)
+        a, b = map(self.new_name, "ab")
+        text = f"({{{{}}}} \\cup {{{{{a}, {b}}} : {a}, {b} \\in {elements.text}}})"
+        return Sample(text, 1 + elements.size * (elements.size + 1) // 2)
+
+    def _list_functions(self, domains: Sample, items: Sample, most: int) -> Sample:
+        """most: the greatest size of a domain."""
+        items = self._limit(items, MAX_ELEMENTS)
+        name = self.new_name("D")
+        text = f"(UNION {{[{name} -> {items.text}] : {name} \\in {domains.text}}})"
+        return Sample(text, domains.size * items.size**most)

@@ -1,0 +1,243 @@
+"""`Spec_inductive.tla` and its configurations, with which TLC checks a finished proof.
+
+TLC starts from the initial states, and from states in which the invariants hold. It takes one step
+of the user's own action, and tests them again. The translation only suggests types and sizes.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from itertools import chain, count, islice
+from pathlib import Path
+
+from spectrace.core.interface.errors import BindError, SpecErrors, UsageError
+from spectrace.core.interface.files import spec_files
+from spectrace.core.interface.spec import Model, bind, initial_states
+from spectrace.core.interface.tla import (
+    Kind,
+    Location,
+    Term,
+    conjuncts,
+    expand,
+    format_assignment,
+    show,
+)
+from spectrace.proofs.sizes import LEVELS, small_instances
+from spectrace.proofs.tla import lemma_module
+from spectrace.proofs.tla.instances import Bridge, Decoder, TlaInstance
+from spectrace.proofs.tla.printing import Unprintable, print_lemma
+from spectrace.proofs.tla.sample_states import Sampler, write_type_condition
+from spectrace.proofs.tla.theorem import OWN_NAME, Theorem
+from spectrace.proofs.tla.translation import forms
+from spectrace.proofs.tla.translation.bounds import TOP
+
+SUFFIX = "_inductive"
+MARK = "\\* Written by `spectrace prove --write`, which replaces this file."
+OTHER_SIZES = 2
+PLAIN_VALUE = re.compile(r'(?:[\w{}, ]|"[^"\\]*")*')  # what a configuration can state
+OVER_INTEGERS = re.compile(r"(\\[AE] \w+ \\in )Int\b")
+SOME_INTEGERS = "(-2)..12"
+
+
+def write_check(
+    bridge: Bridge, model: Model, theorem: Theorem, found: Mapping[str, str], has_lemmas: bool
+) -> list[Path]:
+    """found: the lemmas that were just written. Raises Unprintable and UsageError."""
+    files = _CheckWriter(bridge, theorem).build(model, found, has_lemmas)
+    first = next(iter(files))
+    stale = [first.with_name(f"{first.stem}_{n}.cfg") for n in range(1, OTHER_SIZES + 1)]
+    for path in (*files, *stale):
+        if path.is_file() and MARK not in lemma_module.read_text(path, ""):
+            raise UsageError(f"--write would replace {path}, which it has not written", "rename it")
+    for path in stale:
+        path.unlink(missing_ok=True)
+    for path, text in files.items():
+        spec_files.write(path, text, verbatim=True)
+    return list(files)
+
+
+class _CheckWriter:
+    def __init__(self, bridge: Bridge, theorem: Theorem) -> None:
+        self.bridge = bridge
+        self.theorem = theorem
+        self.constants = bridge.constants
+        self.module = bridge.constants.module
+        self.model = self.constants.select_claims(self.module, self.constants.invariants)
+        self.taken = {*self.module.names, *self.module.model.model_values}
+        self.atoms = set(self.module.model.model_values)
+        self.definitions: list[str] = []
+
+    def _new_name(self, stem: str) -> str:
+        names = chain([stem], (f"{stem}{n}" for n in count(2)))
+        name = next(name for name in names if name not in self.taken)
+        self.taken.add(name)
+        return name
+
+    def _define(self, stem: str, *lines: str) -> str:
+        name = self._new_name(stem)
+        self.definitions.append("\n".join([f"{name} ==", *(f"  {line}" for line in lines), ""]))
+        return name
+
+    def build(self, model: Model, found: Mapping[str, str], has_lemmas: bool) -> dict[Path, str]:
+        assert self.model.init
+        assert self.model.next
+        self.taken.update(found)
+        parts = self._list_parts(found)
+        invariant = self._define("Inductive", *(f"/\\ {name}" for name in parts))
+        init = " /\\ ".join(self._name_conjuncts(self.model.init))
+        # Older versions of TLC have no CHECK_DEADLOCK.
+        unchanged = f"UNCHANGED <<{', '.join(map(str, self.bridge.translation.variables))}>>"
+        stutter = f" \\/ {unchanged}" * (not self.bridge.deadlock)
+        step = self._define("Step", self._name(self.model.next) + stutter)
+        stop = self._define(
+            "OneStep", "\\* Other successors are checked, but not explored.", unchanged
+        )
+        random = self._new_name("Random")
+        lemmas = lemma_module.find_path(self.module)
+        path = lemmas.with_name(lemmas.name.replace(f"{lemma_module.SUFFIX}.", f"{SUFFIX}."))
+        files = {path: ""}
+        for index, (sizes, values) in enumerate(self._list_sizes(model)):
+            sampler = Sampler(self.bridge, sizes, self._new_name, f"{random}!RandomSubset")
+            arbitrary = self._define("Arbitrary", *_order(sampler.sample_variables(), parts))
+            start = self._define("Start", f"({init}) \\/ {arbitrary}")
+            scope = "every state" if sampler.is_complete else "a sample of the states"
+            lines = [MARK, f"\\* TLC takes one step from {scope} in which {invariant} holds."]
+            lines += ["CONSTANTS", *(f"  {entry}" for entry in self._list_entries(values))]
+            lines += [f"INIT {start}", f"NEXT {step}", f"INVARIANT {invariant}"]
+            lines += [*self._list_sections(), f"ACTION_CONSTRAINT {stop}"]
+            files[path.with_name(f"{path.stem}{f'_{index}' * bool(index)}.cfg")] = "\n".join(lines)
+        body = "\n".join(self.definitions)
+        words = set(re.findall(r"\w+", body)).difference(re.findall(r"(\w+) \\in ", body))
+        unnamed = sorted(self.atoms.difference(self.module.names) & words)
+        extended = lemmas.stem if has_lemmas else self.model.name
+        imports = [*lemma_module.list_imports(self.module, [body]), extended]
+        head = [f"---- MODULE {path.stem} ----", MARK, f"EXTENDS {', '.join(imports)}"]
+        head += [f"CONSTANT {name}" for name in unnamed]
+        head += [f"{random} == INSTANCE Randomization"] * (f"{random}!" in body)
+        own = "".join(f"\nCONSTANT {name} = {name}" for name in unnamed)
+        module = "\n".join([*head, "", body, "====\n"])
+        return {name: f"{text}{own}\n" for name, text in files.items()} | {path: module}
+
+    def _list_parts(self, found: Mapping[str, str]) -> dict[str, frozenset[Term]]:
+        """All that the proof assumes before a step, with the variables that each part reads."""
+        assert self.model.init
+        translation = self.bridge.translation
+        parts = {}
+        for variable in translation.variables:
+            conditions = [write_type_condition(self.bridge, variable, self._new_name)]
+            conditions += [print_lemma(self.bridge, x) for x in translation.facts[variable]]
+            name = self._define(f"TypeOf_{variable}", *(f"/\\ {x}" for x in conditions))
+            parts[name] = frozenset([variable])
+        for term in conjuncts(self.model.init):
+            if term.free and {x.data.name for x in term.free} <= translation.unchanged:
+                with suppress(Unprintable):
+                    parts[self._name(term)] = term.free
+        for formula in self.model.invariants:
+            text = _read_source(formula.term.location or formula.location)
+            if formula.name in translation.problem.lemmas and OVER_INTEGERS.search(text):
+                parts[self._limit_integers(text)] = formula.term.free
+            else:
+                parts[self._name(formula.term, formula.name)] = formula.term.free
+        for name, text in found.items():
+            name = self._limit_integers(text) if OVER_INTEGERS.search(text) else name
+            parts[name] = frozenset(x for x in translation.variables if str(x) in text)
+        return parts
+
+    def _limit_integers(self, lemma: str) -> str:
+        return self._define("Finite", *OVER_INTEGERS.sub(rf"\1{SOME_INTEGERS}", lemma).split("\n"))
+
+    def _name_conjuncts(self, term: Term) -> list[str]:
+        with suppress(Unprintable):
+            return [self._name(term)]
+        if term.kind is not Kind.AND:
+            raise Unprintable
+        return [name for operand in term.operands for name in self._name_conjuncts(operand)]
+
+    def _name(self, term: Term, *texts: str) -> str:
+        """A name with the meaning of a term, for which it may copy text. Raises Unprintable."""
+        location = term.location
+        written = [location.definition, _read_source(location)] if location else []
+        for text in chain(texts, written, self.module.names):
+            with suppress(SpecErrors):
+                self.module.check_expression(text)
+                if forms.is_same(_strip(self.module.expression(text)), _strip(term)):
+                    return text if text.isidentifier() else self._define("Part", *text.split("\n"))
+        raise Unprintable
+
+    def _list_sizes(self, model: Model) -> Iterator[tuple[Mapping[str, int], dict[str, str]]]:
+        """The sizes, and the values of the arbitrary constants: as configured, and then small."""
+        given = bind(model, "configured", {})
+        names = self.theorem.arbitrary
+        sizes = self.bridge.translation.sizes
+        yield sizes, {name: show(self.constants.values[name]) for name in names}
+        others = []
+        with suppress(BindError):
+            for instance in islice(small_instances(model, given), LEVELS if names else 0):
+                decoder = Decoder(self.bridge, instance)
+                has_frozen = self.bridge.translation.problem.frozen
+                start = next(initial_states(instance), None) if has_frozen else None
+                if has_frozen and start is None:
+                    continue
+                tla = TlaInstance(self.bridge, decoder.read_symbols(start))
+                small = decoder.sizes | {TOP: sizes[TOP]} if TOP in sizes else decoder.sizes
+                if small != sizes and tla.satisfies_assumptions():
+                    self.atoms.update(str(x) for xs in decoder.members.values() for x in xs)
+                    others.append((small, self._show_constants(tla)))
+        yield from others[:OTHER_SIZES]
+
+    def _show_constants(self, tla: TlaInstance) -> dict[str, str]:
+        constants = [x for x in tla.model.constants if x.name in self.theorem.arbitrary]
+        return {x.name: show(expand(tla.evaluator.evaluate(x.term))) for x in constants}
+
+    def _list_entries(self, arbitrary: Mapping[str, str]) -> Iterator[str]:
+        """They come from the text of the theorem, so that a wrong one shows."""
+        values = {**arbitrary, **self.theorem.fixed}
+        for name, text in values.items():
+            is_plain = PLAIN_VALUE.fullmatch(text)
+            yield f"{name} = {text}" if is_plain else f"{name} <- {self._define('Value', text)}"
+        entries = map(format_assignment, self.module.assignments)
+        yield from (x for x in entries if OWN_NAME.fullmatch(x) and x.split()[0] not in values)
+        yield from self.theorem.overrides
+        if TOP in self.bridge.translation.sizes:
+            yield "\\* The theorem is without these, but TLC cannot list an infinite set."
+            top = self.bridge.translation.sizes[TOP]
+            stand_ins = list(map(format_assignment, self.constants.dropped))
+            yield from stand_ins or [f"Nat <- {self._define('SomeNat', f'0..{top}')}"]
+
+    def _list_sections(self) -> Iterator[str]:
+        on_steps = [x.name for x in self.model.action_properties]
+        yield from (f"PROPERTY {name}" for name in dict.fromkeys(on_steps))
+        for formula in self.bridge.translation.constraints:
+            is_on_steps = formula in self.constants.model.action_constraints
+            yield f"{'ACTION_' * is_on_steps}CONSTRAINT {formula.name}"
+
+
+def _order(values: Mapping[Term, str], parts: Mapping[str, frozenset[Term]]) -> Sequence[str]:
+    """Each part is tested as soon as its variables have values."""
+    lines = []
+    known: set[str] = set()
+    waiting = dict(parts)
+    for variable, text in values.items():
+        known.add(str(variable))
+        ready = [name for name, free in waiting.items() if known.issuperset(map(str, free))]
+        # TLC would take a disjunction for alternatives, and list the state for each.
+        lines += [f"/\\ {variable} \\in {text}", *(f"/\\ {name} = TRUE" for name in ready)]
+        waiting = {name: free for name, free in waiting.items() if name not in ready}
+    return lines
+
+
+def _strip(term: Term) -> Term:
+    """Without the names of actions."""
+    return forms.rewrite(term, lambda x: x.operands[0] if x.kind is Kind.ACTION else x)
+
+
+def _read_source(location: Location) -> str:
+    """The text of an expression, with its columns."""
+    location = location.generated or location
+    span = location.span
+    lines = [location.source.line(number) for number in range(span.line, span.end_line + 1)]
+    lines[-1] = lines[-1][: span.end_column - 1]
+    lines[0] = " " * (span.column - 1) + lines[0][span.column - 1 :]
+    return "\n".join(lines) if lines[1:] else lines[0].strip()

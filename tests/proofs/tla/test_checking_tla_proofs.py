@@ -1,0 +1,137 @@
+"""Others check a proof: cvc5 its queries, and TLC the induction in the user's module."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from exports.tlc import printed
+from other_solver import cvc5_confirms
+from test_tla_bag_proofs import BY_HAND, CLOCKS, CREDIT, NODES, QUEUE, WITH_BAGS
+
+import spectrace
+from spectrace.core.base.errors import AuditError, UsageError
+from spectrace.proofs import confirmation
+from spectrace.proofs.tla import sample_states
+from spectrace.proofs.tla.translation import values
+
+slow = pytest.mark.slow
+COUNTER = r"""CONSTANT N VARIABLES x, y Init == x = 0 /\ y = 0
+    Next == x < N /\ x' = x + 1 /\ y' = x' Safe == y <= N Same == x = y"""
+ELECTION = r"""
+CONSTANTS Node, Quorum, Nil, Chair
+ASSUME Quorum \subseteq SUBSET Node /\ Chair \in Node
+ASSUME \A P, Q \in Quorum : P \cap Q # {}
+VARIABLES vote, leaders
+Init == vote = [n \in Node |-> IF n = Chair THEN n ELSE Nil] /\ leaders = {}
+Cast(m, n) == vote[m] = Nil /\ vote' = [vote EXCEPT ![m] = n] /\ UNCHANGED leaders
+Win(n) == \E Q \in Quorum : (\A m \in Q : vote[m] = n) /\ leaders' = leaders \cup {n} /\ vote' = vote
+Next == \E n \in Node : Win(n) \/ \E m \in Node : Cast(m, n)
+Safe == \A m, n \in leaders : m = n
+"""
+VOTERS = "CONSTANTS Node = {a, b, c} Quorum = {{a, b}, {a, c}, {b, c}} Nil = Nil Chair = a"
+ROUNDS = r"""CONSTANT Start VARIABLES round, limit, log Few == 0..2 Begin == <<-1, "x">>
+Init == round = 0 /\ limit \in {3, 5} /\ log = [i \in {1, 4} |-> Start]
+Next == \E r \in Nat : r > round /\ r < limit /\ round' = r /\ UNCHANGED <<limit, log>>
+Safe == round < 5 /\ log[4] = Start Grows == [][round' >= round]_round"""
+
+
+def test_cvc5_confirms_each_exported_query(prove):
+    result = prove(COUNTER, "CONSTANT N = 2", invariants="Same", cvc5=True)
+    files = spectrace.export("M.tla", "smt2", unbounded=True, invariants="Same").files
+    names = [name.removesuffix(".smt2") for name in files]
+    assert result.data()["cvc5"] == {"confirmed": names, "unconfirmed": []}
+    assert f"cvc5 confirms {len(names)} of {len(names)} queries" in str(result)
+    assert any(name.endswith("preserved_Same_Next") for name in names)
+    assert all(r"; assuming N \in Nat" in text and cvc5_confirms(text) for text in files.values())
+
+
+@slow
+@pytest.mark.parametrize(
+    "options", [{}, {"unbounded": True}, {"method": "k-induction"}], ids=["instance", "any", "k"]
+)
+def test_cvc5_confirms_the_proof_of_a_spec(options):
+    result = spectrace.prove("two_phase_commit", cvc5=True, audit=False, **options)
+    assert result.confirmation.confirmed
+    assert result.confirmation.unconfirmed == [confirmation.BASE_CASE] * ("method" in options)
+
+
+@slow
+def test_a_query_that_cvc5_does_not_confirm_is_listed(prove, monkeypatch):
+    monkeypatch.setattr(confirmation, "_ask", lambda *_: "unknown")
+    config = "CONSTANT N = 2 CHECK_DEADLOCK FALSE"
+    result = prove(COUNTER, config, cvc5=True, strict=True, audit=True)
+    assert (result.verdict, result.exit, result.data()["cvc5"]["confirmed"]) == ("holds", 20, [])
+    assert [x.subject for x in result.not_checked if not x.intended] == ["cvc5"]
+
+
+def test_a_model_of_a_proved_query_is_an_error():
+    script = "(set-logic ALL)\n(set-info :status unsat)\n(assert true)\n(check-sat)\n"
+    with pytest.raises(AuditError, match="cvc5 refutes"):
+        confirmation.confirm_files({"001.smt2": script}, confirmation.ProveArguments("M.tla"))
+
+
+@slow
+def test_an_export_says_what_it_assumes_without_an_assume(prove):
+    module = ELECTION.replace(r"ASSUME \A P, Q \in Quorum : P \cap Q # {}", "")
+    module += r"Won == \A n \in leaders : \E Q \in Quorum : \A m \in Q : vote[m] = n"
+    result = prove(module, VOTERS, invariants="Won", cvc5=True, write=True, timeout=0.1)
+    assert (result.verdict, result.data()["cvc5"], result.tlc_files) == ("unknown", None, [])
+    exported = spectrace.export("M.tla", "smt2", unbounded=True, invariants="Won")
+    assert result.missing_assumptions[0] in exported.warnings[0]
+    assert all("without ASSUME" in text for text in exported.files.values())
+
+
+def run_tlc(result) -> list[str]:
+    module, *configs = (Path(name).resolve() for name in result.tlc_files)
+    return [printed(module, "-config", config.name, "-seed", "1") for config in configs]
+
+
+@slow
+@pytest.mark.parametrize(
+    ("module", "config", "options"),
+    [
+        (COUNTER, "CONSTANT N = 2", {"invariants": "Same"}),
+        (COUNTER + " Low == x < 2", "CONSTANT N = 9 CONSTRAINT Low", {"unbounded": False}),
+        (ELECTION, VOTERS, {"find_lemmas": True}),
+        (ROUNDS, "CONSTANT Nat <- Few Start <- Begin PROPERTY Grows", {}),
+        (WITH_BAGS + CLOCKS, NODES, {}),
+        (BY_HAND + CREDIT, NODES, {"invariants": "Once"}),
+        (QUEUE, NODES, {}),
+    ],
+    ids=["counter", "instance", "lemmas", "overrides", "set", "counts", "queue"],
+)
+def test_tlc_confirms_the_induction(prove, monkeypatch, module, config, options):
+    monkeypatch.setattr(sample_states, "MAX_STATES", 5000)
+    result = prove(module, config, write=True, audit=False, **options)
+    assert result.verdict == "holds"
+    outputs = run_tlc(result)
+    assert outputs
+    for output in outputs:
+        assert "No error has been found" in output, output
+
+
+@slow
+def test_tlc_catches_a_wrong_rule_of_the_translation(prove, monkeypatch):
+    """The invariant is true in all reachable states of the configuration."""
+    module = r"""CONSTANT N VARIABLE x Init == x = 0
+        Next == x > 0 /\ x' = x - N Safe == x >= 0"""
+    monkeypatch.setitem(values.ARITHMETIC, "-", "+")
+    result = prove(module, "CONSTANT N = 2", write=True)
+    assert result.verdict == "holds"
+    assert "Invariant Inductive is violated" in run_tlc(result)[0]
+
+
+def test_the_configurations_have_the_values_of_the_theorem(prove):
+    module = "CONSTANTS N, Name VARIABLE x Init == x = Name Next == x' = x Safe == N >= 0"
+    result = prove(module, 'CONSTANTS N = 7 Name = "n"', write=True)
+    texts = [Path(name).read_text() for name in result.tlc_files[1:]]
+    assert [text.partition("N = ")[2][0] for text in texts] == ["7", "0", "1"]
+    assert all('Name = "n"' in text for text in texts)
+
+
+def test_a_file_of_the_user_is_not_replaced(prove):
+    Path("M_inductive.cfg").write_text("INIT Mine")
+    with pytest.raises(UsageError, match=r"would replace M_inductive\.cfg"):
+        prove(COUNTER, "CONSTANT N = 2", write=True, audit=False)
+    assert Path("M_inductive.cfg").read_text() == "INIT Mine"
