@@ -55,7 +55,7 @@ def ask(running: Path, asking: Path) -> str:
         async with Node(running, "A"):
             session = Session(asking, 60)
             try:
-                connection = await asyncio.to_thread(session._connect, "A")
+                connection = await asyncio.to_thread(session.connect, "A")
             except (OSError, EOFError):
                 return str(session.obstacle)
             connection.close()

@@ -83,6 +83,9 @@ class NodeServer:
         await asyncio.gather(*self.connections, return_exceptions=True)
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        if self.listener and not self.listener.is_serving():
+            writer.close()  # accepted just before `close`; its peer must find the node's successor
+            return
         task = asyncio.current_task()
         assert task is not None
         self.connections.add(task)
