@@ -221,3 +221,88 @@ def test_an_action_that_goes_on_after_its_translation_is_stale(tmp_path: Path) -
     assert not spectrace.check(path).warnings
     path.write_text(path.read_text().replace("\nb ==", "\n     /\\ x = 0\n\nb =="))
     assert "they differ in a" in spectrace.check(path).warnings[0]
+
+
+def test_a_compiled_assumption_with_registers(write, monkeypatch: pytest.MonkeyPatch) -> None:
+    count = r"\A a, b \in 1..9 : TLCSet(1, TLCGet(1) + RandomElement({1}))"
+    start = f"Next == x' = x\nASSUME TLCSet(1, 5)\nASSUME {count}\n"
+    monkeypatch.setattr(assumptions, "TRIAL_WORK", 20)
+    monkeypatch.delattr("spectrace.core.models.loading.tla._check_assumption")
+    assert spectrace.check(write(f"{start}ASSUME PrintT(TLCGet(1))")).printed == ["86"]
+    path = write(rf"{start}ASSUME \A a, b \in 1..12 : a * b # TLCGet(1) + 2")
+    with pytest.raises(AssumptionFails) as failure:
+        spectrace.check(path)
+    assert "a * b = 88" in failure.value.hint
+    monkeypatch.setattr("spectrace.core.models.loading.tla.REASON_WORK", 20)
+    with pytest.raises(AssumptionFails) as failure:
+        spectrace.check(path)
+    assert "--engine python" in failure.value.hint
+
+
+REGISTER_STEPS = [
+    "TLCSet(1, Append(TLCGet(1), x))",
+    r"TLCSet(1, TLCGet(1) \o <<{x}>>)",
+    "TLCSet(2, Append(TLCGet(2), Len(TLCGet(1))))",
+    "TLCSet(1, Append(TLCGet(1), TLCSet(1, <<>>)))",
+    "TLCSet(2, Append(TLCGet(1), x))",
+    "(x % 5 = 4 => TLCSet(1, Tail(Append(TLCGet(1), 0))))",
+    # The reference evaluator takes over, after the register has been set.
+    "TLCSet(1, Append(TLCGet(1), 7)) /\\ x \\in {n \\in Nat : n >= 0} \\cup Int",
+    'TLCSet(2, Append(TLCGet(2), TLCModelValue("m")))',
+]
+
+
+@pytest.mark.parametrize(
+    "seed", [0, *(pytest.param(n, marks=pytest.mark.slow) for n in range(1, 9))]
+)
+def test_appending_to_registers(seed: int, write) -> None:
+    effects = " /\\ ".join(Random(seed).choices(REGISTER_STEPS, k=4) + REGISTER_STEPS[:1])
+    body = f"""ASSUME TLCSet(1, <<9>>) /\\ TLCSet(2, <<>>)
+Next == x < 12 /\\ x' = x + 1 /\\ {effects}
+Shown == PrintT(<<TLCGet(1), TLCGet(2)>>)"""
+    path = write(body, "POSTCONDITION Shown")
+    expected, actual = (spectrace.check(path, engine=name) for name in ("python", "compiled"))
+    assert actual.printed == expected.printed and actual.verdict == "holds"
+
+
+def test_appending_takes_little_memory_and_is_saved(write) -> None:
+    body = """ASSUME TLCSet(1, <<>>)
+Next == x < 9000 /\\ x' = x + 1 /\\ TLCSet(1, Append(TLCGet(1), x))
+Shown == PrintT(TLCGet(1) = [i \\in 1..9000 |-> i - 1])"""
+    path = write(body, "POSTCONDITION Shown")
+    assert spectrace.check(path, engine="compiled", max_memory=1 << 25).printed == ["TRUE"]
+    path = write(body.replace("TLCGet(1) =", "TLCGet(1) #"))
+    spectrace.check(path, save="saved", max_depth=50)
+    assert spectrace.check(path, resume="saved").distinct_states == 9001
+
+
+def draw_log(random: Random) -> str:
+    """Shuffled entries of three nodes, whose clocks may have a gap."""
+    clocks = {node: {} for node in "pqr"}
+    entries = []
+    for _ in range(random.randrange(9)):
+        node, other = random.choices("pqr", k=2)
+        clock = clocks[node]
+        clock |= {k: max(n, clock.get(k, 0)) for k, n in clocks[other].items()}
+        clock[node] = clock.get(node, 0) + 1
+        fields = ", ".join(f"{k} |-> {n}" for k, n in clock.items())
+        entries += [f'[node |-> "{node}", clock |-> [{fields}]]'] * (random.random() < 0.97)
+    random.shuffle(entries)
+    return f"<<{', '.join(entries)}>>"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(4))
+def test_causal_orders(seed: int, write, always_advises, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(slowness, "MIN_SHARE", 1e-9)
+    random = Random(seed)
+    body = f"""INSTANCE VectorClocks
+Logs == <<{", ".join(draw_log(random) for _ in range(12))}>>
+Order(log) == CausalOrder(log, LAMBDA e : e.clock, LAMBDA e : e.node, LAMBDA c : DOMAIN c)
+Next == x[1] < Len(Logs) /\\ x' = <<x[1] + 1, Order(Logs[x[1] + 1])>>
+Ends == x[1] < Len(Logs)"""
+    path = write(body, "INVARIANT Ends", "<<0, <<>>>>")
+    # The replay by the reference evaluator compares each order.
+    expected, actual = (spectrace.check(path, engine=name) for name in ("python", "compiled"))
+    assert (actual.verdict, actual.trace.states) == (expected.verdict, expected.trace.states)
+    assert actual.verdict == "spec_fault" or "CausalOrder" not in actual.advice

@@ -31,7 +31,7 @@ from spectrace.core.tla.semantics.values import Function, ModelValue, Value, boo
 
 TABLE = tomllib.loads((Path(__file__).parents[2] / "benchmarks/tla/operators.toml").read_text())
 NAMES = list(TABLE["operands"])
-IN_PYTHON = re.compile("TLCModelValue|CausalOrder")
+IN_PYTHON = re.compile("TLCModelValue")
 ODD_VALUES = r"""<<
     0, -3, 2, TRUE, "", "ab", m1, t_1, {}, {m1, 1}, {"a"}, {{}, {1}}, {<<1>>}, <<>>, <<"a", 1>>,
     <<0, -1>>, <<m1, 2>>, <<<<1>>, <<>>>>, (m1 :> 1), (0 :> m1), [a |-> 1], [node |-> {}],

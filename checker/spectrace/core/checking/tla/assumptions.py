@@ -4,67 +4,87 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 
 from spectrace.core.base.deadline import MemoryLimitExceeded
 from spectrace.core.base.limits import Limits
 from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.models.loading.tla import OpenModel
+from spectrace.core.tla.effects import DRAWS, list_effects, name_effect
+from spectrace.core.tla.semantics import values
 from spectrace.core.tla.semantics.errors import EvaluationError
 from spectrace.core.tla.semantics.evaluator import Evaluator
 from spectrace.core.tla.semantics.model import Action, Formula, Model
-from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Variable, make, walk
+from spectrace.core.tla.semantics.terms import FALSE, TRUE, Kind, Term, Variable, make
+from spectrace.core.tla.semantics.values import Value
 
 TRIAL_WORK = 50_000  # units of the reference evaluator: about what compiling costs
 
 
 def check_assumptions(opened: OpenModel, limits: Limits, may_compile: bool) -> None:
     """Raises AssumptionFails."""
-    opened.check_assumptions(lambda each: may_compile and _confirm(opened.evaluator, limits, each))
+    opened.check_assumptions(partial(_decide, opened.evaluator, limits) if may_compile else None)
 
 
-def _confirm(evaluator: Evaluator, limits: Limits, assumption: Formula) -> bool:
-    """Is it true? If not, this has had no effect, and the reference evaluator must decide."""
-    effects = {term.data for term in walk([assumption.term]) if term.kind is Kind.EFFECT}
-    if not effects <= {"TLC!Print", "TLC!PrintT", "TLCExt!AssertEq"}:
-        return False
+def _may_compile(effect: Term) -> bool:
+    """Can it be repeated, and does it mean the same in an assumption as in an initial state?"""
+    if effect.data in ("TLC!TLCGet", "TLC!TLCSet"):
+        return effect.operands[0].kind is Kind.NUMBER
+    return name_effect(effect) in {"Print", "PrintT", "AssertEq", *DRAWS}
+
+
+def _decide(evaluator: Evaluator, limits: Limits, assumption: Formula) -> bool | None:
+    """Is it true? If None, this has had no effect, and the reference evaluator must decide."""
+    if not all(map(_may_compile, list_effects([assumption.term]))):
+        return None
     context = evaluator.context
     options = context.options
+    registers = dict(context.registers)
+    chance = context.random.getstate()
     lines: list[str] = []
     context.options = replace(options, print=lines.append)
     try:
         with Meter(TRIAL_WORK).running():
-            holds = evaluator.holds(assumption.term)
+            holds = evaluator.holds(assumption.term) or None
     except EvaluationError:
-        holds = False
+        holds = None
     except WorkLimitExceeded:
         lines.clear()
-        holds = _holds_natively(evaluator, limits, assumption)
+        holds = _decide_natively(evaluator, limits, assumption, registers)
     finally:
         context.options = options
         context.meter = None
-    if holds and options.print:
+    if holds is None:
+        context.registers = registers
+        context.random.setstate(chance)
+    elif options.print:
         for line in lines:
             options.print(line)
     return holds
 
 
-def _holds_natively(evaluator: Evaluator, limits: Limits, assumption: Formula) -> bool:
-    """Checks it as the invariant of a model with one state, so that limits and Ctrl-C work."""
+def _decide_natively(
+    evaluator: Evaluator, limits: Limits, assumption: Formula, registers: dict[Value, Value]
+) -> bool | None:
+    """Makes its value the only state of a model, so that limits and Ctrl-C work."""
     from spectrace.core.engines.native.tla.run import NotCompilable, TlaExploration
 
     given = evaluator.model
-    variable = Variable("unused", 0)
+    variable = Variable("holds", 0)
+    holds = make(Kind.VARIABLE, data=variable)
     nothing = make(Kind.ACTION, FALSE, data="Next")
     model = replace(
         Model(given.name, given.sources, (variable,), given.strings),
-        init=make(Kind.EQUAL, make(Kind.VARIABLE, data=variable), TRUE),
+        init=make(Kind.EQUAL, holds, assumption.term),
         next=nothing,
         actions=(Action("Next", (), (), (), nothing, assumption.location),),
-        invariants=(assumption,),
+        invariants=(replace(assumption, term=make(Kind.EQUAL, holds, TRUE)),),
         data_hashes=given.data_hashes,
         find_definition=given.find_definition,
     )
-    own = Evaluator(model, evaluator.context.options, evaluator.order)
+    seed = evaluator.context.random.getrandbits(32)  # or two assumptions would draw the same
+    own = Evaluator(model, replace(evaluator.context.options, seed=seed), evaluator.order)
+    own.context.registers = dict(registers)
     exploration = TlaExploration(model, own, deadlock=False)
     with suppress(NotCompilable, MemoryLimitExceeded):
         outcome = exploration.run(
@@ -73,5 +93,10 @@ def _holds_natively(evaluator: Evaluator, limits: Limits, assumption: Formula) -
         exploration.close()
         if outcome.search.stopped_by == "interrupt":
             raise KeyboardInterrupt
-        return outcome.search.exhausted and not (outcome.kind or outcome.search.stopped_by)
-    return False
+        if outcome.kind == "invariant" and outcome.states[0][0] is values.FALSE:
+            evaluator.context.registers = registers  # the reason is sought with these
+            return False
+        if outcome.search.exhausted and not (outcome.kind or outcome.search.stopped_by):
+            evaluator.context.registers = own.context.registers
+            return True
+    return None

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from contextlib import nullcontext, suppress
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
 from spectrace.core.base.errors import AssumptionFails, BindError, UndefinedAssumption
+from spectrace.core.base.meter import Meter, WorkLimitExceeded
 from spectrace.core.models.loading.tla_options import TlaOptions
 from spectrace.core.tla.algorithms.loading import load_with_algorithms
 from spectrace.core.tla.language.load import load
@@ -24,6 +26,7 @@ from spectrace.core.tla.semantics.values import FALSE, TRUE
 if TYPE_CHECKING:
     from spectrace.core.tla.algorithms.resolving import ResolvedModule
 
+REASON_WORK = 400_000  # units of the reference evaluator, after machine code has refuted an ASSUME
 MAX_PRINTED = 1_000  # lines of output that a result keeps
 
 
@@ -76,11 +79,14 @@ class OpenModel:
         """As `parse`, but it may name the model values of the configuration."""
         return self.module.condition(text)
 
-    def check_assumptions(self, confirm: Callable[[Formula], bool] = lambda _: False) -> None:
-        """Raises AssumptionFails. `confirm` may find in a faster way that one of them is true."""
+    def check_assumptions(self, decide: Callable[[Formula], bool | None] | None = None) -> None:
+        """Raises AssumptionFails. `decide` may find in a faster way whether one of them is true."""
         for assumption in self.model.assumptions:
-            if not confirm(assumption):
+            holds = decide(assumption) if decide else None
+            if holds is None:
                 _check_assumption(self.model, self.evaluator, assumption)
+            elif not holds:
+                raise _describe_false(self.model, self.evaluator, assumption, Meter(REASON_WORK))
 
     def check_constant_conditions(self) -> None:
         """Raises BindError for a false one, with which a search finds no violation or no state."""
@@ -126,23 +132,35 @@ def _describe_undefined(name: str, formula: Formula, error: EvaluationError) -> 
     return _locate(failure, [*error.locations, formula.location][0])
 
 
+def _name_assumption(assumption: Formula) -> str:
+    return f"the assumption {assumption.name}" if assumption.name else "an assumption"
+
+
 def _check_assumption(model: Model, evaluator: Evaluator, assumption: Formula) -> None:
+    try:
+        holds = evaluator.holds(assumption.term)
+    except EvaluationError as error:
+        raise _describe_undefined(_name_assumption(assumption), assumption, error) from None
+    if not holds:
+        raise _describe_false(model, evaluator, assumption)
+
+
+def _describe_false(
+    model: Model, evaluator: Evaluator, assumption: Formula, meter: Meter | None = None
+) -> BindError:
+    """The meter limits the search for the reason."""
     from spectrace.core.report.explanations.reasons import format_pairs
     from spectrace.core.report.tla.explain import Scope, TlaExplainer
 
-    name = f"the assumption {assumption.name}" if assumption.name else "an assumption"
-    try:
-        if evaluator.holds(assumption.term):
-            return
-    except EvaluationError as error:
-        raise _describe_undefined(name, assumption, error) from None
-    explainer = TlaExplainer(model, silence(evaluator))
-    reason = explainer.explain(replace(assumption, name=""), Scope())
-    *_, leaf = reason.leaves()
-    hint = leaf.claim
-    if values := reason.leaf_values():
-        hint += f", as {format_pairs(values)}"
-    raise _locate(AssumptionFails(f"{name} is false", hint=hint), assumption.location)
+    hint = "`spectrace check --engine python` finds the reason, slowly"
+    with suppress(WorkLimitExceeded), meter.running() if meter else nullcontext():
+        explainer = TlaExplainer(model, silence(evaluator))
+        reason = explainer.explain(replace(assumption, name=""), Scope())
+        *_, leaf = reason.leaves()
+        values = reason.leaf_values()
+        hint = f"{leaf.claim}, as {format_pairs(values)}" if values else leaf.claim
+    failure = AssumptionFails(f"{_name_assumption(assumption)} is false", hint=hint)
+    return _locate(failure, assumption.location)
 
 
 def reject_unsupported(error: EvaluationError) -> None:

@@ -117,6 +117,36 @@ VectorClocks_IsCausalOrder(log, Clock(_)) ==
     LET Behind(old, new) == {n \in DOMAIN new : new[n] > CopiesIn(n, old)}
     IN CASE \A i \in 1..Count(log) : IsFiniteSet(DOMAIN Clock(log[i])) ->
         IsSorted(log, LAMBDA old, new : Behind(Clock(old), Clock(new)) # {})
+\* The body gets a value that is computed once.
+With(value, Body(_)) == CHOOSE result \in {Body(known) : known \in {value}} : TRUE
+\* In each round, each node gives its next entry if all that it has heard of are out.
+OrderEntries(entries, queues) ==
+    LET Take(done, node) ==
+            LET n == done.taken[node] + 1
+                heard == entries[queues[node][n]].heard
+            IN IF /\ n <= Len(queues[node])
+                  /\ \A other \in DOMAIN heard : heard[other] <= CopiesIn(other, done.taken)
+               THEN [taken |-> [done.taken EXCEPT ![node] = n],
+                     order |-> Append(done.order, queues[node][n])]
+               ELSE done
+        Round(done, entry) ==
+            IF Len(done.order) = Len(entries) THEN done
+            ELSE FoldLeft(Take, done, SetToSeq(DOMAIN queues))
+    IN FoldLeft(Round, [taken |-> [node \in DOMAIN queues |-> 0], order |-> <<>>], entries).order
+QueueEntries(entries) ==
+    LET IsEarlier(i, j) ==
+            entries[i].time < entries[j].time \/ (entries[i].time = entries[j].time /\ i < j)
+    IN [node \in {entries[i].node : i \in DOMAIN entries} |->
+            SetToSortSeq({i \in DOMAIN entries : entries[i].node = node}, IsEarlier)]
+\* Each prefix of the order stays in memory, so a long log is left to the reference evaluator.
+VectorClocks_CausalOrder(log, Clock(_), Node(_), Nodes(_)) ==
+    LET Read(entry) ==
+            [node |-> Node(entry),
+             time |-> Clock(entry)[Node(entry)] + 0,
+             heard |-> [other \in Nodes(Clock(entry)) \ {Node(entry)} |-> Clock(entry)[other] + 0]]
+        Order(entries) == With(QueueEntries(entries), LAMBDA queues : OrderEntries(entries, queues))
+        Arrange(order) == CASE Len(order) = Len(log) -> [i \in DOMAIN order |-> log[order[i]]]
+    IN CASE Count(log) <= 256 -> With(With([i \in DOMAIN log |-> Read(log[i])], Order), Arrange)
 
 ---- \* Bags and BagsExt
 Bags_IsABag(B) == \A e \in DOMAIN B : B[e] > 0

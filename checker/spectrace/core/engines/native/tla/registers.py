@@ -17,6 +17,7 @@ from numpy.typing import NDArray
 from spectrace.core.engines.native.kernels.heap import register_fields as fields
 from spectrace.core.engines.native.kernels.heap.heap_fields import RANK_SHIFT, STRING
 from spectrace.core.engines.native.kernels.kernel_code import get_kernels
+from spectrace.core.engines.native.tla.analysis import operator_of
 from spectrace.core.engines.native.tla.effects import apply_by_reference
 from spectrace.core.engines.native.tla.emitter import Emitter, Rule
 from spectrace.core.engines.native.tla.heap import (
@@ -29,6 +30,7 @@ from spectrace.core.engines.native.tla.heap import (
 from spectrace.core.engines.native.tla.units import Mode
 from spectrace.core.engines.native.tla.writer import Operand
 from spectrace.core.tla.semantics.evaluator import Evaluator
+from spectrace.core.tla.semantics.operands import as_sequence
 from spectrace.core.tla.semantics.sampling import SplitMix
 from spectrace.core.tla.semantics.terms import Kind, Term
 from spectrace.core.tla.semantics.values import Value
@@ -67,7 +69,7 @@ class Bank(MutableMapping[Value, Value]):
 
     def __getitem__(self, key: Value) -> Value:
         if value := self.words[self.locate(key)]:
-            return self._heap.decode(value)
+            return decode_register(self._heap, value)
         raise KeyError(key)
 
     def __setitem__(self, key: Value, value: Value) -> None:
@@ -92,7 +94,7 @@ class Bank(MutableMapping[Value, Value]):
         """This is quick for thousands of counters, since only collections are converted."""
         ids = self._view_ids().copy()
         in_heap = np.flatnonzero((ids != 0) & (ids % 4 == 0)).tolist()
-        return ids, {index: self._heap.decode(int(ids[index])) for index in in_heap}
+        return ids, {index: decode_register(self._heap, int(ids[index])) for index in in_heap}
 
     def restore(self, saved: SavedBank) -> None:
         """Replaces all values, also after the heap has been emptied."""
@@ -116,6 +118,17 @@ class Bank(MutableMapping[Value, Value]):
             context.registers, context.random = own
 
 
+def decode_register(heap: Heap, word: int) -> Value:
+    """The value that the word of a register stands for."""
+    count, link = divmod(word, fields.ONE_APPENDED)
+    appended = []
+    for _ in range(count):
+        link, item = heap.items(link)
+        appended.append(heap.decode(item))
+    start = heap.decode(link)
+    return (*as_sequence(start), *reversed(appended)) if count else start
+
+
 @contextmanager
 def savepoint(code: Emitter) -> Iterator[None]:
     """Encloses the code of a unit. Steps also have the effects of the formulas that check them."""
@@ -134,7 +147,24 @@ def _get(code: Emitter, term: Term) -> Operand:
     return code.choose(is_set, lambda: value, lambda: apply_by_reference(code, term, key))
 
 
+def _find_appended(key: Term, value: Term) -> Term | None:
+    """The item, if the value is the register of this key with one more."""
+    operator = operator_of(value)
+    if key.has_effects or operator not in ("Sequences!Append", "Sequences!\\o"):
+        return None
+    old, added = value.operands
+    if operator_of(old) != "TLC!TLCGet" or old.operands[0] is not key:
+        return None
+    if operator == "Sequences!Append":
+        return added
+    return added.operands[0] if added.kind is Kind.TUPLE and len(added.operands) == 1 else None
+
+
 def _set(code: Emitter, term: Term) -> Operand:
+    if item := _find_appended(*term.operands):
+        key = code.value(term.operands[0])
+        word = code.call("get_appendable", key)  # first, as the item may set the register
+        return code.call("append_to_register", key, word, code.value(item))
     key, value = map(code.value, term.operands)
     return code.choose(
         code.check("may_set_register", key),

@@ -24,6 +24,7 @@ from spectrace.core.engines.native.searching.checksums import (
 )
 from spectrace.core.engines.native.tla.heap import OPERATORS
 from spectrace.core.engines.native.tla.machine import Machine
+from spectrace.core.engines.native.tla.registers import decode_register
 from spectrace.core.system.files import flush
 from spectrace.core.tla.semantics.values import Boolean, ModelValue, Value
 
@@ -84,7 +85,7 @@ def list_atoms(machine: Machine) -> Atoms:
 
 
 def list_registers(machine: Machine) -> list[tuple[Value, int]]:
-    """The key of each register that a search may set, and the id of its value."""
+    """The key of each register that a search may set, and the word of its value."""
     bank = machine.bank if machine.sets_registers else None
     pairs = [(key, bank.words[bank.locate(key)]) for key in bank] if bank else []
     return [pair for pair in pairs if pair[1]]  # the search may just have undone a write
@@ -145,7 +146,7 @@ class FolderWithHeap(SearchFolder):
                 self.heap_file.load(self, values)
             machine = self.heap_file.machine
             for key, value in values.get("registers", []):
-                machine.saved_registers[key] = machine.heap.decode(value)
+                machine.saved_registers[key] = decode_register(machine.heap, value)
         return saved
 
     def write(self, version: int, layout_hash: str, search: dict[str, Any]) -> None:

@@ -4,11 +4,12 @@ import numpy as np
 
 from ..instructions import get32, load, put32, store
 from ..kernel_code import kernel
-from ..table import SEED, inlined, mix_bits
+from ..table import SEED, called, inlined, mix_bits
 from . import register_fields as fields
 from .atoms import intern_number
 from .heap_fields import (
     CAP,
+    MAX_ITEMS,
     MAX_NUMBER,
     NUMBER,
     RANK_SHIFT,
@@ -19,7 +20,21 @@ from .heap_fields import (
     STRING,
     TRUE,
 )
-from .values import any_number, class_of, is_small, raise_doubt, skip_ids
+from .operators import intern_sequence
+from .store import push_items
+from .values import (
+    any_number,
+    class_of,
+    is_sequence,
+    is_small,
+    items_of,
+    length_of,
+    lower_id,
+    push_id,
+    raise_doubt,
+    skip_ids,
+    upper_id,
+)
 
 
 @inlined
@@ -46,15 +61,40 @@ def may_set_register(context, key):
     return 1 if is_numbered else load(load(context, fields.BANK), word)
 
 
+@called
+def join_appended(context, word):
+    """The sequence that the word of a register stands for."""
+    start = lower_id(word)
+    for _ in range(upper_id(word)):
+        start = get32(items_of(context, start), 0)
+    if length_of(context, start) + upper_id(word) > MAX_ITEMS:
+        return raise_doubt(context)
+    first = load(context, STACK)
+    push_items(context, items_of(context, start), length_of(context, start))
+    appended = load(context, STACK)
+    link = lower_id(word)
+    for position in range(upper_id(word) - 1, -1, -1):
+        put32(appended, position, get32(items_of(context, link), 1))
+        link = get32(items_of(context, link), 0)
+    store(context, STACK, skip_ids(appended, upper_id(word)))
+    return intern_sequence(context, first)
+
+
 @kernel("int64(int64, int64)")
 def get_register(context, key):
     """0 if it has no value."""
-    return load(load(context, fields.BANK), find_word(key))
+    bank = load(context, fields.BANK)
+    word = load(bank, find_word(key))
+    if word < fields.ONE_APPENDED:
+        return word
+    sequence = join_appended(context, word)
+    if sequence:
+        store(bank, find_word(key), sequence)
+    return sequence
 
 
-@kernel("int64(int64, int64, int64)")
-def set_register(context, key, value):
-    """The key must have a word."""
+@inlined
+def write_register(context, key, value):
     bank = load(context, fields.BANK)
     if load(context, STATUS) or load(bank, fields.LOG_LENGTH) >= fields.MAX_LOG_LENGTH:
         return raise_doubt(context)
@@ -63,6 +103,31 @@ def set_register(context, key, value):
     store(bank, find_word(key), value)
     store(bank, fields.LAST_USED, max(find_word(key), load(bank, fields.LAST_USED)))
     return TRUE
+
+
+@kernel("int64(int64, int64, int64)")
+def set_register(context, key, value):
+    """The key must have a word."""
+    return write_register(context, key, value)
+
+
+@kernel("int64(int64, int64)")
+def get_appendable(context, key):
+    """The word of a register that has a sequence."""
+    word = load(load(context, fields.BANK), find_word(key))
+    if word >= fields.ONE_APPENDED or (word != 0 and is_sequence(context, word)):
+        return word
+    return raise_doubt(context)
+
+
+@kernel("int64(int64, int64, int64, int64)")
+def append_to_register(context, key, word, item):
+    """`word` is from `get_appendable`."""
+    first = load(context, STACK)
+    push_id(context, lower_id(word))
+    push_id(context, item)
+    link = intern_sequence(context, first)
+    return write_register(context, key, word - lower_id(word) + fields.ONE_APPENDED + link)
 
 
 @kernel("int64(int64)")

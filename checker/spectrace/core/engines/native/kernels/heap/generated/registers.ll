@@ -1,4 +1,4 @@
-; made from bc874f1164490283caa1be7f95369980877be00c9f8f9cd3796af19de85aecf6
+; made from 9ed22aef410c045092f05e44224f6a41f72780718937b496d587995883c24f95
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %3 = and i64 %1, 1
@@ -44,38 +44,1058 @@ define i64 @may_set_register(i64 %0, i64 %1) nounwind {
   %37 = phi i64 [ %35, %28 ], [ 1, %24 ]
   ret i64 %37
 }
-define i64 @get_register(i64 %0, i64 %1) nounwind {
-  %3 = add i64 %0, 512
-  %4 = inttoptr i64 %3 to ptr
-  %5 = load i64, ptr %4, align 8
-  %6 = and i64 %1, 1
-  %7 = icmp eq i64 %6, 0
-  %8 = ashr i64 %1, 7
-  %9 = and i64 %8, -2
-  br i1 %7, label %16, label %19
-10:
-  %11 = and i64 %1, 2
-  %12 = icmp eq i64 %11, 0
-  %13 = select i1 %12, i64 4, i64 254
-  %14 = and i64 %13, %1
-  %15 = icmp eq i64 %14, 6
-  br label %19
-16:
-  %17 = and i64 %1, 254
-  %18 = icmp eq i64 %17, 10
-  br i1 %18, label %19, label %10
+define internal fastcc void @0(ptr noalias nonnull writeonly %0, i64 %1, i64 %2) nounwind {
+  %4 = alloca i64, align 8
+  %5 = alloca i64, align 8
+  %6 = add i64 %1, 48
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = sub nsw i64 %8, %2
+  %10 = shl i64 %9, 31
+  %11 = and i64 %10, -8589934592
+  %12 = or disjoint i64 %11, 4294967299
+  %13 = add nsw i64 %1, 35914240
+  %14 = xor i64 %11, -7046029258681320426
+  %15 = zext i64 %14 to i128
+  %16 = mul nuw i128 %15, 15485907386658061697
+  %17 = lshr i128 %16, 64
+  %18 = xor i128 %17, %16
+  %19 = trunc i128 %18 to i64
+  %20 = and i64 %19, 32752
+  %21 = add nsw i64 %13, %20
+  %22 = add i64 %21, 8
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = inttoptr i64 %21 to ptr
+  %26 = load i64, ptr %25, align 8
+  %27 = and i64 %24, 4294967295
+  %28 = icmp ne i64 %26, %12
+  %29 = icmp ne i64 %27, 18
+  %30 = or i1 %28, %29
+  %31 = lshr i64 %24, 32
+  %32 = icmp eq i64 %31, 0
+  %33 = or i1 %32, %30
+  br i1 %33, label %45, label %34
+34:
+  %35 = add i64 %1, 40
+  %36 = inttoptr i64 %35 to ptr
+  br label %68
+37:
+  %38 = add i64 %1, 40
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = or i64 %40, 1
+  store i64 %41, ptr %39, align 8
+  br label %67
+42:
+  store i64 0, ptr %4, align 8
+  call fastcc void @1(ptr %4, i64 %1, i64 %8, i64 0)
+  %43 = load i64, ptr %52, align 8
+  %44 = icmp eq i64 %43, 0
+  br i1 %44, label %63, label %67
+45:
+  %46 = or disjoint i64 %11, 4294967296
+  %47 = icmp sgt i64 %46, 144115205255725055
+  br i1 %47, label %37, label %48
+48:
+  %49 = ashr i64 %10, 33
+  %50 = icmp slt i64 %49, 1
+  %51 = add i64 %1, 40
+  %52 = inttoptr i64 %51 to ptr
+  br i1 %50, label %42, label %53
+53:
+  %54 = phi i64 [ %61, %53 ], [ %8, %48 ]
+  %55 = phi i64 [ %56, %53 ], [ 1, %48 ]
+  %56 = add nuw nsw i64 %55, 1
+  %57 = inttoptr i64 %54 to ptr
+  %58 = trunc i64 %55 to i32
+  %59 = shl i32 %58, 1
+  %60 = or disjoint i32 %59, 1
+  store i32 %60, ptr %57, align 4
+  %61 = add nsw i64 %54, 4
+  store i64 %61, ptr %7, align 8
+  %62 = icmp eq i64 %55, %49
+  br i1 %62, label %42, label %53
+63:
+  %64 = load i64, ptr %4, align 8
+  store i64 %12, ptr %25, align 8
+  %65 = shl i64 %64, 32
+  %66 = or disjoint i64 %65, 18
+  store i64 %66, ptr %23, align 8
+  br label %68
+67:
+  br label %73
+68:
+  %69 = phi ptr [ %52, %63 ], [ %36, %34 ]
+  %70 = phi i64 [ %64, %63 ], [ %31, %34 ]
+  %71 = load i64, ptr %69, align 8
+  %72 = icmp eq i64 %71, 0
+  br i1 %72, label %74, label %73
+73:
+  store i64 %2, ptr %7, align 8
+  br label %76
+74:
+  store i64 0, ptr %5, align 8
+  call fastcc void @1(ptr %5, i64 %1, i64 %2, i64 %70)
+  %75 = load i64, ptr %5, align 8
+  br label %76
+76:
+  %77 = phi i64 [ 0, %73 ], [ %75, %74 ]
+  store i64 %77, ptr %0, align 8
+  ret void
+}
+define internal fastcc void @1(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = alloca i64, align 8
+  %7 = add i64 %1, 32
+  %8 = inttoptr i64 %7 to ptr
+  %9 = load i64, ptr %8, align 8
+  %10 = add i64 %1, 48
+  %11 = inttoptr i64 %10 to ptr
+  %12 = load i64, ptr %11, align 8
+  %13 = sub nsw i64 %12, %2
+  %14 = ashr i64 %13, 2
+  store i64 %2, ptr %11, align 8
+  %15 = shl i64 %14, 32
+  %16 = or i64 %15, %3
+  %17 = xor i64 %16, -7046029254386353131
+  %18 = icmp sgt i64 %14, 3
+  br i1 %18, label %19, label %309
 19:
-  %20 = phi i64 [ %9, %10 ], [ %9, %16 ], [ %1, %2 ]
-  %21 = phi i1 [ %15, %10 ], [ false, %16 ], [ true, %2 ]
-  %22 = icmp slt i64 %20, 2097144
-  %23 = and i1 %21, %22
-  %24 = shl i64 %20, 3
-  %25 = add i64 %24, 64
-  %26 = select i1 %23, i64 %25, i64 24
-  %27 = add i64 %26, %5
-  %28 = inttoptr i64 %27 to ptr
-  %29 = load i64, ptr %28, align 8
-  ret i64 %29
+  %20 = add i64 %2, 8
+  %21 = add nsw i64 %14, -8
+  br label %289
+22:
+  store i64 0, ptr %5, align 8
+  store i64 0, ptr %6, align 8
+  %23 = add i64 %1, 40
+  %24 = inttoptr i64 %23 to ptr
+  %25 = load i64, ptr %24, align 8
+  %26 = icmp eq i64 %25, 0
+  br i1 %26, label %27, label %285
+27:
+  %28 = load i64, ptr %8, align 8
+  %29 = and i64 %13, -4
+  %30 = add nsw i64 %29, 7
+  %31 = and i64 %30, -8
+  %32 = add nsw i64 %31, 8
+  %33 = add i64 %28, 416
+  %34 = inttoptr i64 %33 to ptr
+  %35 = load i64, ptr %34, align 8
+  %36 = icmp eq i64 %35, 0
+  br i1 %36, label %195, label %37
+37:
+  %38 = add i64 %28, 96
+  %39 = inttoptr i64 %38 to ptr
+  %40 = load i64, ptr %39, align 8
+  %41 = shl nuw nsw i64 %340, 7
+  %42 = or disjoint i64 %41, 8
+  %43 = add i64 %42, %40
+  %44 = add i64 %28, 104
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i64, ptr %45, align 8
+  %47 = inttoptr i64 %46 to ptr
+  %48 = tail call i64 %47(i64 %43)
+  %49 = add i64 %28, 120
+  %50 = inttoptr i64 %49 to ptr
+  %51 = load i64, ptr %50, align 8
+  %52 = add i64 %51, %341
+  %53 = inttoptr i64 %52 to ptr
+  %54 = load atomic i64, ptr %53 acquire, align 8
+  %55 = add i64 %28, 80
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = add nsw i64 %54, -8
+  %59 = shl i64 %348, %58
+  %60 = add nsw i64 %59, %57
+  %61 = shl nsw i64 -1, %58
+  %62 = xor i64 %61, -1
+  %63 = and i64 %336, %62
+  %64 = shl nuw nsw i64 %63, 3
+  %65 = add i64 %64, %60
+  %66 = inttoptr i64 %65 to ptr
+  %67 = load atomic i64, ptr %66 acquire, align 8
+  %68 = icmp eq i64 %67, 0
+  br i1 %68, label %69, label %228
+69:
+  %70 = load i64, ptr %8, align 8
+  %71 = icmp slt i64 %14, 1
+  br i1 %71, label %72, label %169
+72:
+  %73 = phi i64 [ %3, %69 ], [ %181, %169 ]
+  %74 = add i64 %1, 352
+  %75 = inttoptr i64 %74 to ptr
+  %76 = load i64, ptr %75, align 8
+  %77 = icmp eq i64 %3, 0
+  %78 = select i1 %77, i64 0, i64 8
+  %79 = and i64 %76, 8
+  %80 = xor i64 %79, %78
+  %81 = add nsw i64 %80, %76
+  %82 = add nsw i64 %81, %32
+  %83 = add i64 %1, 360
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = icmp sgt i64 %82, %85
+  br i1 %86, label %95, label %87
+87:
+  %88 = add i64 %1, 368
+  %89 = inttoptr i64 %88 to ptr
+  %90 = load i64, ptr %89, align 8
+  %91 = add i64 %70, 128
+  %92 = inttoptr i64 %91 to ptr
+  %93 = load i64, ptr %92, align 8
+  %94 = icmp eq i64 %90, %93
+  br label %95
+95:
+  %96 = phi i1 [ %94, %87 ], [ false, %72 ]
+  %97 = icmp sgt i64 %31, 1023
+  br i1 %97, label %102, label %98
+98:
+  %99 = shl nsw i64 %73, 1
+  %100 = icmp sgt i64 %99, %81
+  %101 = select i1 %96, i1 %100, i1 false
+  br i1 %101, label %102, label %131
+102:
+  %103 = add nsw i64 %31, 16
+  %104 = add i64 %70, 512
+  %105 = inttoptr i64 %104 to ptr
+  %106 = load atomic i64, ptr %105 acquire, align 8
+  %107 = add nsw i64 %106, %103
+  %108 = add i64 %70, 88
+  %109 = inttoptr i64 %108 to ptr
+  %110 = load atomic i64, ptr %109 acquire, align 8
+  %111 = shl i64 8, %110
+  %112 = add nsw i64 %107, %111
+  %113 = add i64 %70, 136
+  %114 = inttoptr i64 %113 to ptr
+  %115 = load i64, ptr %114, align 8
+  %116 = icmp sgt i64 %112, %115
+  br i1 %116, label %188, label %117
+117:
+  %118 = atomicrmw add ptr %105, i64 %103 acq_rel, align 8
+  %119 = freeze i64 %118
+  %120 = add nsw i64 %119, %103
+  %121 = load atomic i64, ptr %109 acquire, align 8
+  %122 = shl i64 8, %121
+  %123 = add nsw i64 %120, %122
+  %124 = load i64, ptr %114, align 8
+  %125 = icmp sgt i64 %123, %124
+  br i1 %125, label %188, label %126
+126:
+  %127 = icmp eq i64 %119, 0
+  %128 = and i64 %119, 8
+  %129 = xor i64 %128, %78
+  %130 = add nsw i64 %129, %119
+  br i1 %127, label %188, label %183
+131:
+  br i1 %96, label %166, label %132
+132:
+  %133 = add i64 %70, 512
+  %134 = inttoptr i64 %133 to ptr
+  %135 = load atomic i64, ptr %134 acquire, align 8
+  %136 = add nsw i64 %135, 4096
+  %137 = add i64 %70, 88
+  %138 = inttoptr i64 %137 to ptr
+  %139 = load atomic i64, ptr %138 acquire, align 8
+  %140 = shl i64 8, %139
+  %141 = add nsw i64 %136, %140
+  %142 = add i64 %70, 136
+  %143 = inttoptr i64 %142 to ptr
+  %144 = load i64, ptr %143, align 8
+  %145 = icmp sgt i64 %141, %144
+  br i1 %145, label %188, label %146
+146:
+  %147 = atomicrmw add ptr %134, i64 4096 acq_rel, align 8
+  %148 = add nsw i64 %147, 4096
+  %149 = load atomic i64, ptr %138 acquire, align 8
+  %150 = shl i64 8, %149
+  %151 = add nsw i64 %150, %148
+  %152 = load i64, ptr %143, align 8
+  %153 = icmp sgt i64 %151, %152
+  %154 = icmp eq i64 %147, 0
+  %155 = or i1 %154, %153
+  br i1 %155, label %188, label %156
+156:
+  %157 = and i64 %147, 8
+  %158 = xor i64 %157, %78
+  %159 = add nsw i64 %158, %147
+  store i64 %148, ptr %84, align 8
+  %160 = add i64 %70, 128
+  %161 = inttoptr i64 %160 to ptr
+  %162 = load i64, ptr %161, align 8
+  %163 = add i64 %1, 368
+  %164 = inttoptr i64 %163 to ptr
+  store i64 %162, ptr %164, align 8
+  %165 = add nsw i64 %159, %32
+  br label %166
+166:
+  %167 = phi i64 [ %165, %156 ], [ %82, %131 ]
+  %168 = phi i64 [ %159, %156 ], [ %81, %131 ]
+  store i64 %167, ptr %75, align 8
+  br label %183
+169:
+  %170 = phi i64 [ %181, %169 ], [ %3, %69 ]
+  %171 = phi i64 [ %172, %169 ], [ 0, %69 ]
+  %172 = add nuw nsw i64 %171, 1
+  %173 = shl i64 %171, 2
+  %174 = add i64 %173, %2
+  %175 = inttoptr i64 %174 to ptr
+  %176 = load i32, ptr %175, align 4
+  %177 = zext i32 %176 to i64
+  %178 = and i64 %177, 3
+  %179 = icmp eq i64 %178, 0
+  %180 = select i1 %179, i64 %177, i64 0
+  %181 = tail call i64 @llvm.smax.i64(i64 %180, i64 %170)
+  %182 = icmp eq i64 %14, %172
+  br i1 %182, label %72, label %169
+183:
+  %184 = phi i64 [ %130, %126 ], [ %168, %166 ]
+  %185 = icmp eq i64 %184, 0
+  br i1 %185, label %188, label %186
+186:
+  store i64 0, ptr %5, align 8
+  call fastcc void @2(ptr %5, i64 %28, i64 %184, i64 %2, i64 %14, i64 %3, i64 %336)
+  %187 = load i64, ptr %5, align 8
+  br label %188
+188:
+  %189 = phi i64 [ %187, %186 ], [ 0, %183 ], [ 0, %117 ], [ %234, %283 ], [ 0, %146 ], [ 0, %126 ], [ 0, %102 ], [ 0, %132 ]
+  %190 = add i64 %28, 112
+  %191 = inttoptr i64 %190 to ptr
+  %192 = load i64, ptr %191, align 8
+  %193 = inttoptr i64 %192 to ptr
+  %194 = tail call i64 %193(i64 %43)
+  br label %216
+195:
+  %196 = add i64 %28, 512
+  %197 = inttoptr i64 %196 to ptr
+  %198 = load i64, ptr %197, align 8
+  %199 = icmp eq i64 %3, 0
+  %200 = select i1 %199, i64 0, i64 8
+  %201 = and i64 %198, 8
+  %202 = xor i64 %201, %200
+  %203 = add nsw i64 %202, %198
+  %204 = add nsw i64 %203, %32
+  %205 = add i64 %28, 88
+  %206 = inttoptr i64 %205 to ptr
+  %207 = load atomic i64, ptr %206 acquire, align 8
+  %208 = shl i64 8, %207
+  %209 = add nsw i64 %204, %208
+  %210 = add i64 %28, 136
+  %211 = inttoptr i64 %210 to ptr
+  %212 = load i64, ptr %211, align 8
+  %213 = icmp sgt i64 %209, %212
+  br i1 %213, label %219, label %214
+214:
+  store i64 0, ptr %6, align 8
+  call fastcc void @2(ptr %6, i64 %28, i64 %203, i64 %2, i64 %14, i64 %3, i64 %336)
+  %215 = load i64, ptr %6, align 8
+  store atomic i64 %204, ptr %197 release, align 8
+  br label %216
+216:
+  %217 = phi i64 [ %189, %188 ], [ %215, %214 ]
+  %218 = icmp eq i64 %217, 0
+  br i1 %218, label %219, label %285
+219:
+  %220 = add i64 %28, 144
+  %221 = inttoptr i64 %220 to ptr
+  store i64 1, ptr %221, align 8
+  %222 = add i64 %28, 64
+  %223 = inttoptr i64 %222 to ptr
+  store i64 1, ptr %223, align 8
+  %224 = add i64 %28, 72
+  %225 = inttoptr i64 %224 to ptr
+  %226 = load i64, ptr %225, align 8
+  %227 = inttoptr i64 %226 to ptr
+  store i64 1, ptr %227, align 8
+  store i64 2, ptr %24, align 8
+  br label %285
+228:
+  %229 = phi i64 [ %248, %242 ], [ %67, %37 ]
+  %230 = phi i64 [ %244, %242 ], [ %63, %37 ]
+  %231 = lshr i64 %229, 32
+  %232 = icmp eq i64 %231, %336
+  br i1 %232, label %233, label %242
+233:
+  %234 = and i64 %229, 4294967295
+  %235 = shl nuw nsw i64 %234, 1
+  %236 = add nsw i64 %235, %28
+  %237 = inttoptr i64 %236 to ptr
+  %238 = load i32, ptr %237, align 4
+  %239 = lshr i32 %238, 1
+  %240 = zext nneg i32 %239 to i64
+  %241 = icmp eq i64 %14, %240
+  br i1 %241, label %250, label %242
+242:
+  %243 = add nuw nsw i64 %230, 1
+  %244 = and i64 %243, %62
+  %245 = shl i64 %244, 3
+  %246 = add i64 %245, %60
+  %247 = inttoptr i64 %246 to ptr
+  %248 = load atomic i64, ptr %247 acquire, align 8
+  %249 = icmp eq i64 %248, 0
+  br i1 %249, label %69, label %228
+250:
+  %251 = and i64 %229, 7
+  %252 = icmp eq i64 %251, 4
+  br i1 %252, label %253, label %258
+253:
+  %254 = add i64 %236, 4
+  %255 = inttoptr i64 %254 to ptr
+  %256 = load i32, ptr %255, align 4
+  %257 = zext i32 %256 to i64
+  br label %258
+258:
+  %259 = phi i64 [ %257, %253 ], [ 0, %250 ]
+  %260 = icmp eq i64 %259, %3
+  br i1 %260, label %261, label %242
+261:
+  %262 = add nsw i64 %236, 8
+  br label %263
+263:
+  %264 = phi i64 [ 0, %261 ], [ %281, %280 ]
+  %265 = shl nsw i64 %264, 2
+  %266 = add nsw i64 %262, %265
+  %267 = add nsw i64 %265, %2
+  %268 = inttoptr i64 %266 to ptr
+  %269 = load <8 x i32>, ptr %268, align 4
+  %270 = inttoptr i64 %267 to ptr
+  %271 = load <8 x i32>, ptr %270, align 4
+  %272 = icmp ne <8 x i32> %269, %271
+  %273 = bitcast <8 x i1> %272 to i8
+  %274 = icmp eq i8 %273, 0
+  br i1 %274, label %280, label %275
+275:
+  %276 = tail call i8 @llvm.cttz.i8(i8 %273, i1 true)
+  %277 = zext nneg i8 %276 to i64
+  %278 = or disjoint i64 %264, %277
+  %279 = icmp slt i64 %278, %14
+  br i1 %279, label %242, label %283
+280:
+  %281 = add nuw nsw i64 %264, 8
+  %282 = icmp slt i64 %281, %14
+  br i1 %282, label %263, label %283
+283:
+  %284 = icmp eq i64 %234, 0
+  br i1 %284, label %69, label %188
+285:
+  %286 = phi i64 [ 0, %22 ], [ 0, %219 ], [ %217, %216 ]
+  br label %287
+287:
+  %288 = phi i64 [ %366, %415 ], [ %286, %285 ]
+  store i64 %288, ptr %0, align 8
+  ret void
+289:
+  %290 = phi i64 [ %306, %289 ], [ %17, %19 ]
+  %291 = phi i64 [ %307, %289 ], [ 0, %19 ]
+  %292 = shl i64 %291, 2
+  %293 = add i64 %292, %2
+  %294 = inttoptr i64 %293 to ptr
+  %295 = load i64, ptr %294, align 4
+  %296 = xor i64 %295, -6884282663029611473
+  %297 = add i64 %20, %292
+  %298 = inttoptr i64 %297 to ptr
+  %299 = load i64, ptr %298, align 4
+  %300 = xor i64 %299, %290
+  %301 = zext i64 %296 to i128
+  %302 = zext i64 %300 to i128
+  %303 = mul nuw i128 %302, %301
+  %304 = lshr i128 %303, 64
+  %305 = xor i128 %304, %303
+  %306 = trunc i128 %305 to i64
+  %307 = add nuw nsw i64 %291, 4
+  %308 = icmp sgt i64 %291, %21
+  br i1 %308, label %309, label %289
+309:
+  %310 = phi i64 [ %17, %4 ], [ %306, %289 ]
+  %311 = phi i64 [ 0, %4 ], [ %307, %289 ]
+  %312 = icmp slt i64 %311, %14
+  br i1 %312, label %313, label %329
+313:
+  %314 = phi i64 [ %326, %313 ], [ %310, %309 ]
+  %315 = phi i64 [ %327, %313 ], [ %311, %309 ]
+  %316 = shl i64 %315, 2
+  %317 = add i64 %316, %2
+  %318 = inttoptr i64 %317 to ptr
+  %319 = load i32, ptr %318, align 4
+  %320 = zext i32 %319 to i64
+  %321 = xor i64 %314, %320
+  %322 = zext i64 %321 to i128
+  %323 = mul nuw i128 %322, 15485907386658061715
+  %324 = lshr i128 %323, 64
+  %325 = xor i128 %324, %323
+  %326 = trunc i128 %325 to i64
+  %327 = add nuw nsw i64 %315, 1
+  %328 = icmp eq i64 %327, %14
+  br i1 %328, label %329, label %313
+329:
+  %330 = phi i64 [ %310, %309 ], [ %326, %313 ]
+  %331 = zext i64 %330 to i128
+  %332 = mul nuw i128 %331, 15485907386658061715
+  %333 = lshr i128 %332, 64
+  %334 = xor i128 %333, %332
+  %335 = trunc i128 %334 to i64
+  %336 = and i64 %335, 4294967295
+  %337 = add i64 %9, 120
+  %338 = inttoptr i64 %337 to ptr
+  %339 = load i64, ptr %338, align 8
+  %340 = lshr i64 %336, 24
+  %341 = shl nuw nsw i64 %340, 3
+  %342 = add i64 %341, %339
+  %343 = inttoptr i64 %342 to ptr
+  %344 = load atomic i64, ptr %343 acquire, align 8
+  %345 = add i64 %9, 80
+  %346 = inttoptr i64 %345 to ptr
+  %347 = load i64, ptr %346, align 8
+  %348 = or disjoint i64 %341, 2048
+  %349 = add nsw i64 %344, -8
+  %350 = shl i64 %348, %349
+  %351 = add nsw i64 %350, %347
+  %352 = shl nsw i64 -1, %349
+  %353 = xor i64 %352, -1
+  %354 = and i64 %336, %353
+  %355 = shl nuw nsw i64 %354, 3
+  %356 = add i64 %351, %355
+  %357 = inttoptr i64 %356 to ptr
+  %358 = load atomic i64, ptr %357 acquire, align 8
+  %359 = icmp eq i64 %358, 0
+  br i1 %359, label %22, label %360
+360:
+  %361 = phi i64 [ %380, %374 ], [ %358, %329 ]
+  %362 = phi i64 [ %376, %374 ], [ %354, %329 ]
+  %363 = lshr i64 %361, 32
+  %364 = icmp eq i64 %363, %336
+  br i1 %364, label %365, label %374
+365:
+  %366 = and i64 %361, 4294967295
+  %367 = shl nuw nsw i64 %366, 1
+  %368 = add nsw i64 %367, %9
+  %369 = inttoptr i64 %368 to ptr
+  %370 = load i32, ptr %369, align 4
+  %371 = lshr i32 %370, 1
+  %372 = zext nneg i32 %371 to i64
+  %373 = icmp eq i64 %14, %372
+  br i1 %373, label %382, label %374
+374:
+  %375 = add nuw nsw i64 %362, 1
+  %376 = and i64 %375, %353
+  %377 = shl i64 %376, 3
+  %378 = add i64 %351, %377
+  %379 = inttoptr i64 %378 to ptr
+  %380 = load atomic i64, ptr %379 acquire, align 8
+  %381 = icmp eq i64 %380, 0
+  br i1 %381, label %22, label %360
+382:
+  %383 = and i64 %361, 7
+  %384 = icmp eq i64 %383, 4
+  br i1 %384, label %385, label %390
+385:
+  %386 = add i64 %368, 4
+  %387 = inttoptr i64 %386 to ptr
+  %388 = load i32, ptr %387, align 4
+  %389 = zext i32 %388 to i64
+  br label %390
+390:
+  %391 = phi i64 [ %389, %385 ], [ 0, %382 ]
+  %392 = icmp eq i64 %391, %3
+  br i1 %392, label %393, label %374
+393:
+  %394 = add nsw i64 %368, 8
+  br label %395
+395:
+  %396 = phi i64 [ 0, %393 ], [ %413, %412 ]
+  %397 = shl nsw i64 %396, 2
+  %398 = add nsw i64 %394, %397
+  %399 = add nsw i64 %397, %2
+  %400 = inttoptr i64 %398 to ptr
+  %401 = load <8 x i32>, ptr %400, align 4
+  %402 = inttoptr i64 %399 to ptr
+  %403 = load <8 x i32>, ptr %402, align 4
+  %404 = icmp ne <8 x i32> %401, %403
+  %405 = bitcast <8 x i1> %404 to i8
+  %406 = icmp eq i8 %405, 0
+  br i1 %406, label %412, label %407
+407:
+  %408 = tail call i8 @llvm.cttz.i8(i8 %405, i1 true)
+  %409 = zext nneg i8 %408 to i64
+  %410 = or disjoint i64 %396, %409
+  %411 = icmp slt i64 %410, %14
+  br i1 %411, label %374, label %415
+412:
+  %413 = add nuw nsw i64 %396, 8
+  %414 = icmp slt i64 %413, %14
+  br i1 %414, label %395, label %415
+415:
+  %416 = icmp eq i64 %366, 0
+  br i1 %416, label %22, label %287
+}
+define internal fastcc void @2(ptr noalias nonnull writeonly %0, i64 %1, i64 %2, i64 %3, i64 %4, i64 %5, i64 %6) nounwind {
+  %8 = add nsw i64 %2, %1
+  %9 = icmp eq i64 %5, 0
+  br i1 %9, label %10, label %108
+10:
+  %11 = icmp slt i64 %4, 1
+  br i1 %11, label %12, label %39
+12:
+  %13 = icmp eq i64 %4, 0
+  br i1 %13, label %14, label %18
+14:
+  %15 = inttoptr i64 %8 to ptr
+  store i32 1, ptr %15, align 4
+  %16 = add i64 %8, 4
+  %17 = inttoptr i64 %16 to ptr
+  store i32 14, ptr %17, align 4
+  br label %78
+18:
+  %19 = phi i64 [ 14, %12 ], [ %63, %39 ]
+  %20 = inttoptr i64 %3 to ptr
+  %21 = load i32, ptr %20, align 4
+  %22 = icmp eq i32 %21, 3
+  br i1 %22, label %23, label %34
+23:
+  %24 = shl nsw i64 %4, 2
+  %25 = add i64 %3, -4
+  %26 = add i64 %25, %24
+  %27 = inttoptr i64 %26 to ptr
+  %28 = load i32, ptr %27, align 4
+  %29 = zext i32 %28 to i64
+  %30 = shl nsw i64 %4, 1
+  %31 = and i64 %30, 4294967294
+  %32 = or disjoint i64 %31, 1
+  %33 = icmp eq i64 %32, %29
+  br label %34
+34:
+  %35 = phi i1 [ %33, %23 ], [ false, %18 ]
+  %36 = icmp eq i64 %19, 1
+  %37 = select i1 %35, i1 %36, i1 false
+  %38 = zext i1 %37 to i64
+  br label %65
+39:
+  %40 = phi i64 [ %63, %39 ], [ 14, %10 ]
+  %41 = phi i64 [ %42, %39 ], [ 0, %10 ]
+  %42 = add nuw nsw i64 %41, 1
+  %43 = shl i64 %41, 2
+  %44 = add i64 %43, %3
+  %45 = inttoptr i64 %44 to ptr
+  %46 = load i32, ptr %45, align 4
+  %47 = zext i32 %46 to i64
+  %48 = and i32 %46, 1
+  %49 = icmp ne i32 %48, 0
+  %50 = and i64 %47, 255
+  %51 = icmp eq i64 %50, 10
+  %52 = or i1 %49, %51
+  %53 = and i32 %46, 2
+  %54 = icmp eq i32 %53, 0
+  %55 = select i1 %54, i64 4, i64 255
+  %56 = and i64 %55, %47
+  %57 = select i1 %52, i64 1, i64 %56
+  %58 = icmp eq i64 %57, %40
+  %59 = icmp eq i64 %57, 14
+  %60 = or i1 %58, %59
+  %61 = icmp eq i64 %40, 14
+  %62 = select i1 %61, i64 %57, i64 255
+  %63 = select i1 %60, i64 %40, i64 %62
+  %64 = icmp eq i64 %4, %42
+  br i1 %64, label %18, label %39
+65:
+  %66 = phi i64 [ %114, %108 ], [ %38, %34 ]
+  %67 = phi i64 [ %5, %108 ], [ %19, %34 ]
+  %68 = shl nsw i64 %4, 1
+  %69 = or i64 %66, %68
+  %70 = trunc i64 %69 to i32
+  %71 = inttoptr i64 %8 to ptr
+  store i32 %70, ptr %71, align 4
+  %72 = trunc i64 %67 to i32
+  %73 = add i64 %8, 4
+  %74 = inttoptr i64 %73 to ptr
+  store i32 %72, ptr %74, align 4
+  %75 = icmp slt i64 %4, 1
+  br i1 %75, label %78, label %76
+76:
+  %77 = add nsw i64 %8, 8
+  br label %115
+78:
+  %79 = add nsw i64 %8, 256
+  %80 = inttoptr i64 %79 to ptr
+  tail call void @llvm.prefetch.p0(ptr %80, i32 0, i32 3, i32 1)
+  %81 = ashr i64 %2, 1
+  %82 = lshr i64 %6, 24
+  %83 = add i64 %1, 120
+  %84 = inttoptr i64 %83 to ptr
+  %85 = load i64, ptr %84, align 8
+  %86 = shl nuw nsw i64 %82, 3
+  %87 = add i64 %85, %86
+  %88 = inttoptr i64 %87 to ptr
+  %89 = load i64, ptr %88, align 8
+  %90 = add i64 %1, 96
+  %91 = inttoptr i64 %90 to ptr
+  %92 = load i64, ptr %91, align 8
+  %93 = shl nuw nsw i64 %82, 7
+  %94 = add nsw i64 %92, %93
+  %95 = inttoptr i64 %94 to ptr
+  %96 = load i64, ptr %95, align 8
+  %97 = add nsw i64 %96, 1
+  %98 = shl nsw i64 %97, 1
+  %99 = add nsw i64 %89, -8
+  %100 = shl nuw i64 1, %99
+  %101 = icmp sgt i64 %98, %100
+  br i1 %101, label %125, label %102
+102:
+  %103 = add i64 %1, 80
+  %104 = inttoptr i64 %103 to ptr
+  %105 = or disjoint i64 %86, 2048
+  br label %221
+106:
+  %107 = phi i64 [ %81, %252 ], [ 0, %254 ], [ 0, %258 ]
+  store i64 %107, ptr %0, align 8
+  ret void
+108:
+  %109 = shl nsw i64 %5, 1
+  %110 = add nsw i64 %109, %1
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i32, ptr %111, align 4
+  %113 = and i32 %112, 1
+  %114 = zext nneg i32 %113 to i64
+  br label %65
+115:
+  %116 = phi i64 [ 0, %76 ], [ %117, %115 ]
+  %117 = add nuw nsw i64 %116, 1
+  %118 = shl i64 %116, 2
+  %119 = add i64 %118, %3
+  %120 = inttoptr i64 %119 to ptr
+  %121 = load i32, ptr %120, align 4
+  %122 = add i64 %77, %118
+  %123 = inttoptr i64 %122 to ptr
+  store i32 %121, ptr %123, align 4
+  %124 = icmp eq i64 %117, %4
+  br i1 %124, label %78, label %115
+125:
+  %126 = shl i64 16, %89
+  %127 = add i64 %1, 136
+  %128 = inttoptr i64 %127 to ptr
+  %129 = load i64, ptr %128, align 8
+  %130 = icmp sgt i64 %126, %129
+  br i1 %130, label %254, label %131
+131:
+  %132 = add i64 %1, 80
+  %133 = inttoptr i64 %132 to ptr
+  %134 = load i64, ptr %133, align 8
+  %135 = or disjoint i64 %86, 2048
+  %136 = shl i64 %135, %99
+  %137 = add nsw i64 %134, %136
+  %138 = icmp eq i64 %99, 63
+  %139 = select i1 %138, i64 0, i64 %100
+  %140 = icmp sgt i64 %139, 0
+  br i1 %140, label %141, label %162
+141:
+  %142 = add nsw i64 %89, -7
+  %143 = shl i64 %135, %142
+  %144 = shl nsw i64 -1, %142
+  %145 = xor i64 %144, -1
+  br label %185
+146:
+  %147 = load i64, ptr %133, align 8
+  %148 = add nsw i64 %147, %143
+  %149 = lshr i64 %191, 32
+  %150 = and i64 %149, %145
+  %151 = shl nuw nsw i64 %150, 3
+  %152 = add i64 %148, %151
+  %153 = inttoptr i64 %152 to ptr
+  %154 = load i64, ptr %153, align 8
+  %155 = icmp eq i64 %154, 0
+  br i1 %155, label %202, label %193
+156:
+  %157 = icmp eq i64 %187, %139
+  br i1 %157, label %158, label %185
+158:
+  %159 = load i64, ptr %84, align 8
+  %160 = add i64 %159, %86
+  %161 = inttoptr i64 %160 to ptr
+  br label %162
+162:
+  %163 = phi ptr [ %161, %158 ], [ %88, %131 ]
+  %164 = atomicrmw add ptr %163, i64 1 acq_rel, align 8
+  %165 = add nsw i64 %89, 1
+  br label %204
+166:
+  %167 = add i64 %1, 88
+  %168 = inttoptr i64 %167 to ptr
+  store atomic i64 %219, ptr %168 release, align 8
+  %169 = icmp sgt i64 %214, %89
+  %170 = icmp sgt i64 %89, 12
+  %171 = and i1 %170, %169
+  br i1 %171, label %172, label %221
+172:
+  %173 = load i64, ptr %133, align 8
+  %174 = shl i64 2048, %99
+  %175 = add nsw i64 %173, %174
+  %176 = add i64 %1, 152
+  %177 = inttoptr i64 %176 to ptr
+  %178 = load i64, ptr %177, align 8
+  %179 = shl i64 8, %89
+  %180 = add i64 %1, 160
+  %181 = inttoptr i64 %180 to ptr
+  %182 = load i64, ptr %181, align 8
+  %183 = inttoptr i64 %178 to ptr
+  %184 = tail call i64 %183(i64 %175, i64 %179, i64 %182)
+  br label %221
+185:
+  %186 = phi i64 [ 0, %141 ], [ %187, %156 ]
+  %187 = add nuw nsw i64 %186, 1
+  %188 = shl i64 %186, 3
+  %189 = add i64 %137, %188
+  %190 = inttoptr i64 %189 to ptr
+  %191 = load i64, ptr %190, align 8
+  %192 = icmp eq i64 %191, 0
+  br i1 %192, label %156, label %146
+193:
+  %194 = phi i64 [ %196, %193 ], [ %150, %146 ]
+  %195 = add nuw nsw i64 %194, 1
+  %196 = and i64 %195, %145
+  %197 = shl i64 %196, 3
+  %198 = add i64 %197, %148
+  %199 = inttoptr i64 %198 to ptr
+  %200 = load i64, ptr %199, align 8
+  %201 = icmp eq i64 %200, 0
+  br i1 %201, label %202, label %193
+202:
+  %203 = phi ptr [ %153, %146 ], [ %199, %193 ]
+  store atomic i64 %191, ptr %203 release, align 8
+  br label %156
+204:
+  %205 = phi i64 [ %165, %162 ], [ %219, %204 ]
+  %206 = phi i64 [ %165, %162 ], [ %214, %204 ]
+  %207 = phi i64 [ 0, %162 ], [ %208, %204 ]
+  %208 = add nuw nsw i64 %207, 1
+  %209 = shl i64 %207, 3
+  %210 = load i64, ptr %84, align 8
+  %211 = add i64 %210, %209
+  %212 = inttoptr i64 %211 to ptr
+  %213 = load atomic i64, ptr %212 acquire, align 8
+  %214 = tail call i64 @llvm.smin.i64(i64 %213, i64 %206)
+  %215 = load i64, ptr %84, align 8
+  %216 = add i64 %215, %209
+  %217 = inttoptr i64 %216 to ptr
+  %218 = load atomic i64, ptr %217 acquire, align 8
+  %219 = tail call i64 @llvm.smax.i64(i64 %218, i64 %205)
+  %220 = icmp eq i64 %208, 256
+  br i1 %220, label %166, label %204
+221:
+  %222 = phi i64 [ %105, %102 ], [ %135, %166 ], [ %135, %172 ]
+  %223 = phi ptr [ %104, %102 ], [ %133, %166 ], [ %133, %172 ]
+  %224 = phi i64 [ %89, %102 ], [ %165, %166 ], [ %165, %172 ]
+  %225 = load i64, ptr %91, align 8
+  %226 = add nsw i64 %225, %93
+  %227 = inttoptr i64 %226 to ptr
+  store i64 %97, ptr %227, align 8
+  %228 = load i64, ptr %223, align 8
+  %229 = add nsw i64 %224, -8
+  %230 = shl i64 %222, %229
+  %231 = add nsw i64 %228, %230
+  %232 = shl nuw i64 %6, 32
+  %233 = or i64 %232, %81
+  %234 = shl nsw i64 -1, %229
+  %235 = xor i64 %234, -1
+  %236 = lshr i64 %233, 32
+  %237 = and i64 %236, %235
+  %238 = shl nuw nsw i64 %237, 3
+  %239 = add i64 %231, %238
+  %240 = inttoptr i64 %239 to ptr
+  %241 = load i64, ptr %240, align 8
+  %242 = icmp eq i64 %241, 0
+  br i1 %242, label %252, label %243
+243:
+  %244 = phi i64 [ %246, %243 ], [ %237, %221 ]
+  %245 = add nuw nsw i64 %244, 1
+  %246 = and i64 %245, %235
+  %247 = shl i64 %246, 3
+  %248 = add i64 %247, %231
+  %249 = inttoptr i64 %248 to ptr
+  %250 = load i64, ptr %249, align 8
+  %251 = icmp eq i64 %250, 0
+  br i1 %251, label %252, label %243
+252:
+  %253 = phi ptr [ %240, %221 ], [ %249, %243 ]
+  store atomic i64 %233, ptr %253 release, align 8
+  br label %106
+254:
+  %255 = icmp sgt i64 %4, -2
+  br i1 %255, label %256, label %106
+256:
+  %257 = add nsw i64 %4, 2
+  br label %258
+258:
+  %259 = phi i64 [ %261, %258 ], [ %257, %256 ]
+  %260 = phi i64 [ %262, %258 ], [ 0, %256 ]
+  %261 = add nsw i64 %259, -1
+  %262 = add nuw nsw i64 %260, 1
+  %263 = shl i64 %260, 2
+  %264 = add i64 %263, %8
+  %265 = inttoptr i64 %264 to ptr
+  store i32 0, ptr %265, align 4
+  %266 = icmp samesign ugt i64 %259, 1
+  br i1 %266, label %258, label %106
+}
+declare void @llvm.prefetch.p0(ptr readonly, i32 immarg, i32 immarg, i32 immarg)
+define i64 @get_register(i64 %0, i64 %1) nounwind {
+  %3 = alloca i64, align 8
+  %4 = add i64 %0, 512
+  %5 = inttoptr i64 %4 to ptr
+  %6 = load i64, ptr %5, align 8
+  %7 = and i64 %1, 1
+  %8 = icmp eq i64 %7, 0
+  %9 = ashr i64 %1, 7
+  %10 = and i64 %9, -2
+  %11 = select i1 %8, i64 %10, i64 %1
+  %12 = freeze i64 %11
+  br i1 %8, label %19, label %22
+13:
+  %14 = and i64 %1, 2
+  %15 = icmp eq i64 %14, 0
+  %16 = select i1 %15, i64 4, i64 254
+  %17 = and i64 %16, %1
+  %18 = icmp eq i64 %17, 6
+  br label %22
+19:
+  %20 = and i64 %1, 254
+  %21 = icmp eq i64 %20, 10
+  br i1 %21, label %22, label %13
+22:
+  %23 = phi i1 [ true, %2 ], [ %18, %13 ], [ false, %19 ]
+  %24 = icmp slt i64 %12, 2097144
+  %25 = and i1 %24, %23
+  %26 = shl i64 %12, 3
+  %27 = add i64 %26, 64
+  %28 = select i1 %25, i64 %27, i64 24
+  %29 = add i64 %28, %6
+  %30 = inttoptr i64 %29 to ptr
+  %31 = load i64, ptr %30, align 8
+  %32 = icmp slt i64 %31, 4294967296
+  br i1 %32, label %132, label %33
+33:
+  %34 = and i64 %31, 4294967295
+  %35 = lshr i64 %31, 32
+  %36 = add i64 %0, 32
+  %37 = inttoptr i64 %36 to ptr
+  %38 = load i64, ptr %37, align 8
+  %39 = add i64 %38, 8
+  br label %62
+40:
+  %41 = shl nuw nsw i64 %70, 1
+  %42 = add nsw i64 %41, %38
+  %43 = inttoptr i64 %42 to ptr
+  %44 = load i32, ptr %43, align 4
+  %45 = lshr i32 %44, 1
+  %46 = zext nneg i32 %45 to i64
+  %47 = add nuw nsw i64 %35, %46
+  %48 = icmp samesign ugt i64 %47, 16777216
+  br i1 %48, label %49, label %54
+49:
+  %50 = add i64 %0, 40
+  %51 = inttoptr i64 %50 to ptr
+  %52 = load i64, ptr %51, align 8
+  %53 = or i64 %52, 1
+  store i64 %53, ptr %51, align 8
+  br label %132
+54:
+  %55 = add i64 %0, 48
+  %56 = inttoptr i64 %55 to ptr
+  %57 = load i64, ptr %56, align 8
+  %58 = add nsw i64 %42, 8
+  %59 = add nuw nsw i64 %46, 7
+  %60 = lshr i64 %59, 3
+  %61 = icmp eq i64 %60, 0
+  br i1 %61, label %72, label %76
+62:
+  %63 = phi i64 [ %34, %33 ], [ %70, %62 ]
+  %64 = phi i64 [ %35, %33 ], [ %65, %62 ]
+  %65 = add nsw i64 %64, -1
+  %66 = shl nuw nsw i64 %63, 1
+  %67 = add i64 %39, %66
+  %68 = inttoptr i64 %67 to ptr
+  %69 = load i32, ptr %68, align 4
+  %70 = zext i32 %69 to i64
+  %71 = icmp samesign ugt i64 %64, 1
+  br i1 %71, label %62, label %40
+72:
+  %73 = shl nuw nsw i64 %46, 2
+  %74 = add nsw i64 %57, %73
+  store i64 %74, ptr %56, align 8
+  %75 = load i64, ptr %37, align 8
+  br label %88
+76:
+  %77 = phi i64 [ %79, %76 ], [ %60, %54 ]
+  %78 = phi i64 [ %80, %76 ], [ 0, %54 ]
+  %79 = add nsw i64 %77, -1
+  %80 = add nuw nsw i64 %78, 8
+  %81 = shl nsw i64 %78, 2
+  %82 = add nsw i64 %58, %81
+  %83 = add nsw i64 %81, %57
+  %84 = inttoptr i64 %82 to ptr
+  %85 = load <8 x i32>, ptr %84, align 4
+  %86 = inttoptr i64 %83 to ptr
+  store <8 x i32> %85, ptr %86, align 4
+  %87 = icmp samesign ugt i64 %77, 1
+  br i1 %87, label %76, label %72
+88:
+  %89 = phi i64 [ %102, %88 ], [ %75, %72 ]
+  %90 = phi i64 [ %107, %88 ], [ %34, %72 ]
+  %91 = phi i64 [ %92, %88 ], [ %35, %72 ]
+  %92 = add nsw i64 %91, -1
+  %93 = shl nuw nsw i64 %90, 1
+  %94 = add i64 %89, 12
+  %95 = add i64 %94, %93
+  %96 = inttoptr i64 %95 to ptr
+  %97 = load i32, ptr %96, align 4
+  %98 = add nuw nsw i64 %92, %46
+  %99 = shl i64 %98, 2
+  %100 = add i64 %99, %57
+  %101 = inttoptr i64 %100 to ptr
+  store i32 %97, ptr %101, align 4
+  %102 = load i64, ptr %37, align 8
+  %103 = add nuw nsw i64 %93, 8
+  %104 = add i64 %103, %102
+  %105 = inttoptr i64 %104 to ptr
+  %106 = load i32, ptr %105, align 4
+  %107 = zext i32 %106 to i64
+  %108 = icmp samesign ugt i64 %91, 1
+  br i1 %108, label %88, label %109
+109:
+  %110 = shl nuw nsw i64 %47, 2
+  %111 = add i64 %57, %110
+  store i64 %111, ptr %56, align 8
+  store i64 0, ptr %3, align 8
+  call fastcc void @0(ptr %3, i64 %0, i64 %57)
+  %112 = load i64, ptr %3, align 8
+  %113 = icmp eq i64 %112, 0
+  br i1 %113, label %132, label %131
+114:
+  %115 = and i64 %1, 2
+  %116 = icmp eq i64 %115, 0
+  %117 = select i1 %116, i64 4, i64 254
+  %118 = and i64 %117, %1
+  %119 = freeze i64 %118
+  %120 = icmp eq i64 %119, 6
+  %121 = and i1 %24, %120
+  br i1 %121, label %126, label %127
+122:
+  %123 = and i64 %1, 254
+  %124 = icmp eq i64 %123, 10
+  br i1 %124, label %127, label %114
+125:
+  br i1 %24, label %126, label %127
+126:
+  br label %127
+127:
+  %128 = phi i64 [ %27, %126 ], [ 24, %125 ], [ 24, %114 ], [ 24, %122 ]
+  %129 = add i64 %128, %6
+  %130 = inttoptr i64 %129 to ptr
+  store i64 %112, ptr %130, align 8
+  br label %132
+131:
+  br i1 %8, label %122, label %125
+132:
+  %133 = phi i64 [ %31, %22 ], [ %112, %127 ], [ 0, %109 ], [ 0, %49 ]
+  ret i64 %133
 }
 define i64 @set_register(i64 %0, i64 %1, i64 %2) nounwind {
   %4 = add i64 %0, 512
@@ -198,8 +1218,210 @@ define i64 @set_register(i64 %0, i64 %1, i64 %2) nounwind {
   store i64 %98, ptr %96, align 8
   br label %99
 99:
-  %100 = phi i64 [ 258, %93 ], [ 0, %16 ]
+  %100 = phi i64 [ 0, %16 ], [ 258, %93 ]
   ret i64 %100
+}
+define i64 @get_appendable(i64 %0, i64 %1) nounwind {
+  %3 = add i64 %0, 512
+  %4 = inttoptr i64 %3 to ptr
+  %5 = load i64, ptr %4, align 8
+  %6 = and i64 %1, 1
+  %7 = icmp eq i64 %6, 0
+  %8 = ashr i64 %1, 7
+  %9 = and i64 %8, -2
+  %10 = select i1 %7, i64 %9, i64 %1
+  br i1 %7, label %17, label %20
+11:
+  %12 = and i64 %1, 2
+  %13 = icmp eq i64 %12, 0
+  %14 = select i1 %13, i64 4, i64 254
+  %15 = and i64 %14, %1
+  %16 = icmp eq i64 %15, 6
+  br label %20
+17:
+  %18 = and i64 %1, 254
+  %19 = icmp eq i64 %18, 10
+  br i1 %19, label %20, label %11
+20:
+  %21 = phi i1 [ true, %2 ], [ %16, %11 ], [ false, %17 ]
+  %22 = icmp slt i64 %10, 2097144
+  %23 = and i1 %22, %21
+  %24 = shl i64 %10, 3
+  %25 = add i64 %24, 64
+  %26 = select i1 %23, i64 %25, i64 24
+  %27 = add i64 %26, %5
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = icmp sgt i64 %29, 4294967295
+  br i1 %30, label %49, label %31
+31:
+  %32 = and i64 %29, 7
+  %33 = icmp eq i64 %32, 4
+  br i1 %33, label %34, label %44
+34:
+  %35 = add i64 %0, 32
+  %36 = inttoptr i64 %35 to ptr
+  %37 = load i64, ptr %36, align 8
+  %38 = shl nsw i64 %29, 1
+  %39 = add nsw i64 %37, %38
+  %40 = inttoptr i64 %39 to ptr
+  %41 = load i32, ptr %40, align 4
+  %42 = and i32 %41, 1
+  %43 = icmp eq i32 %42, 0
+  br i1 %43, label %44, label %49
+44:
+  %45 = add i64 %0, 40
+  %46 = inttoptr i64 %45 to ptr
+  %47 = load i64, ptr %46, align 8
+  %48 = or i64 %47, 1
+  store i64 %48, ptr %46, align 8
+  br label %49
+49:
+  %50 = phi i64 [ 0, %44 ], [ %29, %34 ], [ %29, %20 ]
+  ret i64 %50
+}
+define i64 @append_to_register(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
+  %5 = alloca i64, align 8
+  %6 = add i64 %0, 48
+  %7 = inttoptr i64 %6 to ptr
+  %8 = load i64, ptr %7, align 8
+  %9 = trunc i64 %2 to i32
+  %10 = inttoptr i64 %8 to ptr
+  store i32 %9, ptr %10, align 4
+  %11 = add nsw i64 %8, 4
+  %12 = trunc i64 %3 to i32
+  %13 = inttoptr i64 %11 to ptr
+  store i32 %12, ptr %13, align 4
+  %14 = add nsw i64 %8, 8
+  store i64 %14, ptr %7, align 8
+  store i64 0, ptr %5, align 8
+  call fastcc void @0(ptr %5, i64 %0, i64 %8)
+  %15 = load i64, ptr %5, align 8
+  %16 = and i64 %2, -4294967296
+  %17 = add nsw i64 %16, 4294967296
+  %18 = add nsw i64 %17, %15
+  %19 = add i64 %0, 512
+  %20 = inttoptr i64 %19 to ptr
+  %21 = load i64, ptr %20, align 8
+  %22 = add i64 %0, 40
+  %23 = inttoptr i64 %22 to ptr
+  %24 = load i64, ptr %23, align 8
+  %25 = icmp eq i64 %24, 0
+  br i1 %25, label %26, label %31
+26:
+  %27 = add i64 %21, 8
+  %28 = inttoptr i64 %27 to ptr
+  %29 = load i64, ptr %28, align 8
+  %30 = icmp sgt i64 %29, 4194303
+  br i1 %30, label %31, label %33
+31:
+  %32 = or i64 %24, 1
+  store i64 %32, ptr %23, align 8
+  br label %114
+33:
+  %34 = icmp eq i64 %29, 0
+  %35 = and i64 %1, 1
+  br i1 %34, label %36, label %39
+36:
+  %37 = ashr i64 %1, 7
+  %38 = and i64 %37, -2
+  br label %71
+39:
+  %40 = icmp eq i64 %35, 0
+  %41 = ashr i64 %1, 7
+  %42 = and i64 %41, -2
+  %43 = select i1 %40, i64 %42, i64 %1
+  %44 = add nsw i64 %43, 8
+  br i1 %40, label %51, label %54
+45:
+  %46 = and i64 %1, 2
+  %47 = icmp eq i64 %46, 0
+  %48 = select i1 %47, i64 4, i64 254
+  %49 = and i64 %48, %1
+  %50 = icmp eq i64 %49, 6
+  br label %54
+51:
+  %52 = and i64 %1, 254
+  %53 = icmp eq i64 %52, 10
+  br i1 %53, label %54, label %45
+54:
+  %55 = phi i1 [ true, %39 ], [ %50, %45 ], [ false, %51 ]
+  %56 = icmp slt i64 %43, 2097144
+  %57 = select i1 %55, i1 %56, i1 false
+  %58 = select i1 %57, i64 %44, i64 3
+  %59 = shl i64 %29, 3
+  %60 = add i64 %21, 16777216
+  %61 = add i64 %60, %59
+  %62 = inttoptr i64 %61 to ptr
+  store i64 %58, ptr %62, align 8
+  %63 = shl i64 %58, 3
+  %64 = add i64 %63, %21
+  %65 = inttoptr i64 %64 to ptr
+  %66 = load i64, ptr %65, align 8
+  %67 = add i64 %21, 16777224
+  %68 = add i64 %67, %59
+  %69 = inttoptr i64 %68 to ptr
+  store i64 %66, ptr %69, align 8
+  %70 = add nsw i64 %29, 2
+  store i64 %70, ptr %28, align 8
+  br label %71
+71:
+  %72 = phi i64 [ %38, %36 ], [ %42, %54 ]
+  %73 = icmp eq i64 %35, 0
+  %74 = select i1 %73, i64 %72, i64 %1
+  %75 = freeze i64 %74
+  br i1 %73, label %82, label %85
+76:
+  %77 = and i64 %1, 2
+  %78 = icmp eq i64 %77, 0
+  %79 = select i1 %78, i64 4, i64 254
+  %80 = and i64 %79, %1
+  %81 = icmp eq i64 %80, 6
+  br label %85
+82:
+  %83 = and i64 %1, 254
+  %84 = icmp eq i64 %83, 10
+  br i1 %84, label %85, label %76
+85:
+  %86 = phi i1 [ true, %71 ], [ %81, %76 ], [ false, %82 ]
+  %87 = icmp slt i64 %75, 2097144
+  %88 = and i1 %87, %86
+  %89 = shl i64 %75, 3
+  %90 = add i64 %89, 64
+  %91 = select i1 %88, i64 %90, i64 24
+  %92 = add i64 %91, %21
+  %93 = inttoptr i64 %92 to ptr
+  store i64 %18, ptr %93, align 8
+  %94 = add nsw i64 %75, 8
+  br i1 %73, label %103, label %106
+95:
+  %96 = and i64 %1, 2
+  %97 = icmp eq i64 %96, 0
+  %98 = select i1 %97, i64 4, i64 254
+  %99 = and i64 %98, %1
+  %100 = freeze i64 %99
+  %101 = icmp eq i64 %100, 6
+  %102 = and i1 %101, %87
+  br i1 %102, label %107, label %108
+103:
+  %104 = and i64 %1, 254
+  %105 = icmp eq i64 %104, 10
+  br i1 %105, label %108, label %95
+106:
+  br i1 %87, label %107, label %108
+107:
+  br label %108
+108:
+  %109 = phi i64 [ %94, %107 ], [ 3, %106 ], [ 3, %95 ], [ 3, %103 ]
+  %110 = add i64 %21, 32
+  %111 = inttoptr i64 %110 to ptr
+  %112 = load i64, ptr %111, align 8
+  %113 = tail call i64 @llvm.smax.i64(i64 %112, i64 %109)
+  store i64 %113, ptr %111, align 8
+  br label %114
+114:
+  %115 = phi i64 [ 0, %31 ], [ 258, %108 ]
+  ret i64 %115
 }
 define i64 @open_savepoint(i64 %0) nounwind {
   %2 = add i64 %0, 512
@@ -736,6 +1958,7 @@ define i64 @scale_size(i64 %0, i64 %1, i64 %2, i64 %3) nounwind {
   %16 = phi i64 [ %1, %4 ], [ %13, %8 ]
   ret i64 %16
 }
+declare i8 @llvm.cttz.i8(i8, i1 immarg)
 declare i64 @llvm.smax.i64(i64, i64)
 declare i64 @llvm.smin.i64(i64, i64)
 declare i64 @llvm.umin.i64(i64, i64)

@@ -1,4 +1,4 @@
-; made from e06221c7bf71b981e793882bbb70da2280db9b3beb6ab368455cfe2a65e4097c
+; made from 0e3e0e7f2e96cd3315e0526acbebf1888d9254e6bedbdac6a0761d26c563327f
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @undo_expansion(i64 %0, i64 %1) nounwind {
   %3 = add i64 %1, 64

@@ -1,4 +1,4 @@
-; made from 572ebccb6573757bce27e3d3212e6e29397b901b6af5984316fc61ab3a649baf
+; made from aecff9c5bcc84f1081158ea8362dc17429628a11ea4d3e7b8fed9450b03f6eae
 ; by Numba 0.68.1, llvmlite 0.50.0, Python 3.11; python tests/generate_kernels.py writes it again
 define noundef i64 @offer(i64 %0) nounwind {
   %2 = add i64 %0, 40
