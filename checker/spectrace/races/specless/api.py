@@ -31,14 +31,14 @@ TEST_TOOLS = {"_pytest", "pytest", "pluggy", "coverage"}
 
 @arguments.validate_arguments
 def race(
-    setup: Callable[[], Any],
-    *calls: Callable[[Any], Any],
-    observe: Callable[[Any], Any] | None = None,
-    invariant: Callable[[Any], Any] | None = None,
-    teardown: Callable[[Any], Any] | None = None,
+    setup: Callable[[], object],
+    *calls: Callable[..., object],
+    observe: Callable[..., object] | None = None,
+    invariant: Callable[..., object] | None = None,
+    teardown: Callable[..., object] | None = None,
     aborts: Sequence[type[BaseException]] = (),
     switch_in: Sequence[str | ModuleType] | None = None,
-    clients: Sequence[Callable[[], Any]] = (),
+    clients: Sequence[Callable[[], object]] = (),
     schedules: int = 500,
     seed: int = 0,
     time_limit: float | None = None,
