@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from spectrace.core.interface.errors import UnsupportedError
 from spectrace.core.interface.reports import InterruptedFiles
-from spectrace.core.interface.runtime import perf_counter
+from spectrace.core.interface.runtime import TimeLimitExceeded, perf_counter, seconds_left
 from spectrace.core.interface.spec import Instance, ir
 from spectrace.proofs.any_size import ATTEMPTS, prepare
 from spectrace.proofs.confirmation import Confirmation, confirm_files
@@ -23,7 +23,7 @@ from spectrace.proofs.smt.induction import Induction
 from spectrace.proofs.smt2 import Case, build_files
 from spectrace.proofs.trial_sizes import with_trial_capacities
 
-CONFIRM_SECONDS = 1800.0  # for Z3 to repeat a proof, and to find what each query needs
+CONFIRM_SECONDS = 120.0  # for Z3 to find the lemmas that each query needs; later ones get all
 ANSWERS = {"proved": "unsat", "refuted": "sat", "unknown": "unknown"}
 
 
@@ -62,11 +62,16 @@ def build_proof_files(
 def confirm_proof(result: Inductive, proof: Proof, wording: Wording) -> None:
     """Adds the answers of cvc5 to a finished proof. Raises AuditError."""
     try:
-        files = build_proof_files(proof, result.options, CONFIRM_SECONDS, wording)
+        options = result.options
+        if options.time_limit:  # half of the remaining time is for cvc5
+            options = replace(
+                options, time_limit=options.time_limit - seconds_left(options.end) / 2
+            )
+        files = build_proof_files(proof, options, CONFIRM_SECONDS, wording)
         if isinstance(files, InterruptedFiles):
             raise KeyboardInterrupt
         result.confirmation = confirm_files(files, result.options)
-    except UnsupportedError:  # the time limit
+    except (UnsupportedError, TimeLimitExceeded):  # no time is left
         result.confirmation = Confirmation(unconfirmed=["all queries"])
     except KeyboardInterrupt:
         result.mark_interrupted()

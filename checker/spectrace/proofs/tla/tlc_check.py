@@ -182,7 +182,9 @@ class _CheckWriter:
                     continue
                 tla = TlaInstance(self.bridge, decoder.read_symbols(start))
                 small = decoder.sizes | {TOP: sizes[TOP]} if TOP in sizes else decoder.sizes
-                if small != sizes and tla.satisfies_assumptions():
+                # With `Nat <- Few`, a larger N may fail `ASSUME N \in Nat`.
+                is_listed = TOP not in sizes or all(small[x] <= sizes[x] for x in sizes)
+                if small != sizes and is_listed and tla.satisfies_assumptions():
                     self.atoms.update(str(x) for xs in decoder.members.values() for x in xs)
                     others.append((small, self._show_constants(tla)))
         yield from others[:OTHER_SIZES]
@@ -202,7 +204,7 @@ class _CheckWriter:
         yield from self.theorem.overrides
         if TOP in self.bridge.translation.sizes:
             yield "\\* The theorem is without these, but TLC cannot list an infinite set."
-            top = self.bridge.translation.sizes[TOP]
+            top = max(self.bridge.translation.sizes.values())
             stand_ins = list(map(format_assignment, self.constants.dropped))
             yield from stand_ins or [f"Nat <- {self._define('SomeNat', f'0..{top}')}"]
 

@@ -199,7 +199,10 @@ class Unbounded(Encoding):
         is_past_deadline = self.end is not None and perf_counter() > self.end
         needed = None
         if unmatched and not (is_past_deadline or self.keeps_order) and self.small is not None:
-            needed = self.small.needed(query)
+            with suppress(TimeLimitExceeded):
+                own = (query.target or "",)  # a small instance would take longer to tell that
+                suffices = all(self._follows(case, own, QUICK_TIMEOUT) for case in unmatched)
+                needed = own if suffices else self.small.needed(query)
         for case in unmatched:
             needed_only = self.formulas(self._without_other_lemmas(case, needed))
             everything = [*needed_only, *self.last_axioms]
