@@ -12,12 +12,13 @@ from collections.abc import Iterable, Iterator
 from functools import cache
 from typing import NamedTuple
 
-from spectrace.core.interface.tla import Kind, Term, list_subactions
+from spectrace.core.interface.tla import Kind, Term, list_subactions, new_bound
 from spectrace.logs.validation.footprints import Mode
 
 VARIABLES = (Kind.VARIABLE, Kind.NEXT)
 # Apart from those with subactions, the formulas that can give a value to a primed variable.
 ASSIGNING = (Kind.FORALL, Kind.CALL, Kind.COMPOSE)
+ANY_ELEMENT = new_bound("element")
 
 Keys = tuple[Term, ...]
 
@@ -28,7 +29,7 @@ class Use(NamedTuple):
     variable: str
     keys: Keys
     mode: Mode
-    """TRAFFIC adds to a set; the last key is the element, or a term without a value."""
+    """TRAFFIC adds to a set; the last key is the element."""
     serves: str | None = None
     """The variable whose next value is all that depends on it; None if a condition does."""
 
@@ -123,7 +124,7 @@ class UseFinder:
         elif is_changed_set and _find_place(operands[0], VARIABLES[:1]) == (variable, keys):
             mode = Mode.TRAFFIC if value.kind is Kind.CUP else Mode.WRITE
             is_listed = operands[1].kind is Kind.SET
-            for element in operands[1].operands if is_listed else operands[:1]:
+            for element in operands[1].operands if is_listed else [ANY_ELEMENT]:
                 yield Use(variable, (*keys, element), mode)
             yield from self.read(operands[1])
         else:
