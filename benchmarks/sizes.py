@@ -65,6 +65,9 @@ def list_costs(spec: str, options: argparse.Namespace) -> Iterator[tuple[str, Co
         for raised in range(size + 1, size + 1 + options.steps):
             after = measure_cost(spec, {name: raised}, options.states)
             if before and after and min(before.transitions, after.transitions) >= MIN_TRANSITIONS:
+                if after.microseconds >= JUMP * before.microseconds:  # it may have been disturbed
+                    again = measure_cost(spec, {name: raised}, options.states) or after
+                    after = min(after, again, key=lambda cost: cost.microseconds)
                 yield f"{name}={raised}", before, after
             before = after or before
 
@@ -72,7 +75,7 @@ def list_costs(spec: str, options: argparse.Namespace) -> Iterator[tuple[str, Co
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("specs", nargs="*", default=list(shipped_specs()), help="default: all")
-    parser.add_argument("--steps", type=int, default=3, help="how often each size is raised")
+    parser.add_argument("--steps", type=int, default=4, help="how often each size is raised")
     parser.add_argument("--states", type=int, default=20_000, help="the most in one search")
     parser.add_argument("--all", action="store_true", help="also print the rows without a jump")
     options = parser.parse_args()

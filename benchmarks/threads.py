@@ -1,24 +1,35 @@
-"""What threads cost and gain, in whole processes with cached code and without swarm walks.
+"""What threads cost and gain, in whole processes with cached code. Only --gain has swarm walks.
 
 python benchmarks/threads.py "two_phase_commit -D RM=10 --no-symmetry"
+python benchmarks/threads.py --gain
 python benchmarks/threads.py --serial "raft -i four_terms -D max_term=8"
 """
 
 from __future__ import annotations
 
 import argparse
+import json
 import shlex
 import sys
 import time
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from operator import call
+from pathlib import Path
 from statistics import median
 from typing import Any
 
 from measuring import Measurement, measure
 
 PREDICTED_CORES = 32
+TLA = Path(__file__).resolve().parent / "tla"
+PAXOS = [str(TLA / "Paxos.tla"), "--no-deadlock"]
+LONG_CASES = {  # none ends within GAIN_SECONDS
+    "raft, with symmetry": ["raft", "-i", "four_terms", "-D", "max_term=10"],
+    "TLA+": [*PAXOS, "-D", "MaxBallot=5"],
+    "TLA+, with SYMMETRY and VIEW": [*PAXOS, "--config", str(TLA / "PaxosView.cfg")],
+}
+GAIN_SECONDS = 20  # of one thread
 
 
 def check(case: list[str], threads: int) -> Measurement:
@@ -40,6 +51,28 @@ def compare_threads(case: list[str]) -> dict[str, float]:
         pair = max(run.wall for run in pool.map(check, [case, case], [1, 1]))
     figures["speed-up of 2 threads / of 2 processes"] = pair / 2 / check(case, 2).wall
     return figures
+
+
+def search_for(case: list[str], threads: int, seconds: float) -> tuple[float, float]:
+    """The states of a check for each second of wall time, and of CPU time."""
+    command = [sys.executable, "-m", "spectrace", "check", *case, "--json"]
+    run = measure([*command, "--threads", str(threads), "--time-limit", f"{seconds}s"])
+    if run.exit_code not in (0, 20):
+        sys.exit(run.stdout + run.stderr)
+    states = json.loads(run.stdout)["distinct_states"]
+    return states / run.wall, states / run.cpu
+
+
+def print_gains(cases: dict[str, list[str]]) -> None:
+    """Two threads get half the time of one, so both reach about the same states."""
+    print("| case | states/s, one thread | two | gain | CPU time of a state, two / one |")
+    print("|---|" + "--:|" * 4)
+    for name, case in cases.items():
+        search_for(case, 1, GAIN_SECONDS / 4)  # fills the cache
+        one, one_cpu = search_for(case, 1, GAIN_SECONDS)
+        two, two_cpu = search_for(case, 2, GAIN_SECONDS / 2)
+        ratios = f"{two / one:.2f} | {one_cpu / two_cpu:.2f}"
+        print(f"| {name} | {one:,.0f} | {two:,.0f} | {ratios} |", flush=True)
 
 
 def measure_serial_share(case: list[str]) -> None:
@@ -97,11 +130,19 @@ def measure_serial_share(case: list[str]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("case", type=shlex.split, help="the arguments of `spectrace check`")
+    parser.add_argument(
+        "case", type=shlex.split, nargs="?", help="the arguments of `spectrace check`"
+    )
     parser.add_argument("--repeat", type=int, default=3)
     parser.add_argument("--warm-up", type=int, default=2, help="runs that fill the cache")
     parser.add_argument("--serial", action="store_true", help="measure the serial share instead")
+    parser.add_argument("--gain", action="store_true", help="only compare two threads with one")
     options = parser.parse_args()
+    if options.gain:
+        print_gains({shlex.join(options.case): options.case} if options.case else LONG_CASES)
+        return
+    if not options.case:
+        parser.error("name a case, or use --gain")
     for _ in range(options.warm_up):
         check(options.case, 2)
     if options.serial:

@@ -5,6 +5,11 @@
 The models are those of the manifests in a checkout of tlaplus/Examples, the rows of `--answers`,
 the tables of `--models`, or else every `.cfg` beside a module of the same name. Each is checked in
 a new process, on a copy of the folder. The exit code is 1 if an answer differs from TLC's.
+
+    python benchmarks/tla.py Examples --runtime 10 300 --tlc tla2tools.jar --table long.json
+
+prints a Markdown table of the Examples whose manifests give 10 to 300 seconds. The file keeps each
+answer as soon as it is known, so a later call measures only what is missing.
 """
 
 from __future__ import annotations
@@ -22,8 +27,8 @@ import sys
 import tempfile
 import tomllib
 from collections import Counter
-from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterator
+from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 
 from measuring import Measurement, measure
@@ -56,6 +61,7 @@ SYNONYMS = {
 TLC_COUNTS = re.compile(r"([\d,]+) states generated, ([\d,]+) distinct states found")
 STARTS_PROGRAMS = re.compile(r"\bIO(Env)?Exec")
 COLUMNS = "   distinct   CPU s   TLC s  ratio   wall TLC wall   MiB TLC MiB model"
+WARM_UP = Path(__file__).resolve().parent / "tla" / "Paxos.tla"
 GRACE_SECONDS = 20  # after its time limit, until a process is killed
 # the CPU seconds of TLC that divide the models into groups
 SPEED_GROUPS = {"over 5 minutes": 300, "30 s to 5 minutes": 30, "under 30 s": 0}
@@ -82,6 +88,8 @@ class Model:
     config: str
     recorded: Answer = Answer()
     deadlock: bool = True
+    runtime: int = 0
+    """The seconds that its manifest gives; 0 if it gives none."""
 
 
 @dataclass(frozen=True)
@@ -125,7 +133,14 @@ def read_manifests(folder: Path) -> Iterator[Model]:
             for model in module["models"]:
                 if model["mode"] == "exhaustive search":
                     counts = (model.get("distinctStates"), model.get("totalStates"))
-                    yield Model(module["path"], model["path"], Answer(model["result"], *counts))
+                    recorded = Answer(model["result"], *counts)
+                    runtime = _read_runtime(model["runtime"])
+                    yield Model(module["path"], model["path"], recorded, runtime=runtime)
+
+
+def _read_runtime(text: str) -> int:
+    parts = [int(part) for part in re.findall(r"\d+", text)]  # HH:MM:SS, or "unknown"
+    return sum(part * 60**i for i, part in enumerate(reversed(parts)))
 
 
 def read_answers(path: Path) -> Iterator[Model]:
@@ -228,13 +243,14 @@ def run_tlc(model: Model, folder: Path, options: argparse.Namespace) -> Answer:
     with tempfile.TemporaryDirectory() as scratch:
         command = _make_tlc_command(options, Path(scratch))
         command += ["-workers", str(options.threads), "-metadir", scratch]
-        command += ["-config", str(folder / model.config)]
+        # An old TLC takes only a path from the folder of the module.
+        command += ["-config", os.path.relpath(folder / model.config, module.parent)]
         if not model.deadlock:
             command.append("-deadlock")
         run = measure([*command, str(module)], folder, options.tlc_time_limit)
     answer = _start_answer(run, TLC_VERDICTS)
     if answer.verdict == "unknown":
-        return replace(model.recorded, cpu=None)
+        return replace(model.recorded, cpu=None, remark=f"over {run.cpu:.0f}")
     if counts := TLC_COUNTS.findall(run.stdout):
         generated, distinct = (int(count.replace(",", "")) for count in counts[-1])
         return replace(answer, distinct=distinct, generated=generated)
@@ -255,7 +271,52 @@ def _start_answer(run: Measurement, verdicts: dict[int, str]) -> Answer:
     return Answer(verdict, cpu=run.cpu, peak_mib=run.peak_mib, wall=run.wall)
 
 
+class Answers:
+    """Runs the checkers. With a file, it does so only for the answers that are not in it."""
+
+    def __init__(self, folder: Path, options: argparse.Namespace) -> None:
+        self.folder = folder
+        self.options = options
+        self.file: Path | None = options.table
+        self.known = json.loads(self.file.read_text()) if self.file and self.file.exists() else {}
+
+    def get(
+        self, checker: Callable[[Model, Path, argparse.Namespace], Answer], model: Model
+    ) -> Answer:
+        key = f"{checker.__name__} {self.options.threads} {model.config}"
+        if key not in self.known or (self.options.again and checker is run_spectrace):
+            self.known[key] = asdict(checker(model, self.folder, self.options))
+            if self.file:
+                self.file.write_text(json.dumps(self.known, indent=1))
+        return Answer(**self.known[key])
+
+
 # ── the report ──
+
+
+def format_table(comparisons: list[Comparison]) -> Iterator[str]:
+    """Markdown. A model on which the two do not agree has no ratio."""
+    times = "spectrace, s | TLC, s | TLC/spectrace"
+    yield f"| model | distinct states | {times} | spectrace, MiB | TLC, MiB |"
+    yield "|---|" + "--:|" * 6
+    for comparison in comparisons:
+        ours = comparison.ours
+        tlc = comparison.tlc
+        name = comparison.model.config.removeprefix("specifications/").removesuffix(".cfg")
+        is_finished = ours.verdict != "unknown"
+        has_failed = tlc.cpu is not None and comparison.status == "DIFFERS"
+        cells = [
+            f"`{name}`",
+            _format_number(ours.distinct if is_finished else None, ",", 0),
+            ("" if is_finished else "over ") + _format_number(ours.cpu, ".1f", 0),
+            tlc.verdict if has_failed else _format_number(tlc.cpu, ".0f", 0) or tlc.remark,
+            _format_number(comparison.speedup, ".0f", 0),
+            _format_number(ours.peak_mib, ",.0f", 0),
+            _format_number(None if has_failed else tlc.peak_mib, ",.0f", 0),
+        ]
+        yield f"| {' | '.join(cells)} |"
+    if ratios := [comparison.speedup for comparison in comparisons if comparison.speedup]:
+        yield f"| geometric mean | | | | {statistics.geometric_mean(ratios):.0f} | | |"
 
 
 def format_row(comparison: Comparison) -> str:
@@ -319,6 +380,11 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--library", action="append", type=Path, default=[], metavar="FOLDER")
     parser.add_argument("--time-limit", type=float, default=60, metavar="SECONDS")
     parser.add_argument("--tlc-time-limit", type=float, default=1800, metavar="SECONDS")
+    parser.add_argument(
+        "--runtime", type=int, nargs=2, metavar="SECONDS", help="from, to; by the manifests"
+    )
+    parser.add_argument("--table", type=Path, metavar="JSON", help="keep answers, print Markdown")
+    parser.add_argument("--again", action="store_true", help="keep only TLC's answers of --table")
     return parser.parse_args()
 
 
@@ -334,16 +400,24 @@ def main() -> int:
         else:
             found = find_models(folder, options.answers)
             models = [model for model in found if any(text in model.config for text in only)]
+        if options.runtime:
+            least, most = options.runtime
+            models = [model for model in models if least <= model.runtime <= most]
         if not models:
             sys.exit(f"there are no such models in {options.folder}")
         print(f"{'':<12} {'verdict':<18} {COLUMNS}")
         os.environ["SPECTRACE_CACHE_DIR"] = str(Path(scratch) / "cache")  # times are of first runs
+        if options.table:  # or the first row of each call would pay for compiling the kernels
+            measure([*spectrace_command(), "check", str(WARM_UP), "--no-deadlock"])
+        answers = Answers(folder, options)
         for model in models:
-            ours = run_spectrace(model, folder, options)
-            tlc = run_tlc(model, folder, options) if options.tlc else model.recorded
+            ours = answers.get(run_spectrace, model)
+            tlc = answers.get(run_tlc, model) if options.tlc else model.recorded
             comparisons.append(Comparison(model, ours, tlc))
             print(format_row(comparisons[-1]), flush=True)
     print("", *summarise(comparisons), sep="\n")
+    if options.table:
+        print("", *format_table(comparisons), sep="\n")
     return int(any(comparison.status == "DIFFERS" for comparison in comparisons))
 
 

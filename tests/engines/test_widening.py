@@ -17,6 +17,7 @@ from spectrace.core.engines.native.run import Exploration
 from spectrace.core.engines.results import Limits, Result
 from spectrace.core.sizing import widening
 from spectrace.core.sizing.exploring import explore_with
+from spectrace.core.sizing.masks import choose_masks
 from spectrace.core.spec.instantiate.bind import bind
 from spectrace.core.spec.language.load import load_model
 from spectrace.core.spec.typed.instance import Instance
@@ -395,3 +396,32 @@ def test_an_overflow_cuts_no_step(narrow: None) -> None:
     )
     result = spectrace.explore(instance_of(text + "instance i: bound a <= b\n"))
     assert (result.distinct_states, result.exhaustive) == (10, True)
+
+
+LOOKED_UP = """
+network set
+message Ping(a: 0..11, b: 0..{most})
+var seen: set[(0..12, 0..12)] = {{}}
+var kept: set[(0..12, 0..11)] = {{}}
+action Send(a: 0..11)
+    require a % 4 == 1 and not sent Ping(a, {most})
+    send Ping(a, {most})
+action See(a: 0..11)
+    require sent Ping(a, _) and (a, a) not in seen
+    seen += {{(a, a)}}
+    kept += {{(a, a)}}
+terminal: true
+instance one:
+"""
+
+
+@pytest.mark.parametrize(
+    "most", [12, *(pytest.param(n, marks=pytest.mark.slow) for n in (8, 84, 85))]
+)
+def test_sets_that_are_looked_up_are_masks(most: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(widening, "TRIAL", Limits(max_states=5, max_memory=1 << 28))
+    instance = instance_of(LOOKED_UP.format(most=most))
+    pings = [12 * (most + 1)] if most in (12, 84) else []
+    assert sorted(choose_masks(instance).values()) == sorted([169, *pings])
+    native, reference = (spectrace.explore(instance, engine=x) for x in ("native", "python"))
+    assert (native.distinct_states, native.transitions) == (27, reference.transitions)

@@ -265,6 +265,7 @@ Shown == PrintT(<<TLCGet(1), TLCGet(2)>>)"""
     assert actual.printed == expected.printed and actual.verdict == "holds"
 
 
+@pytest.mark.slow
 def test_appending_takes_little_memory_and_is_saved(write) -> None:
     body = """ASSUME TLCSet(1, <<>>)
 Next == x < 9000 /\\ x' = x + 1 /\\ TLCSet(1, Append(TLCGet(1), x))

@@ -278,7 +278,11 @@ def measure_usage(
 
 
 def explore_with_widening(
-    instance: Instance, limits: Limits, explore: Explore, small: bool = True
+    instance: Instance,
+    limits: Limits,
+    explore: Explore,
+    small: bool = True,
+    masks: Capacities | None = None,
 ) -> tuple[Instance, Result]:
     """Runs `explore` until nothing overflows. Returns the final instance and the result.
 
@@ -286,9 +290,14 @@ def explore_with_widening(
     exceeds TRIAL, it restarts with the sizes needed so far plus a margin.
 
     small: allow the trial search.
+    masks: capacities with which the trial begins, and which it does not shrink.
     """
     end = None if limits.time_limit is None else perf_counter() + limits.time_limit
     is_trial = small and bool(capacities_of(instance)) and not instance.model.capacities
+    masks = dict(masks or {}) if is_trial else {}
+    if masks:
+        instance = _rebind_cached(instance, masks)
+        is_trial = bool(capacities_of(instance))
     trial = replace(TRIAL, max_states=VIEW_TRIAL_STATES) if instance.view else TRIAL
     overflowed: tuple[Instance, Result] | None = None  # the last search that had an overflow
     while True:
@@ -318,7 +327,8 @@ def explore_with_widening(
             if limits.time_limit == 0:
                 return instance, result.with_(stopped_by="time")
             is_trial = False
-            instance = _with_larger_capacities(instance, instance.depths, _extrapolate(result))
+            needed = {name: n for name, n in _extrapolate(result).items() if name not in masks}
+            instance = _with_larger_capacities(instance, instance.depths | masks, needed)
         else:
             return _choose_result(instance, result, overflowed)
 

@@ -24,6 +24,7 @@ from spectrace.core.engines.results import Limits, Result, Verdict
 from spectrace.core.report.text import format_faults
 from spectrace.core.sizing import widening
 from spectrace.core.sizing.exploring import reporting_unsupported
+from spectrace.core.sizing.masks import choose_masks
 
 if TYPE_CHECKING:
     from spectrace.core.engines.native.carry import PreviousSearch
@@ -115,8 +116,10 @@ def _search_once(
         if options.engine == "python":
             instance = widening.with_unlimited_capacities(instance)
             attempt = PythonSearch(options).attempt
+        # Counts under a view depend on the layout.
+        masks = None if instance.view or instance.model.capacities else choose_masks(instance)
         instance, result = widening.explore_with_widening(
-            instance, limits, attempt, small=checkpoints is None
+            instance, limits, attempt, checkpoints is None, masks
         )
     result.warnings += warnings
     return SpecConclusion(result, instance, end=end), native.checkpoints

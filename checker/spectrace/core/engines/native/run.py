@@ -57,6 +57,7 @@ if TYPE_CHECKING:
     from spectrace.core.engines.native.carry import PreviousSearch
     from spectrace.core.engines.native.shared_bits import SharedBits
 
+LONG_GROWTH = 3  # after a trial that still grows so fast, an unoptimised build would be wasted
 MIN_REPETITION_BYTES = 1 << 24  # the least memory for a search that is repeated beside the first
 
 
@@ -155,7 +156,10 @@ class Exploration(NativeInstance):
         """Would the whole search, of which this was the beginning, gain by optimised code?"""
         if not (self.outcome and isinstance(self.search, MemorySearch)):
             return False
-        seconds = self.outcome.cpu_seconds * (1 + self.search.guess_growth())
+        growth = self.search.guess_growth()
+        if self.is_trial and self.outcome.stopped_by == "states" and growth > LONG_GROWTH:
+            return True
+        seconds = self.outcome.cpu_seconds * (1 + growth)
         return seconds > estimate_seconds(sum(self.compiled.lines), Effort.QUICK)
 
     def _make_search(self, *settings: Any) -> MemorySearch:

@@ -1,0 +1,48 @@
+"""Chooses the sets that a search stores with one bit for each possible element, and not as lists.
+
+A list is smaller, but each test of membership reads all of it. Under quantifiers, that makes a
+search up to ten times slower.
+"""
+
+from __future__ import annotations
+
+from spectrace.core.spec.lower.layout import is_mask, is_rankable
+from spectrace.core.spec.typed import ir, types
+from spectrace.core.spec.typed.capacities import MAX_UNSIZED_SET, Capacity, has_capacities
+from spectrace.core.spec.typed.instance import Instance
+from spectrace.core.spec.typed.traversal import expressions_of, parts, statements
+
+MAX_BITS = 1024  # of such a set
+
+
+def choose_masks(instance: Instance) -> dict[str, int]:
+    """The capacities with which the sets in which the spec looks up elements are masks."""
+    sets = {
+        name: (t.cap.name, types.card(t.elem))
+        for name, variable in instance.vars.items()
+        if isinstance(t := variable.type, types.Set) and isinstance(t.cap, Capacity)
+        if is_rankable(t.elem) and not has_capacities(t.elem)
+        if types.card(t.elem) <= MAX_BITS
+        if types.card(t.elem) > MAX_UNSIZED_SET or not is_mask(t)
+    }
+    return dict(sets[name] for name in _find_looked_up(instance) if name in sets) if sets else {}
+
+
+def _find_looked_up(instance: Instance) -> list[str]:
+    """The variables that are the subject of `sent` or `in`."""
+    todo = [prop.expr for prop, _ in instance.asked()]
+    for action in instance.actions:
+        todo += [e for statement in statements(action.body) for e in expressions_of(statement)]
+    seen = set()
+    names = set()
+    for e in todo:
+        if id(e) in seen:
+            continue
+        seen.add(id(e))
+        todo += parts(e)
+        match e:
+            case ir.Sent(message=message):
+                names.add(instance.messages[message].var)
+            case ir.Apply(op="member" | "in_set", args=(_, ir.Read(var=name))):
+                names.add(name)
+    return sorted(names)
