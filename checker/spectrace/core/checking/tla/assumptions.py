@@ -42,6 +42,7 @@ def _decide(evaluator: Evaluator, limits: Limits, assumption: Formula) -> bool |
     registers = dict(context.registers)
     chance = context.random.getstate()
     lines: list[str] = []
+    holds: bool | None
     context.options = replace(options, print=lines.append)
     try:
         with Meter(TRIAL_WORK).running():
