@@ -16,6 +16,7 @@ from typing import Any
 import pytest
 from shipped import load
 
+import spectrace
 from spectrace.core.base.errors import UsageError
 from spectrace.logs.files.lines import Log
 from spectrace_impl.records.record import validate_record
@@ -54,7 +55,7 @@ CAUGHT: dict[str, tuple[Scenario, set[str]]] = {
     "wrong_node": (RAFT, {"spec", "record"}),
     "vote_counted_twice": (RAFT, {"spec", "record"}),
     "delivered_twice": (ZAB, {"spec", "record"}),
-    "overtaken": (ZAB, {"record"}),
+    "overtaken": (ZAB, {"spec", "record"}),
     "interleaved": (RAFT, {"spec", "record"}),
     "half_a_step": (RAFT, {"spec", "record"}),
     "false_guard": (RAFT, {"spec", "record"}),
@@ -66,8 +67,8 @@ CAUGHT: dict[str, tuple[Scenario, set[str]]] = {
     "early_answer": (RAFT, {"Linearizable", "record"}),
     "out_of_order": (RAFT, {"Linearizable", "record"}),
     "skipped_entry": (RAFT, {"Linearizable", "record"}),
-    "clock_backwards": (LOCK, {"MutualExclusion"}),
-    "clock_forwards": (LOCK, {"MutualExclusion"}),
+    "clock_backwards": (LOCK, {"MutualExclusion", "record"}),
+    "clock_forwards": (LOCK, {"MutualExclusion", "record"}),
     "new_number": (RAFT, {"Linearizable", "record"}),
 }
 SEEDS = 12  # the most seeds that are tried for one bug
@@ -139,6 +140,25 @@ def checks_that_find(
 def test_a_bug_is_found(bug: str, tmp_path: Path) -> None:
     scenario, wanted = CAUGHT[bug]
     assert wanted <= checks_that_find(bug, scenario, wanted, range(SEEDS), tmp_path)
+
+
+@pytest.mark.slow
+@pytest.mark.mostly_long(every=2)
+@pytest.mark.parametrize("bug", BUGS)
+def test_run_and_validate_agree(bug: str, tmp_path: Path) -> None:
+    scenario, _ = CAUGHT[bug]
+    record = tmp_path / "record.ndjson"
+    options = {
+        "faults": scenario.faults,
+        "clients": scenario.clients,
+        "workload": scenario.workload,
+    }
+    for seed in range(2):
+        result = spectrace.run(
+            scenario.spec, nodes=3, seed=seed, duration=2, bug=bug, record=record, **options
+        )
+        validated = spectrace.validate(scenario.spec, record)
+        assert bool(result.exit) == bool(validated.exit), (seed, str(result), str(validated))
 
 
 @pytest.mark.mostly_slow(every=3)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import random
 from collections import Counter
 from collections.abc import Callable
 from dataclasses import replace
@@ -17,13 +16,13 @@ from tiers import long
 
 from spectrace_impl.records.clients import Clients, began
 from spectrace_impl.runtime.plan import make_plan
+from spectrace_impl.runtime.simulation.bugs import simulator_class
 from spectrace_impl.runtime.simulation.clients import (
     ClientOperation,
     SimulatedClient,
     store_workload,
 )
 from spectrace_impl.runtime.simulation.faults import parse_faults
-from spectrace_impl.runtime.simulation.linearizable import find_nonlinearizable
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import Simulator
 from spectrace_impl.runtime.store.kv import (
@@ -174,12 +173,11 @@ def effect(operation: ClientOperation, pairs: dict[str, Any]) -> tuple[Any, dict
     raise AssertionError(operation)
 
 
-def test_both_checkers_reject_a_history() -> None:
+def test_the_search_of_these_tests_rejects_a_history() -> None:
     put = ClientOperation("a", "put", ("k", "1"), 0.0, 1.0, True)
     late = ClientOperation("b", "get", ("k",), 2.0, 3.0, None)
     early = ClientOperation("b", "get", ("k",), 0.5, 3.0, None)
     assert not linearizable([put, late]) and linearizable([put, early])
-    assert find_nonlinearizable([put, late]) == late and find_nonlinearizable([put, early]) is None
     unanswered = ClientOperation("a", "put", ("k", "2"), 0.0)
     history = [
         unanswered,
@@ -187,31 +185,20 @@ def test_both_checkers_reject_a_history() -> None:
         ClientOperation("b", "get", ("k",), 5.0, 6.0, "2"),
         ClientOperation("b", "get", ("k",), 7.0, 8.0, "2"),
     ]
-    assert linearizable(history) and find_nonlinearizable(history) is None
+    assert linearizable(history)
 
 
-def test_two_checkers_of_histories_agree() -> None:
-    """On histories of runs, and on the same histories with a wrong answer."""
+def test_a_run_reports_every_history_that_is_not_linearizable() -> None:
     plan = make_plan(load("raft"), None, 3)
-    rng = random.Random(1)
     refused = 0
-    for seed in range(12):
-        simulation = Simulator(plan, seed, parse_faults("loss,delay,partition=1"), None, None, 3)
-        simulation.run(1.5)
-        history = [operation for c in simulation.clients for operation in c.history]
-        a = rng.choice([operation for operation in history if operation.returned])
-        b = rng.choice([operation for operation in history if operation.returned])
-        for variant in (
-            history,
-            [
-                replace(operation, result=b.result)
-                if operation is a and operation.op == b.op
-                else operation
-                for operation in history
-            ],
-        ):
-            refused += not linearizable(variant)
-            assert linearizable(variant) == (find_nonlinearizable(variant) is None)
+    for seed, bug in enumerate([None, "stale_read", "early_answer", "duplicate_command"] * 3):
+        faults = parse_faults("loss,delay,partition=1")
+        simulation = simulator_class(bug)(plan, seed, faults, None, None, 3)
+        finding = simulation.run(1.5).finding
+        if not linearizable([operation for c in simulation.clients for operation in c.history]):
+            refused += 1
+            assert finding and finding.name == "Linearizable"
+        assert bug or not finding
     assert refused
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -21,7 +20,6 @@ from spectrace.core.interface.commands import (
 from spectrace.core.interface.errors import Exit, UsageError
 from spectrace.core.interface.loading import model_of
 from spectrace.core.interface.reports import format_not_checked, mark_intended
-from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.runtime.detector import check_used, takes_detector
 from spectrace_impl.runtime.simulation.api import plan_cluster, run
 
@@ -56,12 +54,12 @@ FLAGS = [
         "Record the run as NDJSON, or its states if FILE ends in .itf.json.",
         kind=Path,
     ),
-    Flag("--no-record", "With --data: the nodes keep no records.", "keeps_records"),
+    Flag("--no-record", "Real nodes keep no records, so the run is not checked.", "keeps_records"),
     Flag(
         "--record-size SIZE", "Size limit of each real node's record; the oldest part is dropped."
     ),
     Flag("--whole-state", "Record every variable of a node after each step."),
-    Flag("--no-check", "Do not check the spec's properties along the run."),
+    Flag("--no-check", "Do not check the spec's properties."),
     Flag("--data DIR", "Where real nodes keep their variables.", kind=Path),
     Flag(
         "--addresses LIST",
@@ -100,7 +98,7 @@ def command(
     """Run a spec as a cluster, over TCP or simulated.
 
     Exit codes: 0 no violation was found (which is not a proof), 12 violated, 14 the run diverged
-    from the spec, 75 spec fault. A real cluster does not look for violations: validate its record.
+    from the spec, 75 spec fault. A real cluster is checked from its records, when it ends.
     """
     from spectrace_impl.runtime.simulation.faults import parse_rates
     from spectrace_impl.runtime.timers import parse_timers
@@ -142,6 +140,7 @@ def command(
         max_data=None if max_data is None else parse_memory(max_data),
         replace=() if replace is None else tuple(name.strip() for name in replace.split(",")),
         force=force,
+        check=keywords["check"],
     )
     if options.only or options.addresses:
         options = options.inherit_sizes()
@@ -154,15 +153,12 @@ def command(
         summary = run_cluster(plan, options)
     else:
         summary = run_cluster(plan, options, lambda line: print_lines([line], aside))
-    why = "no real node sees the whole state", "keep a record, and `spectrace validate` it"
-    entries = [] if summary.exit else list_unchecked_properties(plan.nodes.instance, None, *why)
-    entries = mark_intended(
-        entries, keywords.get("not_checked", ()) if keywords["check"] else ["*"]
-    )
+    entries = [] if summary.exit else summary.check.not_checked
+    entries = mark_intended(entries, keywords.get("not_checked", ()) if options.check else ["*"])
     fails_strictly = keywords["strict"] and not all(entry.intended for entry in entries)
     code = int(Exit.UNKNOWN if fails_strictly else summary.exit)
     if printer.json:
-        print_json({**asdict(summary), "exit": code, "not_checked": [x.data() for x in entries]})
+        print_json({**summary.to_json(), "exit": code, "not_checked": [x.data() for x in entries]})
     else:
         print_lines([*summary.lines(), *format_not_checked(entries, fails_strictly)], aside)
     return code

@@ -32,11 +32,14 @@ class LineRejected(Exception):
     `about`: "behaviour" | "message" | "state" | "order" | "client" | "property".
     """
 
-    def __init__(self, about: str, *reasons: str, property: str | None = None) -> None:
+    def __init__(
+        self, about: str, *reasons: str, property: str | None = None, is_fault: bool = False
+    ) -> None:
         super().__init__(*reasons)
         self.about = about
         self.reasons = list(reasons)
         self.property = property
+        self.is_fault = is_fault  # the spec has an evaluation error
 
 
 def same(a: Value, b: Value) -> bool:

@@ -232,7 +232,8 @@ class Clients:
             return
         results = self.answers.get(name, {})
         if number not in results:
-            raise ClientMismatch(f"no node has executed request {number} of {name}")
+            other = "or the nodes disagree on the order of commands"
+            raise ClientMismatch(f"no node has executed request {number} of {name}, {other}")
         logged = line.get("result")
         if repr(results[number]) != repr(logged):
             op, args = requests.requests[number]

@@ -11,13 +11,14 @@ clauses, it is checked less and less often as the run grows, and once more at th
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import Callable, Iterable
 from copy import copy
 from functools import lru_cache
 from typing import Any
 
 from spectrace.core.interface.runtime import Same, dataclass
+from spectrace.core.interface.search import Step, Trace
 from spectrace.core.interface.spec import (
     Bag,
     CompiledAction,
@@ -32,6 +33,7 @@ from spectrace.core.interface.spec import (
     Rec,
     State,
     Value,
+    ir,
     types,
     unwrap_choice,
 )
@@ -45,6 +47,10 @@ from spectrace_impl.records.discarded import DiscardedMessages
 
 # the first 200 relevant steps are all checked, then every 2nd of the next 200, then every 3rd, …
 STEPS_PER_RATE = 200
+# Rounds of a property's loops over whole types: from where its rate falls faster, and the most.
+COSTLY_ROUNDS = 10_000
+MAX_ROUNDS = 4_000_000
+REPORTED_STEPS = 12  # last steps that are kept for the report of a violation
 
 Groups = dict[Any, Counter[Value]]
 
@@ -186,6 +192,8 @@ class Follower:
         self.branches = 0  # that were taken, as in engines/python/branches.py
         self.step_counts: Counter[int] = Counter()  # by the id of the action
         self.taken = 0  # steps so far, including starts of processes
+        # the state before each, the action, its arguments and choices, messages, and the next state
+        self.recent: deque[tuple[Any, ...]] = deque(maxlen=REPORTED_STEPS)
 
     def keep_messages(self) -> None:
         """Keeps messages of all kinds, even those that no property reads.
@@ -207,6 +215,7 @@ class Follower:
         other.step_counts = self.step_counts.copy()
         other.discarded = self.discarded.copy()
         other.previous_log = self.previous_log.copy()
+        other.recent = self.recent.copy()
         return other
 
     def own(self, process: str, identity: Value) -> State:
@@ -241,8 +250,12 @@ class Follower:
             if action.receive.sender:
                 sender = received.values[-1]
 
+        before = self.state
+        chosen = []
+
         def pick(site: int, domain: Iterable[Value], options: Any) -> Value:
             choice = choose(site)
+            chosen.append((site, choice))
             if choice in domain:
                 choices = (choice,) if options is None else options((choice,))
                 for y in choices:
@@ -275,7 +288,25 @@ class Follower:
                 self._count(message, -1)
         if self.counts_in_flight:
             self.state = {**self.state, IN_FLIGHT: self.log.total}
+        if action.kind == "start":
+            self.recent.clear()
+        else:
+            self.recent.append((before, action, given, chosen, received, sent, self.state))
         return list(sent)
+
+    def make_trace(self) -> Trace | None:
+        """The last steps, without the network; None if there was none."""
+        visible = [name for name, var in self.instance.vars.items() if not var.hidden]
+        steps = []
+        for _, action, given, chosen, received, sent, after in self.recent:
+            sites: list[Any] = self.compiled.module.sites
+            choices = [*zip(dict(action.params), given, strict=True)]
+            choices += [(ir.base_name(sites[site].name), value) for site, value in chosen]
+            kind = "crash" if action.kind == "restart" else action.kind
+            state = {name: after[name] for name in visible}
+            messages = received, tuple(sent)
+            steps.append(Step(action.name, kind, action.process, tuple(choices), *messages, state))
+        return Trace({n: self.recent[0][0][n] for n in visible}, tuple(steps)) if steps else None
 
     def _count(self, message: Rec, n: int) -> None:
         """A message enters the network (1), or leaves it (-1)."""
@@ -288,6 +319,7 @@ class Follower:
     def start(self, node: Value, identity: Value, own: State) -> PropertyFinding | None:
         """A process has started with the initial values `own`."""
         before = self.state
+        self.recent.clear()
         for name, value in own.items():
             old = self.state[name]
             is_keyed = isinstance(old, Map) and self.instance.vars[name].keyed
@@ -335,7 +367,8 @@ class Follower:
             ):
                 return finding
         for prop in self.step_properties if written is not None else ():
-            if finding := self._evaluate(prop, before, self.previous_log):
+            is_due = prop.rounds < COSTLY_ROUNDS or self._is_due(prop, None)
+            if is_due and (finding := self._evaluate(prop, before, self.previous_log)):
                 return finding
         if breach := self.cheap_properties.breach(None if written is None else before, self.state):
             return _finding(breach.property, breach.fault)
@@ -378,7 +411,8 @@ class Follower:
             return False
         self.relevant_steps[prop.property.name] += 1
         n = self.relevant_steps[prop.property.name]
-        is_due = n % (1 + n // STEPS_PER_RATE) == 0
+        steps_per_rate = max(1, STEPS_PER_RATE * COSTLY_ROUNDS // max(prop.rounds, COSTLY_ROUNDS))
+        is_due = n == 1 or n % (1 + n // steps_per_rate) == 0
         if not is_due and prop.property.kind != "reachable":
             self.sampled.add(prop.property.name)
         return is_due
@@ -428,6 +462,10 @@ def _compile(of: Same[Instance]) -> tuple[CompiledInstance, Valuations, frozense
         if prop.name in by_name and not by_name[prop.name].asks and _is_cheap(values, prop)
     }
     costly = frozenset(prop.name for prop in instance.properties if prop.name not in cheap)
+    for prop in by_name.values():
+        if prop.property.name in costly and prop.rounds > MAX_ROUNDS:
+            compiled.predicates.remove(prop)
+            compiled.skipped.append((prop.property, DomainTooLarge(prop.property, prop.rounds)))
     return compiled, values, costly
 
 

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
+from spectrace.core.interface.search import Trace
 from spectrace.core.interface.spec import Instance, Model, SpecCoverage
 from spectrace.logs.events.binding import Binding, OrderSection
 from spectrace.logs.events.event import LogEvent
@@ -17,6 +18,7 @@ from spectrace.logs.files.lines import Log, LogLine
 from spectrace.logs.files.records import first_line
 from spectrace_impl.records.account import list_unchecked_properties
 from spectrace_impl.records.checks import LineRejected
+from spectrace_impl.records.follower import Follower
 from spectrace_impl.records.lines import read_record
 from spectrace_impl.records.merge import merge_lines
 from spectrace_impl.records.replay import Replay
@@ -44,6 +46,8 @@ class RecordResult:
     coverage: SpecCoverage | None = None
     served: bool = False  # the record says how clients are served, so their answers were checked
     has_store: bool = False
+    is_partial: bool = False  # the record does not begin with the run
+    trace: Trace | None = None  # the last steps before a rejection
 
 
 def order_lines(logs: Sequence[Iterable[LogLine]]) -> Ordering:
@@ -61,13 +65,17 @@ def read_in_order(logs: Sequence[Log]) -> tuple[LogLine, Iterator[LogEvent]]:
     lines: Sequence[Iterable[LogLine]] = [read_record(log) for log in logs]
     if any(line and line.data.get("part") for line in map(first_line, logs)):
         header = replace(header, data={**header.data, "part": True})
+    if len(logs) > 1 or header.data.get("part"):  # in the order in which `run` merges them
         lines = [merge_lines(lines)]
     return header, order_lines(lines).events(lines)
 
 
-def validate_record(model: Model, logs: list[Log]) -> RecordResult:
+def validate_record(
+    model: Model, logs: list[Log], watch: Callable[[Iterator[LogEvent]], Iterator[LogEvent]] = iter
+) -> RecordResult:
     """Validates a record, or those of all nodes of a run, against its spec.
 
+    watch: passes on the events, and may end the check by an exception.
     Raises UsageError, BindError.
     """
     header, events = read_in_order(logs)
@@ -75,7 +83,7 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
     result = RecordResult(replay.instance)
     last = header
     try:
-        for event in events:
+        for event in watch(events):
             last = event.lines[0]
             result.lines += 1
             replay.line(event)
@@ -91,6 +99,10 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
             )
         result.verdict = "reject"
         result.rejected = why
+        follower = replay.follower
+        if replay.own_requests and replay.own_requests.history.culprit:
+            last, follower = _find_reply(model, logs, replay.own_requests.history.culprit)
+        result.trace = follower.make_trace()
         result.place = last.place
         result.line = last.data
     result.steps = replay.follower.taken
@@ -102,6 +114,7 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
     result.served = replay.clients.process is not None or replay.own_requests is not None
     result.has_store = replay.clients.process is not None
     result.unknown = replay.unknown
+    result.is_partial = replay.earlier is not None
     result.sampled = sorted(replay.follower.sampled)
     result.unchecked = replay.follower.unchecked()
     if not result.rejected:
@@ -115,3 +128,17 @@ def validate_record(model: Model, logs: list[Log]) -> RecordResult:
             entry = NotChecked(Unchecked.RESULT, "answers", reason, "use `spectrace linearizable`")
             result.not_checked += mark_intended([entry], replay.instance.intended)
     return result
+
+
+def _find_reply(
+    model: Model, logs: list[Log], call: tuple[str, tuple[str, int]]
+) -> tuple[LogLine, Follower]:
+    """Replays a record up to a node's reply to a request, which only the whole history refutes."""
+    header, events = read_in_order(logs)
+    replay = Replay(model, header)
+    for event in events:
+        replay.line(event)
+        data = event.lines[0].data
+        if data["event"] == "return" and (data["node"], (data["client"], data["number"])) == call:
+            break
+    return event.lines[0], replay.follower

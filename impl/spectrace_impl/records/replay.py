@@ -64,11 +64,12 @@ ENVIRONMENT_EVENTS = {
     "duplicated": {"node", "id"},
     "partition": {"sides"},
     "heal": set[str](),
+    "failure": {"property", "reason"},
     "invoke": {"node", "client", "number", "op", "args"},
     "return": {"node", "client", "number", "result", "status"},
     "resume": {"node", "state", "clock", "sent"},
 }
-OPTIONAL = {"client", "result", "status", "node"}
+OPTIONAL = {"property", "client", "result", "status", "node"}
 
 
 class Replay(LineChecks):
@@ -161,7 +162,7 @@ class Replay(LineChecks):
         except ClientMismatch as why:
             raise LineRejected("client", str(why)) from None
         except EvaluationError as fault:  # in `decided`, or in the settings
-            raise LineRejected("client", fault.text) from None
+            raise LineRejected("client", fault.text, is_fault=True) from None
 
     def _check_line(self, e: LogEvent) -> None:
         line = e.lines[0]
@@ -201,6 +202,10 @@ class Replay(LineChecks):
                     )
             case "resume":
                 self._resume(data, self._find_node(data.get("node")))
+            case "failure":
+                name = None if data.get("property") is None else str(data["property"])
+                reason = f"the run has ended here: {data['reason']}"
+                raise LineRejected("property", reason, property=name, is_fault=name is None)
             case "partition":
                 self._check_sides(data["sides"])
             case "invoke" | "return":
@@ -479,7 +484,7 @@ class Replay(LineChecks):
             reason = f"{finding.name}: {fault_text(self.instance, finding.fault)}"
         else:
             reason = f"{finding.name} is violated after this step"
-        raise LineRejected("property", reason, property=finding.name)
+        raise LineRejected("property", reason, property=finding.name, is_fault=bool(finding.fault))
 
     def finish(self) -> None:
         """Checks after the last line. Raises LineRejected."""
@@ -503,6 +508,7 @@ class Replay(LineChecks):
         `full_message`: the received message with its receiver and sender. Raises LineRejected.
         """
         reasons: list[str] = []
+        is_fault = False
         for step in steps:
             action = step.action
             handled = action.receive.message if action.receive else None
@@ -517,7 +523,8 @@ class Replay(LineChecks):
                 reasons += self._explain(step, node, params, received, why)
             except EvaluationError as fault:
                 reasons.append(f"{action.name}: {fault_text(self.instance, fault)}")
-        raise LineRejected("behaviour", *reasons)
+                is_fault = True
+        raise LineRejected("behaviour", *reasons, is_fault=is_fault)
 
     def _params(self, given: Any, step: CompiledAction) -> tuple[Value, ...]:
         wanted = [(ir.base_name(n), t) for n, t in step.action.params if n != "self"]

@@ -58,6 +58,7 @@ class History:
         # by node, client and number: the request, its arguments and its begin; its outcome and end
         self.calls: dict[tuple[str, Key], tuple[Request, State, float]] = {}
         self.ends: dict[tuple[str, Key], tuple[Outcome, float]] = {}
+        self.culprit: tuple[str, Key] | None = None  # the request whose reply `check` has refuted
 
     def list_unanswered(self, answered: Collection[str]) -> list[NotChecked]:
         """The kinds of request that have never had a reply."""
@@ -102,7 +103,8 @@ class History:
                 raise UsageError(f"the requests do not fit their `object`: {text}") from None
         assert isinstance(result, HistoryResult)
         if result.witness:
-            return self._explain(list(self.calls)[result.witness.operation["call"] - 1]), []
+            self.culprit = list(self.calls)[result.witness.operation["call"] - 1]
+            return self._explain(self.culprit), []
         if result.verdict != "accept":
             reason = result.reason or "the search reached its limit"
             return None, [omit(reason, "use fewer clients or faults, or a shorter run")]

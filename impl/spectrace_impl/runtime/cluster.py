@@ -18,12 +18,16 @@ from typing import Any
 
 import msgspec
 
-from spectrace.core.interface.errors import Exit, UsageError
+from spectrace.core.interface.diagrams import JsonEncoder
+from spectrace.core.interface.errors import VERDICTS, Exit, UsageError
 from spectrace.core.interface.files import open_replacement
+from spectrace.core.interface.reports import to_lines
 from spectrace.core.interface.runtime import (
     end_on_signal,
     python_command,
 )
+from spectrace_impl.runtime.account import list_untried_actions
+from spectrace_impl.runtime.checking import VALIDATE, RunCheck, check_records, skip_check
 from spectrace_impl.runtime.folder import (
     ClusterConfig,
     check_names,
@@ -40,8 +44,12 @@ from spectrace_impl.runtime.node.recovery import request_replacement
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.records.journal import RECORD_BYTES
 from spectrace_impl.runtime.records.merge import merge_records
+from spectrace_impl.runtime.simulation.result import format_last_steps
 
 STOP_TIMEOUT = 10.0  # seconds until a node that does not stop is killed
+CHECK_AFTER_SIGNAL = 10.0  # seconds for the records; whoever sent the signal is waiting
+LEADER_LINES = 10  # changes of the leader that are printed in each period
+LEADER_PERIOD = 10.0  # seconds
 RESTART_DELAY = 1.0  # seconds until a killed node is started again
 POLL_INTERVAL = 0.2  # seconds
 LARGEST_MAX_DATA = 500 << 20  # one message may hold all data, and SQLite stores 1 GB in a row
@@ -102,6 +110,9 @@ class Supervisor:
         self.restarts: dict[str, float] = {}  # node → when to start it again
         self.down: dict[str, str] = {}  # node that stays down → the reason
         self.ended: set[subprocess.Popen[bytes]] = set()
+        self.leaders: dict[str, bool] = {}
+        self.leader_changes = 0  # in this period
+        self.period_end = time.monotonic() + LEADER_PERIOD
         self.started = False  # every node has listened
         self.failure: str | None = None  # why the cluster cannot continue
 
@@ -133,7 +144,17 @@ class Supervisor:
             for name in [n for n, at in self.restarts.items() if at <= now]:
                 del self.restarts[name]
                 self._start(name)
+            if now > self.period_end:
+                self._end_period(now)
             self._handle_next_report(min(end - now, POLL_INTERVAL))
+
+    def _end_period(self, now: float) -> None:
+        """Sums up the changes of the leader that were too many to print."""
+        if (more := self.leader_changes - LEADER_LINES) > 0:
+            leading = ", ".join(name for name, leads in self.leaders.items() if leads)
+            self.tell(f"after {more:,} more such changes, {leading or 'no node'} leads")
+        self.leader_changes = 0
+        self.period_end = now + LEADER_PERIOD
 
     def _handle_next_report(self, timeout: float | None) -> str | None:
         """Handles the next report.
@@ -152,7 +173,10 @@ class Supervisor:
         if "failed" in report:
             self._on_failure(name, report["failed"], report.get("alone", False))
         elif "leads" in report:
-            self.tell(f"{name} leads" if report["leads"] else f"{name} no longer leads")
+            self.leaders[name] = report["leads"]
+            self.leader_changes += 1
+            if self.leader_changes <= LEADER_LINES:
+                self.tell(f"{name} leads" if report["leads"] else f"{name} no longer leads")
         elif "full" in report:
             self.tell(f"{name} takes no more requests: {report['full']}")
         elif "odd" in report:
@@ -239,6 +263,8 @@ class ClusterOptions:
     # Damaged nodes to replace by empty ones, and whether to do so even if that is not safe.
     replace: tuple[str, ...] = ()
     force: bool = False
+    # Whether the records are checked at the end, as `validate` does it.
+    check: bool = False
 
     def inherit_sizes(self) -> ClusterOptions:
         """Takes the instance, sizes and number of nodes from the folder, unless they are given."""
@@ -268,7 +294,7 @@ class ClusterOptions:
             define=list(self.define),
             nodes=self.nodes,
             endpoints={name: parse_endpoint(text) for name, text in self.addresses.items()},
-            record=bool(self.max_record_bytes and (self.record or self.data)),
+            record=bool(self.max_record_bytes and (self.record or self.data or self.check)),
             whole=self.whole_state,
             most=self.max_record_bytes or RECORD_BYTES,
             max_data=self.max_data,
@@ -277,11 +303,11 @@ class ClusterOptions:
 
 @dataclass(frozen=True, kw_only=True)
 class ClusterSummary:
-    """The result of running a real cluster. The fields are the keys of `run --json`."""
+    """The result of running a real cluster. The fields before `check` are keys of `run --json`."""
 
     # The name of the protocol.
     spec: str
-    # "ran", "interrupted" (before every node was up) or "spec_fault".
+    # "ran", "interrupted" (before every node was up), "violated", "diverged" or "spec_fault".
     verdict: str
     # What went wrong, if anything.
     message: str | None
@@ -295,6 +321,8 @@ class ClusterSummary:
     recorded: str | None
     # The exit code of the command.
     exit: int
+    # What the records show.
+    check: RunCheck
 
     def lines(self) -> list[str]:
         """The text that the command prints at the end."""
@@ -304,7 +332,17 @@ class ClusterSummary:
         if self.message:
             location = f" ({self.place})" if self.place else ""
             lines.append(self.message + location)
-        return lines
+        elif self.check.steps:
+            lines.append(
+                f"nothing wrong seen in {self.check.steps:,} recorded steps, which proves nothing"
+            )
+        steps = format_last_steps(self.check.instance, self.check.trace, self.check.steps)
+        return lines + to_lines([*steps])
+
+    def to_json(self) -> dict[str, Any]:
+        plain = {name: value for name, value in vars(self).items() if name != "check"}
+        trace = JsonEncoder(self.check.instance).trace(self.check.trace)
+        return plain | {"property": self.check.property, "trace": trace}
 
 
 def run_cluster(
@@ -341,17 +379,42 @@ def run_cluster(
         for name in options.replace:
             request_replacement(folder, name, options.force)
         cluster = Supervisor(folder, plan, report, options.only)
+        started = time.monotonic()
+        patience: float | None = CHECK_AFTER_SIGNAL
         with end_on_signal():
             cluster.start()
             cluster.watch(options.seconds)
+            patience = None
+        seconds = time.monotonic() - started
         reports = cluster.stop()
         if cluster.failure:
             raise UsageError(cluster.failure)
         if options.record:
             records = [folder / f"{name}.ndjson" for name in cluster.names]
             with open_replacement(options.record) as file:
-                file.writelines(merge_records(records))
-    return _summarize(cluster, reports, options)
+                file.writelines(merge_records(records, _find_fault(reports).get("fault")))
+        check = _check_run(cluster, options, patience)
+    if check.taken is not None:
+        check.not_checked.extend(list_untried_actions(plan, check.taken, seconds))
+    return _summarize(cluster, reports, options, check)
+
+
+def _check_run(cluster: Supervisor, options: ClusterOptions, seconds: float | None) -> RunCheck:
+    plan = cluster.plan
+    if not options.check:
+        return skip_check(plan, "switched off by --no-check", "leave that out")
+    if not options.max_record_bytes:
+        return skip_check(plan, "the nodes keep no records", "leave out --no-record")
+    if len(cluster.names) < len(plan.addresses):
+        return skip_check(plan, "other nodes keep their records elsewhere", VALIDATE)
+    if not cluster.started or cluster.listening != set(cluster.names):
+        return skip_check(plan, "not every node was up", VALIDATE)
+    files = [cluster.folder / f"{name}.ndjson" for name in cluster.names]
+    return check_records(plan, files, seconds, cluster.tell)
+
+
+def _find_fault(reports: dict[str, dict[str, Any]]) -> dict[str, Any]:
+    return next((report for report in reports.values() if report.get("fault")), {})
 
 
 def _check_storage_options(plan: ClusterPlan, options: ClusterOptions) -> None:
@@ -378,10 +441,14 @@ def write_folder(
 
 
 def _summarize(
-    cluster: Supervisor, reports: dict[str, dict[str, Any]], options: ClusterOptions
+    cluster: Supervisor,
+    reports: dict[str, dict[str, Any]],
+    options: ClusterOptions,
+    check: RunCheck,
 ) -> ClusterSummary:
     """Combines the final reports of the nodes into the result of the run."""
-    faulty = next((report for report in reports.values() if report.get("fault")), None)
+    faulty = _find_fault(reports)
+    place = faulty.get("place")
     problems = list(cluster.down.values())
     silent = [
         name
@@ -392,7 +459,13 @@ def _summarize(
         problems.append(f"{', '.join(silent)} did not stop properly")
 
     verdict = "ran" if cluster.started else "interrupted"
-    if faulty:
+    if check.verdict:  # it happened first, as a spec fault of a node ends the run
+        verdict = check.verdict
+        message = "; ".join([str(check.message), *problems])
+        code = VERDICTS[verdict]
+        model = check.instance.model
+        place = next((model.place(x) for x in model.properties if x.name == check.property), None)
+    elif faulty:
         verdict = "spec_fault"
         message = faulty["fault"]
         code = Exit.FAULT
@@ -409,11 +482,12 @@ def _summarize(
         spec=cluster.plan.nodes.instance.model.name,
         verdict=verdict,
         message=message,
-        place=faulty["place"] if faulty else None,
+        place=place,
         steps={name: report.get("steps", 0) for name, report in reports.items()},
         data=str(options.data) if options.data else None,
         recorded=str(options.record) if options.record else None,
         exit=code,
+        check=check,
     )
 
 

@@ -12,10 +12,11 @@ network, no ghost and no other process. The values are those of the reference in
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import field
 from functools import cached_property, partial
-from itertools import islice, product, starmap
+from itertools import chain, product, starmap
+from math import prod
 from typing import Any
 
 from spectrace.core.base.fast_dataclass import dataclass
@@ -26,16 +27,19 @@ from spectrace.core.engines.python.choices import (
     get_chosen_name,
     has_choices,
 )
+from spectrace.core.engines.python.expressions import ExpressionWriter
 from spectrace.core.engines.python.module import GeneratedModule
 from spectrace.core.engines.python.source import write_action
 from spectrace.core.spec.semantics.interpreter import EvaluationError
 from spectrace.core.spec.typed import ir, types
 from spectrace.core.spec.typed.instance import Instance, MessageType, Transition, Var
+from spectrace.core.spec.typed.traversal import reads
 from spectrace.core.spec.typed.values import Value
+from spectrace_impl.runtime.drawing import MAX_TRIED, Drawer, list_anchors, list_guard_expressions
 
 State = dict[str, Value]
 
-MAX_TRIED = 64  # all values of a parameter are tried only if its type has at most this many
+MAX_COMBINATIONS = 20_000  # of parameters, in one attempt of an action
 
 
 class UnstartedState(dict[str, Value]):
@@ -183,32 +187,37 @@ class LocalAction:
         except (_ReachedChoice, EvaluationError):
             return False
 
+    @cached_property
+    def sampled(self) -> list[str]:
+        """The parameters of which an attempt does not try every value, or every combination."""
+        sizes = {name: types.card(t) for name, t in self.params}
+        large = [name for name, size in sizes.items() if size > MAX_TRIED]
+        return large or (list(sizes) if prod(sizes.values()) > MAX_COMBINATIONS else [])
+
     def assignments(
         self,
         rng: random.Random,
         known: Mapping[str, Value],
-        ideas: Callable[[types.Type], Iterable[Value]],
+        ideas: Callable[[LocalAction, types.Type], list[Value]],
     ) -> Iterator[Any]:
         """Combinations of values for the parameters, in random order.
 
         known: given values, by name.
-        ideas: the values to try for a large type. Its first values are tried too, unless it is a
-            range of numbers or a sort.
+        ideas: the values to try for a large type, in order.
         """
         columns = []
         for name, t in self.params:
             if name in known:
                 columns.append([known[name]] if types.is_member(known[name], t) else [])
-                continue
-            if types.card(t) <= MAX_TRIED:
-                candidates = list(types.values(t))
-            elif isinstance(t, types.Int | types.Sort):
-                candidates = list(ideas(t))
+            elif types.card(t) > MAX_TRIED:
+                columns.append(ideas(self, t))
             else:
-                candidates = list(dict.fromkeys([*ideas(t), *islice(types.values(t), MAX_TRIED)]))
-            rng.shuffle(candidates)
-            columns.append(candidates)
-        return product(*columns)
+                columns.append(list(types.values(t)))
+                rng.shuffle(columns[-1])
+        if prod(map(len, columns)) <= MAX_COMBINATIONS:
+            return product(*columns)
+        drawn = (tuple(map(rng.choice, columns)) for _ in range(MAX_COMBINATIONS))
+        return chain(zip(*columns, strict=False), drawn)
 
 
 @dataclass(frozen=True)
@@ -250,6 +259,24 @@ class CompiledProcesses:
             for i, action in enumerate(instance.actions)
         ]
         self.processes = {name: self._collect_process(name) for name in instance.model.processes}
+        self._drawers: dict[int, Drawer] = {}
+
+    def get_drawer(self, action: Transition) -> Drawer:
+        """It is compiled at its first use, since few actions need one."""
+        if id(action) not in self._drawers:
+            guards = list_guard_expressions(action.body)
+            own = self.processes[str(action.process)].vars.keys()
+            anchors = [e for e in list_anchors(action.body) if reads(e) <= own]
+            self._drawers[id(action)] = Drawer(guards, list(map(self._compile_anchor, anchors)))
+        return self._drawers[id(action)]
+
+    def _compile_anchor(self, e: ir.Expr) -> Callable[[State, Value], Value]:
+        writer = ExpressionWriter(GeneratedModule(self.instance), local=True)
+        writer.env["self"] = "SELF"
+        result = writer.expr(e)
+        writer.finish("def anchor(S, SELF):", writer.load_state(), result)
+        function: Callable[[State, Value], Value] = writer.module.execute()["anchor"]
+        return function
 
     def _collect_process(self, name: str) -> CompiledProcess:
         actions = [local for local in self.actions if local.action.process == name]

@@ -43,7 +43,10 @@ ALWAYS_KEPT = 16  # this many of the newest unhandled messages are never dropped
 KEPT_CHANGES = 12  # older ones are dropped after this many changes of the node's state
 MAX_KEPT = 4096  # at most this many older ones are kept
 
-MAX_CHOICES = 8  # outcomes of `choose` that are computed before one is drawn
+# Outcomes of `choose` that are computed before one is drawn: mostly few, as each is a step.
+FIRST_CHOICES = 8
+MAX_CHOICES = 1024
+FURTHER_CHANCE = 0.25
 
 
 class SpecFault(Exception):
@@ -281,7 +284,10 @@ class Core:
                 outcome = action.only(state, self.address.identity, params, fields, sender)
                 return self._apply(action, outcome, params, e) if outcome else None
             every = action.outcomes(state, self.address.identity, params, fields, sender)
-            outcomes = list(islice((w for w in every if isinstance(w, LocalStep)), MAX_CHOICES))
+            steps = (w for w in every if isinstance(w, LocalStep))
+            outcomes = list(islice(steps, FIRST_CHOICES))
+            if len(outcomes) == FIRST_CHOICES and self.rng.random() < FURTHER_CHANCE:
+                outcomes += islice(steps, MAX_CHOICES - FIRST_CHOICES)
         except EvaluationError as fault:
             raise SpecFault(self.address.name, action.action.name, fault) from None
         if not outcomes:
@@ -337,12 +343,18 @@ class Core:
                     self.clock,
                 )
 
-    def _candidates(self, t: types.Type) -> Iterable[Value]:
-        """Parameter values to try for a huge type: those in the node's state, and a random one."""
+    def _candidates(self, action: LocalAction, t: types.Type) -> list[Value]:
+        """Parameter values to try for a large type.
+
+        Of a sort, they are the identities in the node's state, and a random one.
+        """
+        if not isinstance(t, types.Sort):
+            drawer = self.plan.nodes.get_drawer(action.action)
+            return drawer.list_candidates(t, self.state, self.address.identity, self.rng)
         values = [v for x in self.state.values() for v in identities_in(x, t)]
-        if isinstance(t, types.Sort) and isinstance(t.size, int):
-            values.append(Id(t.name, self.rng.randrange(t.size)))
-        return dict.fromkeys(values)
+        values = list(dict.fromkeys([*values, Id(t.name, self.rng.randrange(types.card(t)))]))
+        self.rng.shuffle(values)
+        return values
 
 
 def differ(old: Value, new: Value) -> bool:

@@ -349,7 +349,8 @@ class _Names(dict[str, Any]):
 
 def evaluate_signature(function: Callable[..., Any]) -> inspect.Signature:
     """The signature with types as annotations, without importing what they name."""
-    signature = inspect.signature(function, eval_str=True, locals=_Names(function.__globals__))
+    names = _Names(inspect.unwrap(function).__globals__)
+    signature = inspect.signature(function, eval_str=True, locals=names)
     group = _find_keyword_group(function)
     return _spell_out(signature, get_type_hints(group)) if group else signature
 

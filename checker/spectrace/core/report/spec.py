@@ -163,8 +163,8 @@ class SpecReport(SearchReport):
 
     def locate(self) -> tuple[str, int | None]:
         model = self.instance.model
-        if self.result.place:
-            file, _, line = self.result.place.rpartition(":")
+        file, _, line = (self.result.place or "").rpartition(":")
+        if line.isdecimal():  # a generated expression has no line
             return file, int(line)
         groups = (model.properties, model.temporal, model.refinements, model.scenarios)
         spans = {declaration.name: declaration.span for group in groups for declaration in group}

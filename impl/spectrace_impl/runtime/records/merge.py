@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterator
 from itertools import chain
 from pathlib import Path
@@ -15,8 +16,11 @@ from spectrace_impl.records.merge import merge_lines
 from spectrace_impl.runtime.records.journal import list_pieces
 
 
-def merge_records(files: list[Path]) -> Iterator[bytes]:
-    """Merges records: first the header line, then all events in a causal order."""
+def merge_records(files: list[Path], fault: str | None = None) -> Iterator[bytes]:
+    """Merges records: first the header line, then all events in a causal order.
+
+    fault: the spec fault with which the run has ended.
+    """
     existing = [f for f in files if exists(f)]
     headers = [next((x.data for x in _read_lines(f)), {}) for f in existing]
     n = 0
@@ -29,6 +33,9 @@ def merge_records(files: list[Path]) -> Iterator[bytes]:
     for line in merge_lines([_read_events(f) for f in existing]):
         n += 1
         yield msgspec.json.encode({**line.data, "n": n}) + b"\n"
+    if fault and n:
+        failure = {"n": n + 1, "at": time.time(), "event": "failure", "reason": fault}
+        yield msgspec.json.encode(failure) + b"\n"
 
 
 def _read_lines(path: Path) -> Iterator[LogLine]:

@@ -18,6 +18,7 @@ says where the committed commands are. `settings` declares a spec's own requests
 |---|---|
 | `event` | `step`, `start`, `restart`, `resume`; for clients, `invoke` and `return` |
 | | for faults, `crash`, `lost`, `duplicated`, `partition` and `heal` |
+| | `failure` ends a run with what no step shows: a spec fault, or a broken guarantee of locks |
 | `at` | seconds on the clock of the run |
 | `clock` | the vector clock after the step |
 | `cause` | of an action without a message: `"timer"`, or the client's request, [session, number] |

@@ -19,7 +19,9 @@ from spectrace.core.interface.reports import (
 )
 from spectrace.core.interface.reports import text as report
 from spectrace.core.interface.search import Trace
+from spectrace.core.interface.spec import Instance
 from spectrace_impl.records.account import list_unchecked_properties
+from spectrace_impl.runtime.account import list_untried_actions
 from spectrace_impl.runtime.plan import ClusterPlan
 from spectrace_impl.runtime.simulation.shadow import Shadow
 from spectrace_impl.runtime.simulation.simulator import RunOutcome
@@ -71,7 +73,7 @@ class Run(CommandResult):
 
     @builtins.property  # `property` is a field
     def not_checked(self) -> list[NotChecked]:
-        """The properties that were not checked in every state of the run."""
+        """The properties that were not checked in every state, and actions that were not tried."""
         return self.omissions
 
     def lines(self) -> list[str]:
@@ -92,7 +94,10 @@ class Run(CommandResult):
         lines += [f"  {line}" for line in self.format_not_checked()]
         if self.recorded:
             lines.append(f"  recorded in {self.recorded}")
-        return to_lines([*lines, *self._format_last_steps(), *self._format_footer()])
+        taken = outcome.steps - len(self.plan.addresses)  # without the starts of the nodes
+        return to_lines(
+            [*lines, *format_last_steps(instance, self.trace, taken), *self._format_footer()]
+        )
 
     def _format_verdict(self) -> Text:
         seconds = f"{round(self.outcome.seconds, 6):g} simulated seconds"
@@ -124,16 +129,6 @@ class Run(CommandResult):
         if self.place:
             return [Text(), Text.assemble(f"{self.place}: ", ("spec fault", report.BAD))]
         return []
-
-    def _format_last_steps(self) -> list[Text]:
-        """The last steps, as `check` shows a trace."""
-        if not self.trace:
-            return []
-        first, *steps = report.format_trace(self.plan.nodes.instance, self.trace)
-        taken = self.outcome.steps - len(self.plan.addresses)  # without the starts of the nodes
-        if taken > len(self.trace):
-            first = Text(f"the last {len(self.trace)} steps, of {taken:,}; before them")
-        return [Text(), first, *map(_shorten, steps)]
 
     def pictured(self) -> bool:
         return bool(self.trace)
@@ -168,7 +163,9 @@ class Run(CommandResult):
             "steps": outcome.steps,
             "events": {e: outcome.counts[e] for e in EVENTS},
             "actions": {
-                a: n for a, n in sorted(outcome.counts.items()) if a not in (*EVENTS, "heal")
+                a: n
+                for a, n in sorted(outcome.counts.items())
+                if a not in (*EVENTS, "heal", "failure")
             },
             "witnesses": outcome.witnesses,
             "unchecked": self.unchecked,
@@ -204,11 +201,13 @@ def result_of(
             node = finding.fault.node
     trace = None
     if shadow and in_spec:
-        trace = TraceNamer(plan.nodes.instance).trace(shadow.behaviour())
+        trace = TraceNamer(plan.nodes.instance).trace(shadow.make_trace())
     reason = "it was not evaluated" if shadow else "switched off by --no-check"
     omissions = list_unchecked_properties(plan.nodes.instance, shadow, reason)
     omissions = mark_intended(omissions, intended if shadow else ["*"])
     omissions += mark_intended(outcome.omissions, [*intended, *plan.nodes.instance.intended])
+    untried = list_untried_actions(plan, outcome.counts, outcome.seconds)
+    omissions += mark_intended(untried, intended)
     return Run(
         verdict,
         property=finding.name if finding and verdict == "violated" else None,
@@ -222,6 +221,16 @@ def result_of(
         outcome=outcome,
         omissions=[] if finding or fault else omissions,
     )
+
+
+def format_last_steps(instance: Instance, trace: Trace | None, taken: int) -> list[Text]:
+    """The last of `taken` steps, as `check` shows a trace."""
+    if not trace:
+        return []
+    first, *steps = report.format_trace(instance, trace)
+    if taken > len(trace):
+        first = Text(f"the last {len(trace)} steps, of {taken:,}; before them")
+    return [Text(), first, *map(_shorten, steps)]
 
 
 def _shorten(line: Text) -> Text:

@@ -6,15 +6,12 @@ nodes that deviate from the spec.
 
 from __future__ import annotations
 
-from collections import deque
+from collections import defaultdict, deque
 
-from spectrace.core.interface.search import Step, Trace
-from spectrace.core.interface.spec import Display, EvaluationError, Rec, State, Value
+from spectrace.core.interface.spec import Display, EvaluationError, Rec, Value
 from spectrace_impl.records.follower import Follower, NotEnabled, PropertyFinding
 from spectrace_impl.runtime.core import Ready
 from spectrace_impl.runtime.plan import ClusterPlan
-
-REPORTED_STEPS = 12  # last steps that are kept for the report of a violation
 
 
 class Divergence(Exception):
@@ -30,9 +27,7 @@ class Shadow(Follower):
         self.display = Display(plan.nodes.instance)
         self.steps = {id(s.action): s for s in self.compiled.steps}
         self.logged = set(self.instance.messages)
-        self.recent: deque[tuple[State, Ready, Rec | None, list[Rec], State]] = deque(
-            maxlen=REPORTED_STEPS
-        )
+        self.channels: dict[tuple[str, str], deque[str]] = defaultdict(deque)
 
     def step(self, ready: Ready) -> PropertyFinding | None:
         """Takes the step of a node, and returns the property that is violated after it, if any.
@@ -42,9 +37,7 @@ class Shadow(Follower):
         action = ready.action.action
         me = self.plan.addresses[ready.node].identity
         if action.kind == "start":
-            finding = self.start(ready.node, me, ready.state)
-            self.recent.clear()
-            return finding
+            return self.start(ready.node, me, ready.state)
         step = self.steps[id(action)]
         choices = iter(ready.choices)
         before = self.state
@@ -61,33 +54,17 @@ class Shadow(Follower):
             return PropertyFinding("fault", action.name, fault.text, fault)
         except NotEnabled:
             raise Divergence(f"{ready.node}: {action.name} is not enabled in the spec") from None
-        self.recent.append((before, ready, received, sent, self.state))
+        if self.instance.network == "fifo":
+            self._check_order(ready)
         self._compare(ready, me, sent)
         return self.check(before, step, sent, received)
 
-    def behaviour(self) -> Trace | None:
-        """The last steps as a trace of the spec; None if there was none."""
-        visible = [n for n, v in self.instance.vars.items() if not v.hidden]  # without the network
-        steps = []
-        for _, ready, received, sent, after in self.recent:
-            a = ready.action.action
-            me = self.plan.addresses[ready.node].identity
-            names = [n for n, _ in a.params]
-            given = (me, *ready.params) if names[:1] == ["self"] else ready.params
-            kind = "crash" if a.kind == "restart" else a.kind
-            choices = (*zip(names, given, strict=True), *ready.choices)
-            steps.append(
-                Step(
-                    a.name,
-                    kind,
-                    a.process,
-                    choices,
-                    received,
-                    tuple(sent),
-                    {n: after[n] for n in visible},
-                )
-            )
-        return Trace({n: self.recent[0][0][n] for n in visible}, tuple(steps)) if steps else None
+    def _check_order(self, ready: Ready) -> None:
+        """Checks that a fifo channel delivers its oldest message. Raises Divergence."""
+        if (e := ready.received) and self.channels[e.source, e.target].popleft() != e.id:
+            raise Divergence(f"{ready.node}: {ready.name}: {e.id} has overtaken another message")
+        for e in ready.send:
+            self.channels[e.source, e.target].append(e.id)
 
     def _compare(self, ready: Ready, me: Value, sent: list[Rec]) -> None:
         """Compares the variables and messages of a node with those in the spec.

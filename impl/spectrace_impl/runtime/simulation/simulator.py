@@ -33,8 +33,8 @@ from spectrace_impl.runtime.serving import Call, RequestServer, describe_event
 from spectrace_impl.runtime.simulation.callers import Caller
 from spectrace_impl.runtime.simulation.clients import LockMonitor, SimulatedClient, store_workload
 from spectrace_impl.runtime.simulation.faults import FaultRates
-from spectrace_impl.runtime.simulation.linearizable import find_nonlinearizable
 from spectrace_impl.runtime.simulation.shadow import Divergence, Shadow
+from spectrace_impl.runtime.simulation.store_check import StoreCheck
 from spectrace_impl.runtime.store.kv import Command, Replica
 from spectrace_impl.runtime.store.locks import Script
 
@@ -143,6 +143,7 @@ class Simulator:
             self.history = History(interface, plan.nodes.instance.model)
         else:
             self.clients = [self.make_client(n, self, rng, workload) for n, rng in named.items()]
+        self.store = StoreCheck(plan) if self.clients else None
         self.monitor = LockMonitor(self.clients, self.report_violation)
         self.states: StateCollector | None = None  # set by a caller that wants all states
         # the leaders at the last leader crash; cleared when another node leads
@@ -177,6 +178,8 @@ class Simulator:
         except Divergence as why:
             self.outcome.finding = PropertyFinding("divergence", "the spec", str(why))
         finally:
+            if self.outcome.fault:
+                self.note("failure", None, reason=str(self.outcome.fault))
             if self.recorder:
                 self.recorder.flush()
         self._check_whole_run()
@@ -204,18 +207,16 @@ class Simulator:
                 answered = {name for caller in self.callers for name in caller.answered}
                 self.outcome.omissions += self.history.list_unanswered(answered)
             if why:
-                self.report_violation(LINEARIZABLE, why)
+                self.outcome.finding = PropertyFinding("service", LINEARIZABLE, why)
             return
-        violation = find_nonlinearizable(call for client in self.clients for call in client.history)
-        if violation:
-            request = f"{violation.client}: {violation.op} {' '.join(map(str, violation.args))}"
-            self.report_violation(
-                "Linearizable", f"{request}: no linearization allows the result {violation.result}"
-            )
+        if self.store and self.store.mismatch:
+            self.outcome.finding = PropertyFinding("service", LINEARIZABLE, self.store.mismatch)
 
     def report_violation(self, name: str, text: str) -> None:
-        """Records that clients saw a guarantee of the store violated."""
-        self.outcome.finding = self.outcome.finding or PropertyFinding("service", name, text)
+        """Records that clients saw a guarantee of locks violated, which needs their own clocks."""
+        if not self.outcome.finding:
+            self.outcome.finding = PropertyFinding("service", name, text)
+            self.note("failure", None, property=name, reason=f"{name} is violated: {text}")
 
     def after(self, delay: float, callback: Callable[..., None], *args: Any) -> None:
         """Schedules a call."""
@@ -225,6 +226,8 @@ class Simulator:
     def note(self, event: str, node: str | None, **more: Any) -> None:
         """Counts and records an event that is not a step."""
         self.outcome.counts[event] += 1
+        if self.store and event in ("invoke", "return"):
+            self.store.note(event, {"node": node, **more})
         if self.recorder:
             self.recorder.line(self.now, node, event, **more)
 
@@ -301,7 +304,9 @@ class Simulator:
         if self.recorder:
             self.recorder.step(self.now, ready)
         if self.shadow and (finding := self.shadow.step(ready)):
-            self.outcome.finding = finding
+            self.outcome.finding = self.outcome.finding or finding
+        if self.store:
+            self.store.step(ready)
         if self.shadow and self.states:
             self.states.step(ready, self.shadow.state)
         if (

@@ -66,6 +66,7 @@ class CompiledProperty:
     holds: Callable[..., bool]  # holds(state, next state, log)
     reads: frozenset[str]  # the variables that it depends on
     asks: frozenset[str]  # the messages in its `sent` expressions
+    rounds: int = 1  # an estimate for its loops over whole types
 
     def depends(self, changed: Iterable[str]) -> bool:
         """Can its value change with these variables?"""
@@ -107,7 +108,8 @@ class CompiledInstance:
         for name, prop, writer in written:
             variables = frozenset(key.removesuffix("'") for key in writer.vars)
             messages = frozenset(writer.queried_messages)
-            compiled[name] = CompiledProperty(prop, namespace[name], variables, messages)
+            rounds = writer.domains.most_rounds
+            compiled[name] = CompiledProperty(prop, namespace[name], variables, messages, rounds)
         self.bound = compiled.pop("bound", None)
         self.predicates = list(compiled.values())
 

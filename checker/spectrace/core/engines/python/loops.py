@@ -21,6 +21,7 @@ from spectrace.core.spec.typed.operators.table import FALSE, apply, number
 from spectrace.core.spec.typed.traversal import free_names
 
 MAX_TRIED = 8  # for types with more values, properties over a log try only values from messages
+LONG_LOOP = 500  # rounds
 MAX_LISTED = types.MAX_DENSE_KEYS  # the most values of a type that a loop enumerates
 
 MIRRORED = {"lt": "gt", "gt": "lt", "le": "ge", "ge": "le", "eq": "eq"}
@@ -76,6 +77,8 @@ class DomainWriter:
         self.expr = expr
         # For each variable that ranges over the indices of a sequence: that, and its Python name.
         self.indexed: dict[str, tuple[ir.Expr, str]] = {}
+        self.most_rounds = 1  # of nested loops over whole types, which do not depend on the state
+        self._rounds = [1]  # up to each depth
 
     def write_all(
         self, e: ir.Expr, allow_repeats: bool = False, lazily: bool = False
@@ -122,16 +125,27 @@ class DomainWriter:
     ) -> str:
         """An iterable with at least the elements that matter. `sources`: see message_fields.py."""
         domain = to_half_open(domain)
-        iterable = (
-            self._try_positions(name, domain, where)
-            or self.try_subrange(name, domain, where)
-            or self._try_message_fields(domain, sources)
+        narrowed = self._try_positions(name, domain, where) or self.try_subrange(
+            name, domain, where
         )
+        iterable = narrowed or self._try_message_fields(domain, sources)
+        self._count_rounds(domain, is_whole=not iterable, is_narrowed=bool(narrowed))
         if isinstance(domain, ir.Apply) and domain.op == "indices":
             sequence = self.code.atom(self.expr(domain.args[0]))
             self.indexed[name] = domain.args[0], sequence
             return iterable or f"range(len({sequence}))"
         return iterable or self.write_all(domain, allow_repeats)[0]
+
+    def _count_rounds(self, domain: ir.Expr, is_whole: bool, is_narrowed: bool) -> None:
+        """Inside a long loop, a subrange such as that of `x < y` counts as the whole type."""
+        depth = len(self.nest.loops)
+        self._rounds += self._rounds[-1:] * depth
+        rounds = self._rounds[depth]
+        is_long = is_whole or (is_narrowed and rounds > LONG_LOOP)
+        if is_long and isinstance(domain, ir.Apply) and domain.op == "all":
+            rounds *= types.card(domain.attr)
+        self._rounds[depth + 1 :] = [rounds]
+        self.most_rounds = max(self.most_rounds, rounds)
 
     # positions of an item
 

@@ -49,6 +49,7 @@ from spectrace.proofs.smt.unbounded.terms.shapes import (
     NotEncodable,
     Numeral,
     Opt,
+    Pick,
     SymbolicMap,
     SymbolicSequence,
     Term,
@@ -431,7 +432,7 @@ class Evaluator(UnboundedOperators):
                 (
                     all_of((guard, possible, form.condition)),
                     (*pattern, form.tag),
-                    scalars + form.scalars,
+                    scalars + list(map(_with_box, form.scalars)),
                 )
                 for guard, pattern, scalars in cases
                 for form in forms
@@ -510,3 +511,9 @@ class Evaluator(UnboundedOperators):
         if isinstance(collection, ir.Apply) and collection.op == "set":
             return any_of(theory.equal(x, self.value(arg, env)) for arg in collection.args)
         return self.membership(collection, env)(x)
+
+
+def _with_box(scalar: Value) -> Value:
+    """Asserts that a sequence has a box, without which no formula could name its message."""
+    is_sequence = isinstance(scalar, Pick) and scalar.is_sequence
+    return Pick(scalar.sort, scalar.at, is_box=True) if is_sequence else scalar

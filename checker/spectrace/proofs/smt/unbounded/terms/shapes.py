@@ -73,6 +73,7 @@ class Pick:
     sort: Any
     at: Callable[[Any], Formula]
     is_box: bool = False  # no axiom says that a box exists, so formulas about it must
+    is_sequence: bool = False  # a box too, but only `sent` needs to say that it exists
 
 
 @dataclass(frozen=True, eq=False)

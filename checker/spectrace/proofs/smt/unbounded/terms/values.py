@@ -294,8 +294,8 @@ class ValueOperations(Comparisons):
         sort, make = self.boxes(t)
         if value.term is not None and value.term.sort() == sort:
             return Term(value.term)
-        is_box = not isinstance(value, SymbolicSequence)
-        return Pick(sort, lambda x: self.equal(make(x), value), is_box)
+        is_sequence = isinstance(value, SymbolicSequence)
+        return Pick(sort, lambda x: self.equal(make(x), value), not is_sequence, is_sequence)
 
 
 def _item(i: int, parts: Parts) -> Value:

@@ -1,0 +1,101 @@
+"""Checks a real run after its end, with the code by which `validate` checks its merged record."""
+
+from __future__ import annotations
+
+import tempfile
+import time
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from functools import partial
+from pathlib import Path
+from typing import TypeVar
+
+from spectrace.core.interface.errors import UsageError
+from spectrace.core.interface.reports import NotChecked, TraceNamer, Unchecked, mark_intended
+from spectrace.core.interface.runtime import end_on_signal
+from spectrace.core.interface.search import Trace
+from spectrace.core.interface.spec import Instance
+from spectrace.logs.files.lines import Log
+from spectrace_impl.records.account import list_unchecked_properties
+from spectrace_impl.records.record import RecordResult, validate_record
+from spectrace_impl.requests.history import LINEARIZABLE
+from spectrace_impl.runtime.plan import ClusterPlan
+from spectrace_impl.runtime.records.merge import merge_records
+
+T = TypeVar("T")
+
+ANNOUNCED_BYTES = 10 << 20  # the check of longer records takes seconds
+VALIDATE = "give the records of all nodes to `spectrace validate`"
+
+
+@dataclass(frozen=True)
+class RunCheck:
+    """What the records of a real run show."""
+
+    instance: Instance
+    verdict: str | None = None  # "violated", "diverged" or "spec_fault"; None if nothing is wrong
+    property: str | None = None
+    message: str | None = None
+    trace: Trace | None = None
+    steps: int = 0  # that were checked, without the starts of nodes
+    not_checked: list[NotChecked] = field(default_factory=list)
+    taken: frozenset[str] | None = None  # the actions, if all steps are known
+
+
+def skip_check(plan: ClusterPlan, reason: str, remedy: str) -> RunCheck:
+    """The result if the records are not read to their end."""
+    instance = plan.nodes.instance
+    entries = list_unchecked_properties(instance, None, reason, remedy)
+    interface = plan.protocol.interface
+    if plan.protocol.service or (interface and interface.object):
+        entry = NotChecked(Unchecked.PROPERTY, LINEARIZABLE, reason, remedy)
+        entries += mark_intended([entry], instance.intended)
+    return RunCheck(instance, not_checked=entries)
+
+
+def check_records(
+    plan: ClusterPlan, files: Sequence[Path], seconds: float | None, tell: Callable[[str], None]
+) -> RunCheck:
+    """files: those of all nodes. seconds: how long that may take. A signal ends it, too."""
+    instance = plan.nodes.instance
+    end = None if seconds is None else time.monotonic() + seconds
+    reason = "the check of the records was interrupted"
+    with end_on_signal(), tempfile.TemporaryDirectory(prefix="spectrace-") as folder:
+        try:
+            if sum(file.stat().st_size for file in files) > ANNOUNCED_BYTES:
+                tell("checking the records; Ctrl-C skips that")
+            merged = Path(folder, "record.ndjson")
+            with merged.open("wb") as out:
+                out.writelines(_until(end, merge_records(list(files))))
+            model = instance.unhidden or instance.model
+            return _judge(validate_record(model, [Log(str(merged))], partial(_until, end)), plan)
+        except TimeoutError:
+            reason = f"after Ctrl-C, the check of the records may take only {seconds:g} s"
+        except (OSError, UsageError) as why:
+            reason = f"the records cannot be checked: {why}"
+    return skip_check(plan, reason, VALIDATE)
+
+
+def _until(end: float | None, items: Iterable[T]) -> Iterator[T]:
+    for item in items:
+        if end is not None and time.monotonic() > end:
+            raise TimeoutError
+        yield item
+
+
+def _judge(result: RecordResult, plan: ClusterPlan) -> RunCheck:
+    rejected = result.rejected
+    steps = result.steps - len(plan.addresses)
+    if rejected is None:
+        taken = None if result.is_partial else frozenset(result.actions)
+        return RunCheck(result.instance, steps=steps, not_checked=result.not_checked, taken=taken)
+    name = rejected.property or (LINEARIZABLE if rejected.about == "client" else None)
+    verdict = "spec_fault" if rejected.is_fault else "violated" if name else "diverged"
+    message = "; ".join(rejected.reasons).removesuffix(" after this step")
+    if rejected.about == "client":
+        message = f"{LINEARIZABLE} is violated: {message}"
+    elif verdict == "diverged":
+        message = f"{result.line.get('node')} diverges from the spec: {message}"
+    trace = TraceNamer(result.instance).trace(result.trace)
+    name = name if verdict == "violated" else None
+    return RunCheck(result.instance, verdict, name, message, trace, steps)

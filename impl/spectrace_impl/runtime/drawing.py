@@ -1,0 +1,173 @@
+"""Draws the values with which a node tries a parameter whose type is too large to try them all.
+
+A guard such as `b > ballot` or `n == len(log)` is true near a value that it mentions, so these
+*anchors* and their neighbours are tried. They come first if a guard compares the parameter with
+variables, since a ballot that is drawn from the whole range would soon use that range up.
+"""
+
+from __future__ import annotations
+
+import random
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from itertools import chain, islice
+
+from spectrace.core.interface.spec import (
+    Bag,
+    EvaluationError,
+    Id,
+    Map,
+    Rec,
+    Value,
+    expressions_of,
+    free_names,
+    ir,
+    parts,
+    statements,
+    types,
+    variants,
+)
+
+MAX_TRIED = 64  # all values of a parameter are tried only if its type has at most this many
+MAX_ANCHORS = 8
+MAX_SCANNED = 1_000  # parts of the values that are searched for anchors
+NEIGHBOURS = range(-2, 9)
+RANDOM_DRAWS = 16
+MAX_ITEMS = 3  # of half of the drawn collections
+CLASSES = {
+    types.Bool: bool,
+    types.Int: int,
+    types.Seq: tuple,
+    types.Set: frozenset,
+    types.BagOf: Bag,
+}
+READS_STATE = ""  # among the free names
+
+
+def list_guard_expressions(body: tuple[ir.Stmt, ...]) -> list[ir.Expr]:
+    """The expressions of a block up to its last `require` or `choose`."""
+    nested = list(statements(body))
+    guards = [i for i, s in enumerate(nested) if isinstance(s, ir.Require | ir.Choose)]
+    return [e for s in nested[: max(guards, default=-1) + 1] for e in expressions_of(s)]
+
+
+def list_anchors(body: tuple[ir.Stmt, ...]) -> list[ir.Expr]:
+    """Those of a block's guards and branches."""
+    conditions = [s.cond for s in statements(body) if isinstance(s, ir.IfStmt)]
+    expressions = [*list_guard_expressions(body), *conditions]
+    return list(dict.fromkeys(chain.from_iterable(map(_list_known_parts, expressions))))
+
+
+def _list_known_parts(e: ir.Expr) -> Iterator[ir.Expr]:
+    """The largest parts of an expression that have a value before any parameter is drawn."""
+    is_range = isinstance(e, ir.Apply) and e.op in ("all", "range", "span")
+    if free_names(e) <= {"self", READS_STATE} and not is_range and e.type != types.BOOL:
+        yield e
+    else:
+        yield from chain.from_iterable(map(_list_known_parts, parts(e)))
+
+
+class Drawer:
+    """Draws for one action. `anchors`: functions of the node's variables and identity."""
+
+    def __init__(self, guards: Sequence[ir.Expr], anchors: Sequence[Callable[..., Value]]) -> None:
+        self.anchors = anchors
+        # A local name may stand for variables, too.
+        self.is_relative = any(len(free_names(e) - {"self"}) > 1 for e in guards)
+
+    def list_candidates(
+        self, t: types.Type, state: dict[str, Value], me: Value, rng: random.Random
+    ) -> list[Value]:
+        """Values of a type, in the order in which to try them."""
+        known = list(islice(chain.from_iterable(map(_walk, self._read(state, me))), MAX_SCANNED))
+        numbers = list(dict.fromkeys(x for x in known if type(x) is int))
+        if len(numbers) > MAX_ANCHORS:
+            numbers = [max(numbers), *rng.sample(numbers, MAX_ANCHORS - 1)]
+        near = [n + offset for n in numbers for offset in NEIGHBOURS]
+        derived = [n + sign * m for n in numbers for m in numbers for sign in (1, -1)]
+        derived += [n + rng.randrange(MAX_TRIED) for n in numbers]
+        derived += [rng.randrange(n) for n in numbers if n > 0 for _ in range(4)]  # positions
+        far = [_draw(t, near + derived, rng) for _ in range(RANDOM_DRAWS)]
+        if not isinstance(t, types.Int):
+            near = known + [_draw(t, near, rng) for _ in range(MAX_TRIED)]
+        groups = [near, derived, far] if self.is_relative else [far, near + derived]
+        for group in groups:
+            rng.shuffle(group)
+        return [
+            x for x in dict.fromkeys(chain(*groups)) if _has_shape(x, t) and types.is_member(x, t)
+        ]
+
+    def _read(self, state: dict[str, Value], me: Value) -> Iterator[Value]:
+        for anchor in self.anchors:
+            with suppress(EvaluationError):  # the guard may not get as far
+                yield anchor(state, me)
+
+
+def _has_shape(v: Value, t: types.Type) -> bool:
+    """Is a value of this type, apart from ranges and capacities?"""
+    match t:
+        case types.Option(element):
+            return v is None or _has_shape(v, element)
+        case types.Record() | types.Union():
+            return isinstance(v, Rec) and v.name in (record.name for record in variants(t))
+        case types.Tuple(items):
+            return type(v) is tuple and len(v) == len(items) and all(map(_has_shape, v, items))
+        case types.Seq(element) | types.Set(element) | types.BagOf(element):
+            return type(v) is CLASSES[type(t)] and all(_has_shape(x, element) for x in v)
+        case types.MapOf(key, cell):
+            is_whole = isinstance(v, Map) and len(v) == types.card(key)
+            return is_whole and all(_has_shape(k, key) and _has_shape(v[k], cell) for k in v)
+        case types.Sort(name):
+            return isinstance(v, Id) and v.sort == name
+        case types.Enum(_, members):
+            return v in members
+    return type(v) is CLASSES[type(t)]
+
+
+def _walk(v: Value) -> Iterator[Value]:
+    """A value and all its parts; of a sequence, the last ones first."""
+    yield v
+    inner: Iterable[Value] = ()
+    if isinstance(v, Rec):
+        inner = v.values
+    elif isinstance(v, Map):
+        inner = chain(v.values(), v)
+    elif isinstance(v, tuple):
+        inner = chain([len(v)], reversed(v))
+    elif isinstance(v, frozenset | Bag):
+        inner = sorted(v, key=repr)
+    for part in inner:
+        yield from _walk(part)
+
+
+def _draw(t: types.Type, numbers: Sequence[int], rng: random.Random) -> Value:
+    """A random value. Its numbers are limits of their ranges, among `numbers`, or any."""
+    match t:
+        case types.Int(int(low), int(high)):
+            inside = [n for n in numbers if low <= n <= high]
+            if inside and rng.random() < 0.4:
+                return rng.choice(inside)
+            small = max(low, min(0, high)) + rng.randrange(MAX_TRIED)
+            special = rng.choice([low, high, min(small, high)])
+            return special if rng.random() < 0.3 else rng.randint(low, high)
+        case types.Sort(name):
+            return Id(name, rng.randrange(types.card(t)))
+        case types.Option(element):
+            return None if rng.random() < 0.2 else _draw(element, numbers, rng)
+        case types.Record(name, fields):
+            return Rec(name, tuple(_draw(field, numbers, rng) for _, field in fields))
+        case types.Union(variants):
+            return _draw(rng.choice(variants), numbers, rng)
+        case types.Tuple(items):
+            return tuple(_draw(item, numbers, rng) for item in items)
+        case types.MapOf(key, cell):
+            keys = () if types.is_sparse(t) else types.values(key)  # an empty map is dropped
+            return Map((k, _draw(cell, numbers, rng)) for k in keys)
+        case types.Seq(element) | types.Set(element) | types.BagOf(element):
+            most = rng.choice([MAX_ITEMS, min(types.card(element), MAX_TRIED)])
+            drawn = [_draw(element, numbers, rng) for _ in range(rng.randint(0, most))]
+            if isinstance(t, types.BagOf):
+                return Bag(Counter(drawn))
+            return tuple(drawn) if isinstance(t, types.Seq) else frozenset(drawn)
+    return rng.choice(list(islice(types.values(t), MAX_TRIED)))
