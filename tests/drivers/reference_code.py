@@ -16,7 +16,6 @@ from spectrace.core.spec.semantics.bounds import is_within_bound
 from spectrace.core.spec.semantics.initial import initial_states
 from spectrace.core.spec.typed.ir import base_name
 from spectrace.core.spec.typed.values import Bag, Id, Map, Rec, Sparse
-from spectrace.drivers.graph import REFUSED_SUFFIX
 from spectrace.drivers.models.spec import list_signatures
 from spectrace.testing import Driver
 
@@ -174,7 +173,7 @@ def make_driver(reference, dictating, outputs=(), bug=None):
 
         def perform(self, given):
             if given.is_refused:
-                assert not self.find(given.label.removesuffix(REFUSED_SUFFIX), exactly=False)
+                assert not self.find(given.label, exactly=False)
                 return
             self.take(random.choice(self.find(given.label, exactly=dictating)))
             self.take_outputs()

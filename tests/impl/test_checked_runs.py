@@ -11,6 +11,8 @@ from tiers import chunks
 
 import spectrace
 from spectrace.cli import run
+from spectrace_impl.runtime.cluster import Supervisor
+from spectrace_impl.runtime.plan import make_plan
 
 DRAWN = """protocol drawn
 param top: int = 1000000000
@@ -144,3 +146,14 @@ def test_random_specs(chunk, tmp_path):
         verdicts.append(check_random_spec(seed, tmp_path))
     print(verdicts)
     assert {"nothing_found", "violated"} <= set(verdicts)
+
+
+def test_frequent_changes_of_the_leader_are_summed_up(tmp_path):
+    lines = []
+    plan = make_plan(spectrace.load(write(tmp_path, PASSING, kept="false", most=3)), None, None)
+    supervisor = Supervisor(tmp_path, plan, lines.append)
+    for n in range(500):
+        supervisor.reports.put(("Node-1", None, {"leads": n % 2 == 1}))
+        supervisor._handle_next_report(None)
+    supervisor._end_period(0.0)
+    assert lines[10:] == ["after 490 more such changes, Node-1 leads"]

@@ -4,6 +4,8 @@ import json
 
 import pytest
 
+import spectrace
+from spectrace.cli import run
 from spectrace.core.models.loading.tla_options import LoadOptions
 from spectrace.logs.api.languages import choose_spec
 from spectrace.logs.api.new_binding import guess_binding
@@ -107,3 +109,26 @@ def test_a_field_that_cannot_be_read_is_left_to_edit(tmp_path):
     binding = guess(tmp_path, TICKETS, [{"ev": "Open", "t": "a", "stage": "begun"}])
     assert binding.verdict == "error"
     assert '"begun" is not of type Stage' in binding.to_edit[0]
+
+
+def test_two_kinds_of_process_get_their_own_nodes(tmp_path):
+    spec = tmp_path / "posts.spec"
+    spec.write_text(
+        "protocol posts\nsort Reader\ntype Writer = 0..1\nmessage Post\n"
+        "process Writer\n    var posts: 0..9 = 0\n"
+        "    action Write\n        posts += 1\n        send Post\n"
+        "process Reader\n    var seen: bool = false\n    on Post\n        seen := true\n"
+    )
+    lines = [
+        {"node": "w0", "ev": "write", "posts": 1},
+        {"node": "x", "ev": "recv", "msg": {"type": "Post"}, "seen": True},
+        {"node": "w1", "ev": "write", "posts": 1},
+        {"node": "y", "ev": "recv", "msg": {"type": "Post"}, "seen": True},
+        {"node": "w1", "ev": "write", "posts": 2},
+    ]
+    log, binding = tmp_path / "log.ndjson", tmp_path / "binding.toml"
+    log.write_text("".join(json.dumps(line) + "\n" for line in lines))
+    assert run(["new", "--binding", str(log), "--spec", str(spec), "-o", str(binding)]) == 0
+    assert spectrace.validate(spec, log, strict=True).exit == 0
+    log.write_text(log.read_text().replace('"posts": 2', '"posts": 3'))
+    assert spectrace.validate(spec, log).verdict == "reject"

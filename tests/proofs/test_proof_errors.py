@@ -287,3 +287,15 @@ def test_a_false_candidate_is_no_violation_of_the_spec(tmp_path, monkeypatch):
     for unbounded in (False, True):
         result = spectrace.prove(spec, unbounded=unbounded, find_lemmas=True, jobs=1)
         assert result.exit not in (0, 12) and "Found1" not in str(result)
+
+
+@pytest.mark.slow
+def test_a_recursion_without_end_refutes_the_induction(tmp_path):
+    spec = tmp_path / "chain.spec"
+    spec.write_text(
+        "protocol chain\nvar up: map 0..1 -> (0..1)? = {i: none for i in 0..1}\n"
+        "def top(i: 0..1): 0..1 = i if up[i] == none else top(the(up[i]))\n"
+        "action Join\n    require top(0) != top(1)\n    up[top(0)] := top(1)\nterminal: true\n"
+    )
+    result = spectrace.prove(spec)
+    assert result.exit == 15 and "calls itself without" in str(result)

@@ -874,3 +874,30 @@ def test_the_scope_names_the_network_abstractions() -> None:
     scope = encode_instance(model_of(RIGHT["bag: faults"])).scope()
     assert {"any number of messages lost", "any number of messages duplicated"} < set(scope)
     assert "any order of messages in the network, and any number of copies of each" in scope
+
+
+REPORTS = """protocol reports
+sort Item, Node
+message Report(items: seq[Item, 2])
+process Node
+    var items: seq[Item, 2] = []
+    var done: bool = false
+    action Take(i: Item)
+        require len(items) < 2 and {guard}
+        items += [i]
+    action Finish
+        done := true
+        send Report(items)
+invariant Reported: forall n: Node. done[n] implies sent Report(items[n])
+terminal: true
+instance two: Node = 2, Item = 2
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("guard, holds", [("not done", True), ("true", False)])
+def test_a_sequence_can_be_an_argument_of_sent(guard, holds, tmp_path):
+    spec = tmp_path / "reports.spec"
+    spec.write_text(REPORTS.format(guard=guard))
+    verdict = spectrace.prove(spec, unbounded=True).verdict
+    assert verdict != "unknown" and (verdict == "holds") == holds

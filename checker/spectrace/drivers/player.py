@@ -23,7 +23,15 @@ from spectrace.drivers.calls import Calls, WaitingCall
 from spectrace.drivers.driver import Driver, Input, Session
 from spectrace.drivers.errors import DriverError
 from spectrace.drivers.evidence import Evidence
-from spectrace.drivers.graph import TURN, AbstractInput, InputGraph, Node, Plan, Situation
+from spectrace.drivers.graph import (
+    REFUSED_SUFFIX,
+    TURN,
+    AbstractInput,
+    InputGraph,
+    Node,
+    Plan,
+    Situation,
+)
 from spectrace.drivers.methods import RESULT, DriverMethods
 from spectrace.drivers.models.machine import Label, Message
 from spectrace.drivers.network import Mailbox
@@ -100,7 +108,7 @@ def make_input(
         arguments,
         message,
         label.sender,
-        input.text,
+        input.text.removesuffix(REFUSED_SUFFIX),
         input.is_refused,
     )
 

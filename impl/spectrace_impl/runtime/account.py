@@ -11,7 +11,7 @@ from spectrace_impl.runtime.plan import ClusterPlan
 def list_untried_actions(
     plan: ClusterPlan, taken: Container[str], seconds: float
 ) -> list[NotChecked]:
-    """`seconds`: the length of the run."""
+    """`taken`: the actions and other events. `seconds`: the length of the run."""
     return mark_intended(list(_list_untried(plan, taken, seconds)), plan.nodes.instance.intended)
 
 
@@ -24,6 +24,8 @@ def _list_untried(plan: ClusterPlan, taken: Container[str], seconds: float) -> I
             if name in taken:
                 continue
             if protocol.needs_client(name):
+                if protocol.interface and (protocol.interface.object or "invoke" in taken):
+                    continue  # the check of the history lists what is missing
                 reason = "only clients ask for it, and none has done so"
                 remedy = "use --clients in a simulation, or `spectrace client`"
                 is_intended = True

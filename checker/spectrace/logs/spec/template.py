@@ -88,8 +88,12 @@ def _sizes(stats: FieldStatistics, model: Model | None) -> list[str]:
     process = _self_process(model)
     node = stats.node or (similar_field(process, stats) if process else None)
     which = f"{node} if {node} not in {_format_list(singles)} else null" if singles else node
+    kinds = _nodes_by_kind(stats, model)
     names = []
-    if process and node:
+    for kind, own in kinds.items():
+        field = f"{node} if {node} in {_format_list(own)} else null"
+        names.append(f'{_name_for(kind, kinds)} = "{kind} = {field}"  # ?')
+    if process and node and not kinds:
         guess = "" if stats.node and not singles else "  # ?"
         names.append(f'self = "{process} = {which}"{guess}')
     if model:
@@ -101,6 +105,8 @@ def _sort_size(sort: str, stats: FieldStatistics, model: Model) -> str:
     """The line for a sort: its identities are the nodes, or the values of parameters."""
     singles = _single_processes(stats, model)
     fields = [f for t, f in _parameter_fields(stats, model).values() if f and _is_sort(t, sort)]
+    if own := _nodes_by_kind(stats, model).get(sort):
+        return f"{sort} = {json_text(own)}  # ?"
     if sort in model.processes and stats.node and singles:
         names = [word for field in (stats.node, *fields) for word in stats.words(field)]
         return f"{sort} = {json_text([n for n in dict.fromkeys(names) if n not in singles])}  # ?"
@@ -203,6 +209,32 @@ def _single_processes(stats: FieldStatistics, model: Model | None) -> dict[str, 
     return nodes
 
 
+def _nodes_by_kind(stats: FieldStatistics, model: Model | None) -> dict[str, list[str]]:
+    """If several kinds of process have identities, the nodes of each, by their steps or names."""
+    kinds = [name for name, p in model.processes.items() if p.ident is not None] if model else []
+    if model is None or stats.node is None or len(kinds) < 2:
+        return {}
+    steps = {k: [a for a in model.actions if a.process == k] for k in kinds}
+    nodes: dict[str, list[str]] = {}
+    for node in sorted(set(stats.words(stats.node)) - _single_processes(stats, model).keys()):
+        events = [event for who, event in stats.node_events if who == node]
+        start = normalize(node).rstrip("0123456789")
+
+        def score(kind: str, events: list[str] = events, start: str = start) -> int:
+            own = [a.receive.message if a.receive else a.name for a in steps[kind]]
+            is_named = bool(start) and normalize(kind).startswith(start)
+            return sum(bool(named_step(event, own)) for event in events) + 2 * is_named
+
+        idle = [kind for kind in kinds if all(action.receive for action in steps[kind])]
+        nodes.setdefault(max([*idle, *kinds], key=score), []).append(node)
+    return nodes
+
+
+def _name_for(kind: str, kinds: Collection[str]) -> str:
+    """The name in [names] for the node of a line. Only one kind can have `self`."""
+    return "self" if kind == next(iter(kinds)) else f"this_{kind.lower()}"
+
+
 def _format_list(words: Collection[str]) -> str:
     return "[" + ", ".join(f"'{w}'" for w in words) + "]"
 
@@ -211,11 +243,14 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
     """The variables of the spec, with fields of similar names or the same values."""
     out = ["[after]"]
     written = dict[str, dict[str, str]]()
+    kinds = _nodes_by_kind(stats, model)
     singles = _single_processes(stats, model)
     for name, v in (model.vars if model else {}).items():
         if v.ghost:
             continue
         left = f"{name}[self]" if v.process and v.process in model.sorts else name  # type: ignore[union-attr]
+        if v.process in kinds:
+            left = f"{name}[{_name_for(v.process, kinds)}]"
         if model and not v.process and (key := _key_name(v.type, stats, model)):
             field = similar_field(name, stats, MESSAGES)
             if not (field and stats.kinds[field]["object"] and not _holds_objects(v.type)):
@@ -224,7 +259,10 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
         t = v.type.val if isinstance(v.type, types.MapOf) else v.type
         # `self` does not stand for its process
         other = v.process and left != name and v.process != _self_process(model)
-        if close and (other or not _fits(stats.kinds[close], t if left != name else v.type)):
+        if close and (
+            (other and v.process not in kinds)
+            or not _fits(stats.kinds[close], t if left != name else v.type)
+        ):
             close = None
         if isinstance(t, types.Enum):
             is_cell = left != name or t is v.type
@@ -244,6 +282,9 @@ def _after_section(stats: FieldStatistics, model: Model | None) -> list[str]:
     for node, process in singles.items():
         if node != process:
             written.setdefault(process, {})[node] = process
+    for kind, own in kinds.items():
+        if model and kind not in model.sorts and not all(map(str.isdecimal, own)):
+            written.setdefault("int", {}).update((node, str(n)) for n, node in enumerate(own))
     for t_name, others in written.items():
         rows = [f'{json_text(w)} = "{m}"' for w, m in others.items()]
         out += ["", f"[values.{t_name}]", *rows] if rows else []
@@ -432,6 +473,10 @@ def _events(stats: FieldStatistics, model: Model | None) -> list[str]:
     out: list[str] = []
     steps: dict[str, str] = {}
     arrivals = bool(stats.receiving)
+    kinds = _nodes_by_kind(stats, model)
+    # the steps whose `self` may be of another kind than that of [names]
+    own = {a.name for a in model.actions if a.process in kinds} if model else set()
+    own |= {"receive", "receive?"} if kinds else set()
     received = "receive?" if not model or model.messages else ""
     for a in model.actions if model else []:
         steps[normalize(a.receive.message if a.receive else a.name)] = (
@@ -454,6 +499,7 @@ def _events(stats: FieldStatistics, model: Model | None) -> list[str]:
             f"# {n:,} lines",
             f'when = "{when}"',
             f'do = "{do}"  # ?' if do else '# do = "…"',
+            *([f'args = {{ self = "{stats.node}" }}'] if own & {*do.split(" | ")} else []),
             "",
         ]
     if not stats.event:

@@ -234,6 +234,8 @@ class TypeChecker(ABC):
                 actual = value_of_type(arg_types[position])
                 if _accepts_unwrapped(op, attr, arg_types, position):
                     hint = unwrap_hint(self.text(at))
+                elif isinstance(at, s.Sent) and (at.to or at.sender):
+                    hint = "in `sent`, an address with an operator needs brackets: `to (p + 1)`"
             if actual:
                 message = f"{label or op} does not take {actual}"
             else:

@@ -249,6 +249,8 @@ def report_missing_field(checker: TypeChecker, t: Type, name: s.Ident, text: str
         hint = None
         if isinstance(t, Option) and isinstance(t.elem, Record):
             hint = f"it may be none; `the({text}).{name.name}` is the field of its value"
+        elif text == "self":
+            hint = f"a process names its own variable without `self.`: `{name.name}`"
         checker.report.error(
             "E307",
             f"`{text}` is {value_of_type(t)} and has no fields",

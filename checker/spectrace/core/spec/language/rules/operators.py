@@ -98,7 +98,7 @@ def _order_hint(t: types.Type) -> str | None:
     if sort is None:
         return None
     if t in (sort, types.Option(sort)):
-        return "identities have no order"
+        return f"identities have no order; numbers have one: `type {sort.name} = 0..2`"
     return f"identities have no order, and `{describe(t)}` contains a `{sort.name}`"
 
 
@@ -138,8 +138,9 @@ def _kinds_hint(
         return None
     for own, other, x, y in ((a, b, e.left, e.right), (b, a, e.right, e.left)):
         if isinstance(own, types.MapOf) and fits(other, own.val):
-            index = f"{checker.text(x)}[{describe(own.key)[:1].lower()}]"
-            return f"`{checker.text(x)}` has a value for each {describe(own.key)}: `{index}`"
+            name, key = checker.text(x), describe(own.key)
+            letter = next(c for c in (key[:1].lower(), "p", "q") if c != name)
+            return f"`{name}` has a value for each {key}: `{name}[{letter}]`"
         if isinstance(own, types.Set) and fits(other, own.elem):
             return f"is it an element? `{checker.text(y)} in {checker.text(x)}`"
     return None
