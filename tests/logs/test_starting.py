@@ -268,9 +268,7 @@ instance one: Server = 1, mode = fast, clients = 1
 
 
 def test_fields_of_the_wrong_process_or_type_are_not_guessed(tmp_path: Path) -> None:
-    """`number` is not a variable of the process of `self`, the log has a number for the set `seen`,
-    and no line has `mode`.
-    """
+    """The log has a number for the set `seen`, and no line has `mode`."""
     spec, file, binding = (tmp_path / n for n in ("others.spec", "log.ndjson", "binding.toml"))
     spec.write_text(OTHERS)
     client, server = (EventLog(n, file) for n in ("c1", "s1"))
@@ -279,7 +277,10 @@ def test_fields_of_the_wrong_process_or_type_are_not_guessed(tmp_path: Path) -> 
     server.event("ask", received=header, seen=1)
     assert run(["new", "--binding", str(file), "--spec", str(spec), "-o", str(binding)]) == 0
     generated = tomllib.loads(binding.read_text())
-    assert generated["after"] == {} and generated["sizes"]["mode"] == "fast"
+    assert (
+        generated["after"] == {"number[self]": "number"} and "Client" in generated["names"]["self"]
+    )
+    assert generated["sizes"]["mode"] == "fast"
     assert run(["validate", str(spec), str(file), "--binding", str(binding)]) == 0
 
 

@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterator, Sequence
 
 from spectrace.core.interface.reports import NotChecked, Unchecked, mark_intended
+from spectrace_impl.requests.history import LINEARIZABLE
 from spectrace_impl.runtime.plan import ClusterPlan
 
 
 def list_untried_actions(
-    plan: ClusterPlan, taken: Container[str], seconds: float
+    plan: ClusterPlan, taken: Container[str], seconds: float, others: Sequence[NotChecked]
 ) -> list[NotChecked]:
-    """`taken`: the actions and other events. `seconds`: the length of the run."""
-    return mark_intended(list(_list_untried(plan, taken, seconds)), plan.nodes.instance.intended)
+    """seconds: the length of the run. others: the entries so far, which may be about requests."""
+    entries = list(_list_untried(plan, taken, seconds))
+    if any(x.kind is Unchecked.ACTION or x.subject == LINEARIZABLE for x in others):
+        entries = [x for x in entries if not plan.protocol.needs_client(x.subject)]
+    return mark_intended(entries, plan.nodes.instance.intended)
 
 
 def _list_untried(plan: ClusterPlan, taken: Container[str], seconds: float) -> Iterator[NotChecked]:
@@ -24,9 +28,7 @@ def _list_untried(plan: ClusterPlan, taken: Container[str], seconds: float) -> I
             if name in taken:
                 continue
             if protocol.needs_client(name):
-                if protocol.interface and (protocol.interface.object or "invoke" in taken):
-                    continue  # the check of the history lists what is missing
-                reason = "only clients ask for it, and none has done so"
+                reason = "only a request of a client takes it, and none has"
                 remedy = "use --clients in a simulation, or `spectrace client`"
                 is_intended = True
             elif not timer.eager and timer.low > seconds:

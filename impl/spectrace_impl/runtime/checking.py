@@ -39,7 +39,7 @@ class RunCheck:
     trace: Trace | None = None
     steps: int = 0  # that were checked, without the starts of nodes
     not_checked: list[NotChecked] = field(default_factory=list)
-    taken: frozenset[str] | None = None  # the actions and other events, if all steps are known
+    taken: frozenset[str] | None = None  # the actions, if all steps are known
 
 
 def skip_check(plan: ClusterPlan, reason: str, remedy: str) -> RunCheck:
@@ -87,7 +87,7 @@ def _judge(result: RecordResult, plan: ClusterPlan) -> RunCheck:
     rejected = result.rejected
     steps = result.steps - len(plan.addresses)
     if rejected is None:
-        taken = None if result.is_partial else frozenset(result.actions + result.counts)
+        taken = None if result.is_partial else frozenset(result.actions)
         return RunCheck(result.instance, steps=steps, not_checked=result.not_checked, taken=taken)
     name = rejected.property or (LINEARIZABLE if rejected.about == "client" else None)
     verdict = "spec_fault" if rejected.is_fault else "violated" if name else "diverged"

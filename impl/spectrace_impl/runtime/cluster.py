@@ -395,7 +395,9 @@ def run_cluster(
                 file.writelines(merge_records(records, _find_fault(reports).get("fault")))
         check = _check_run(cluster, options, patience)
     if check.taken is not None:
-        check.not_checked.extend(list_untried_actions(plan, check.taken, seconds))
+        check.not_checked.extend(
+            list_untried_actions(plan, check.taken, seconds, check.not_checked)
+        )
     return _summarize(cluster, reports, options, check)
 
 

@@ -114,7 +114,8 @@ def _has_shape(v: Value, t: types.Type) -> bool:
         case types.Tuple(items):
             return type(v) is tuple and len(v) == len(items) and all(map(_has_shape, v, items))
         case types.Seq(element) | types.Set(element) | types.BagOf(element):
-            return type(v) is CLASSES[type(t)] and all(_has_shape(x, element) for x in v)
+            is_collection = type(v) is CLASSES[type(t)]
+            return is_collection and all(_has_shape(x, element) for x in v)
         case types.MapOf(key, cell):
             is_whole = isinstance(v, Map) and len(v) == types.card(key)
             return is_whole and all(_has_shape(k, key) and _has_shape(v[k], cell) for k in v)

@@ -74,6 +74,13 @@ class SpecFootprints(Footprints):
         ]
         self.observed = variables_in(rules.instance, (p.expr for p in properties))
         self.observes_steps = any(p.kind == "step" for p in properties)
+        # A kept message may be handled in any event. The node's own variables are in order anyway.
+        shared = {
+            v.name for v in self.instance.vars.values() if not (v.process or v.hidden or v.ghost)
+        }
+        handlers = [action for action in self.instance.actions if action.receive]
+        accesses = (x for a in handlers for x in _instantiate(self._action_template(a), {}))
+        self.of_kept_messages = {x for x in accesses if x.target in shared}
 
     def list_flows(self) -> Iterator[Flow]:
         instance = self.instance
@@ -102,6 +109,7 @@ class SpecFootprints(Footprints):
 
     def of_event(self, decoded: DecodedEvent) -> Footprint:
         accesses = set(self._of_plans(decoded.kind.plans, decoded, decoded.received))
+        accesses |= self.of_kept_messages
         silent_plans = [
             rule.plan for rule in self.rules.silent_rules if rule.when(decoded.event.data)
         ]

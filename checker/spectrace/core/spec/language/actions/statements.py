@@ -206,8 +206,8 @@ class Statements:
                 if isinstance(e, s.Prime)
                 else None
             )
-            if isinstance(e, s.Member) and self.infer.text(e.base) == "self":
-                hint = f"a process names its own variable without `self.`: `{e.name.name}`"
+            if self.infer.text(e) == "self":
+                hint = "a process names its own variables without `self.`"
             self.report.error(
                 "E409",
                 "this cannot be assigned",

@@ -227,7 +227,7 @@ class TypeChecker(ABC):
         except TypeMismatch as mismatch:
             at = e
             actual = mismatch.actual
-            hint = None
+            hint: str | None = None
             if mismatch.position is not None:
                 position = min(mismatch.position, len(parts) - 1)
                 at = parts[position]
