@@ -69,9 +69,9 @@ def test_an_entry_can_be_declared(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_real_cluster_lists_its_properties(tmp_path: Path, capsys: Any) -> None:
+def test_a_real_cluster_without_records_lists_its_properties(tmp_path: Path, capsys: Any) -> None:
     (tmp_path / "relay.spec").write_text(f"{SPEC}{CLAIMS[0].format(0)}\n")
     command = ["run", str(tmp_path / "relay.spec"), "--duration", "0.2s", "--strict", "--json"]
-    assert run_command(command) == 20
+    assert run_command([*command, "--no-record"]) == 20
     data = json.loads(capsys.readouterr().out)
     assert (data["exit"], [entry["subject"] for entry in data["not_checked"]]) == (20, ["Claim"])
