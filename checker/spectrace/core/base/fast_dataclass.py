@@ -79,7 +79,8 @@ class _LazyInit:
 
     def __get__(self, instance: object, owner: type | None = None) -> Any:
         self._uses += 1
-        if instance is not None and self._uses <= MAX_INTERPRETED_USES:
+        # `inspect.signature` passes the class as the instance.
+        if isinstance(instance, self._class) and self._uses <= MAX_INTERPRETED_USES:
             return partial(self._interpret, instance)
         init = self._class.__init__ = _make_init(self._class)
         return init.__get__(instance, owner)
