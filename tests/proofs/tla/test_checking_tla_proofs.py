@@ -73,11 +73,12 @@ def test_a_model_of_a_proved_query_is_an_error():
 
 @slow
 def test_an_export_says_what_it_assumes_without_an_assume(prove):
-    module = ELECTION.replace(r"ASSUME \A P, Q \in Quorum : P \cap Q # {}", "")
-    module += r"Won == \A n \in leaders : \E Q \in Quorum : \A m \in Q : vote[m] = n"
-    result = prove(module, VOTERS, invariants="Won", cvc5=True, write=True, timeout=0.1)
+    module = r"""CONSTANTS Node, Crew VARIABLE duty Init == duty = Node Next == duty' \in Crew
+        Safe == \A n \in duty : n \in Node /\ (duty = Node \/ duty \in Crew)"""
+    result = prove(module, f"{NODES} CONSTANT Crew = {{{{a}}, {{b}}}}", cvc5=True, write=True)
     assert (result.verdict, result.data()["cvc5"], result.tlc_files) == ("unknown", None, [])
-    exported = spectrace.export("M.tla", "smt2", unbounded=True, invariants="Won")
+    exported = spectrace.export("M.tla", "smt2", unbounded=True)
+    assert exported.files
     assert result.missing_assumptions[0] in exported.warnings[0]
     assert all("without ASSUME" in text for text in exported.files.values())
 

@@ -64,6 +64,19 @@ def test_a_counterexample_that_needs_a_second_copy_is_not_reported(prove):
 
 
 @slow
+@pytest.mark.parametrize(
+    ("sent", "verdict"), [("{[to |-> n]}", "holds"), ("[to : Node]", "violated")]
+)
+def test_the_size_of_a_bag_is_proved(prove, sent, verdict):
+    module = rf"""INSTANCE Bags CONSTANT Node VARIABLES net, free Init == net = EmptyBag /\ free = 2
+        Send(n) == free > 0 /\ free' = free - 1 /\ net' = net (+) SetToBag({sent})
+        Receive(m) == free' = free + 1 /\ net' = net (-) SetToBag({{m}})
+        Next == (\E n \in Node : Send(n)) \/ \E m \in BagToSet(net) : Receive(m)
+        Safe == BagCardinality(net) + free = 2"""
+    assert prove(module, NODES, timeout=None if verdict == "holds" else 0.2).verdict == verdict
+
+
+@slow
 def test_a_queue_of_records_is_proved(prove):
     assert prove(QUEUE, NODES).verdict == "holds"
 

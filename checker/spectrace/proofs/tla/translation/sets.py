@@ -325,6 +325,10 @@ class SetWriter(ValueWriter):
             self.entries[table, f"{name}[0]"] = name
             summand = item_at(self.leaf(f"{name}[0]", case.key))
             return f"sum({self.value(summand, INT)} for {name} in {code.enclose(table)})"
+        if t.is_finite(type) and any(isinstance(case, t.Product) for case in type):
+            return self._sum_by_fields(
+                type, lambda key: forms.conditional(is_in(key, keys), item_at(key), number(0))
+            )
         name = self.new_name("k")
         key = self.leaf(name, type)
         summand = item_at(key)
@@ -338,6 +342,17 @@ class SetWriter(ValueWriter):
             domain = self.declared.type(type)
             summand = forms.conditional(is_in(key, keys), summand, number(0))
         return f"sum({self.value(summand, INT)} for {name} in {domain})"
+
+    def _sum_by_fields(self, type: Type, summand: Callable[[Term], Term]) -> str:
+        """A sum over all values of a type. The solver has none over records."""
+        sums = []
+        for loops, element in self._list_patterns(type, "k"):
+            text = self.value(summand(element), INT)
+            for loop in (x for x in loops if isinstance(x, Loop)):
+                domain = "{false, true}" if loop.domain == "bool" else loop.domain
+                text = f"sum({text} for {loop.name} in {domain})"
+            sums.append(text)
+        return code.infix("+", *sums)
 
     def _list_elements(self, term: Term) -> list[Term]:
         """The elements of a set if the text lists them, and otherwise none."""
