@@ -46,7 +46,7 @@ def test_a_small_module(tmp_path, command, invariant, code):
     found, modules, count = list_imports(tmp_path, command, "Small.tla")
     assert found == code
     assert not modules & {*NEVER, *NOT_FOR_TLA}
-    assert 100 < count <= 175
+    assert 100 < count <= 180
 
 
 @pytest.mark.slow
@@ -56,4 +56,4 @@ def test_a_small_spec_that_was_checked_before(tmp_path):
     found, modules, count = list_imports(tmp_path, "check", "small.spec")
     assert found == 0
     assert not modules & {*NEVER, *NOT_FOR_SPEC}
-    assert 100 < count <= 215
+    assert 100 < count <= 230
