@@ -27,6 +27,7 @@ INTERVAL = 1.0  # seconds
 BUSY_INTERVALS = 2  # a node stays busy until this many intervals have ended
 MAX_BUSY = 120.0  # seconds for which the others wait for a busy node that is silent
 READ_ALLOWANCE = 1.25  # reads are served up to this multiple of the limit
+PATIENCE_BYTES = 16 << 20
 BUSY_BYTES = 4 << 20  # moving less takes no time worth announcing
 
 
@@ -97,9 +98,16 @@ class StatusExchange:
             for status, at, connection in self.received.values()
         )
 
+    def find_largest_size(self) -> int:
+        return max([self.disk.size, *(status.size for status, *_ in self.received.values())])
+
+    def compute_patience(self) -> int:
+        """The factor by which failure detectors wait longer, as an election may move all data."""
+        return 1 + self.find_largest_size() // PATIENCE_BYTES
+
     def explain_fullness(self, limit: int, reads: bool) -> str | None:
         """Why a request is refused, if any node has too much data. Reads add to a log too."""
-        size = max([self.disk.size, *(status.size for status, *_ in self.received.values())])
+        size = self.find_largest_size()
         if size < limit * (READ_ALLOWANCE if reads else 1):
             return None
         return f"a node has {size:,} bytes of data, and the limit is {limit:,}; see --max-data"

@@ -11,6 +11,7 @@ import msgspec
 
 from spectrace_impl.runtime.core import Core
 from spectrace_impl.runtime.node.links import PeerLink
+from spectrace_impl.runtime.node.status import StatusExchange
 from spectrace_impl.runtime.wire import DECODER, ENCODER, BadFrame, encode_frame
 
 PULSE_INTERVAL = 0.1  # seconds
@@ -23,8 +24,13 @@ class Pulses:
     """Sends the pulse of a node to its peers, and keeps theirs."""
 
     def __init__(
-        self, core: Core, links: Mapping[str, PeerLink], guard: Callable[..., None]
+        self,
+        core: Core,
+        links: Mapping[str, PeerLink],
+        guard: Callable[..., None],
+        status: StatusExchange,
     ) -> None:
+        self.status = status
         self.guard = guard
         self.core = core
         self.links = links
@@ -52,7 +58,8 @@ class Pulses:
     def latest(self) -> dict[Any, Any]:
         """The current pulses by the identities of their nodes."""
         now = time.monotonic()
-        alive = {name: x for name, (at, x) in self.received.items() if now - at < PULSE_LIFETIME}
+        lifetime = PULSE_LIFETIME * self.status.compute_patience()
+        alive = {name: x for name, (at, x) in self.received.items() if now - at < lifetime}
         return {self.core.plan.addresses[name].identity: x for name, x in alive.items()}
 
     def stop(self) -> None:
@@ -63,13 +70,11 @@ class Pulses:
 class Timers:
     """The timers of one node. `fire`: called with the name of an action that is due.
 
-    No timer replaces the leader while `is_busy()`, or just after the node was too busy to listen.
+    No timer replaces the leader while a node is busy, or just after this one has stalled.
     """
 
-    def __init__(
-        self, core: Core, fire: Callable[[str], None], is_busy: Callable[[], bool]
-    ) -> None:
-        self.is_busy = is_busy
+    def __init__(self, core: Core, fire: Callable[[str], None], status: StatusExchange) -> None:
+        self.status = status
         self.core = core
         self.fire = fire
         self.protocol = core.plan.protocol
@@ -97,10 +102,14 @@ class Timers:
         if name in self.handles:
             self.handles[name].cancel()
         delay = self.core.rng.uniform(timer.low, timer.high)
+        if timer.unless and name in self.protocol.replaces_leader:
+            delay *= self.status.compute_patience()
         self.handles[name] = asyncio.get_running_loop().call_later(delay, self._expire, name)
 
     def _expire(self, name: str) -> None:
         is_late = asyncio.get_running_loop().time() - self.handles[name].when() > MAX_LATENESS
         self._arm(name)
-        if not (name in self.protocol.replaces_leader and (is_late or self.is_busy())):
+        if not (
+            name in self.protocol.replaces_leader and (is_late or self.status.is_anyone_busy())
+        ):
             self.fire(name)
