@@ -41,7 +41,7 @@ class Confirmation:
 
 def require_cvc5() -> None:
     if find_spec("cvc5") is None:
-        raise UsageError("--cvc5 needs the package cvc5", "pip install 'spectrace[cvc5]'")
+        raise UsageError("--cvc5 needs the package cvc5", "pip install cvc5")
 
 
 def confirm_files(files: Mapping[str, str], options: ProveArguments) -> Confirmation:

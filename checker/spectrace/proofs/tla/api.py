@@ -469,7 +469,10 @@ def export_module(
         f"not checked: {x.subject}: {x.reason}" for x in result.not_checked if not x.intended
     ]
     proof = attempt.weakest or result.translated.proof
-    return build_proof_files(proof, request.options, seconds, attempt.word_queries(missing))
+    files = build_proof_files(proof, request.options, seconds, attempt.word_queries(missing))
+    if not files:
+        warnings.append("there is no query to write, as the inferred types decide all of them")
+    return files
 
 
 def _refuse(request: Request, error: Untranslatable) -> UnsupportedError:

@@ -104,6 +104,7 @@ class _CheckWriter:
             start = self._define("Start", f"({init}) \\/ {arbitrary}")
             scope = "every state" if sampler.is_complete else "a sample of the states"
             lines = [MARK, f"\\* TLC takes one step from {scope} in which {invariant} holds."]
+            lines += ["\\* not_checked: action"] * bool(index)  # some need larger sizes
             lines += ["CONSTANTS", *(f"  {entry}" for entry in self._list_entries(values))]
             lines += [f"INIT {start}", f"NEXT {step}", f"INVARIANT {invariant}"]
             lines += [*self._list_sections(), f"ACTION_CONSTRAINT {stop}"]
